@@ -212,7 +212,7 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         plan,
         conditions=status.build_conditions(observed, plan),
         status=status.build_status(observed, plan),
-        annotations=import_annotations(observed),
+        annotations={**import_annotations(observed), **upgrade.release_annotation(observed)},
         unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
         events=plan.events + snapshot_events(observed.snapshots, backup.describe_snapshot),
         metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},

@@ -69,7 +69,7 @@ def _membership_blocker(call: Call, observed: Observation) -> str:
             member = _member_by_id(observed, id_)
             return f"member {id_:x} not found" if member is None else _restart_blocker(member, observed)
         case calls.EnableDowngrade() | calls.TurnLog():
-            return health_blocker(observed)
+            return health_blocker(observed, allow_outdated=isinstance(call, calls.EnableDowngrade))
         case calls.CancelDowngrade(major=major, minor=minor):
             return "" if observed.protocol.downgrade_to == (major, minor) else "the downgrade target has changed"
     raise TypeError(f"Unknown call {type(call).__name__}")

@@ -84,7 +84,10 @@ class Storage(Struct, rename="camel", frozen=True):
 class EtcdOptions(Struct, rename="camel", frozen=True):
     """etcd server settings. Unless a default is stated, etcd's own default applies."""
 
-    quota_backend: Annotated[Quantity | None, doc("Maximum database size, such as 4Gi. etcd's default is 2Gi.")] = None
+    quota_backend: Annotated[
+        Quantity | None,
+        doc("Maximum database size, such as 4Gi. Defaults to 2Gi, or to what fits the volumes of a new cluster."),
+    ] = None
     auto_compaction_mode: Annotated[
         Literal["periodic", "revision"],
         doc("Whether autoCompactionRetention is a duration (periodic, the default) or a number of revisions."),

@@ -104,6 +104,8 @@
       persistent storage for data that you need.
     PlaintextAllowed: TLS is being turned on, or the client port still accepts connections without TLS. | Wait until the
       message allows https, move all clients to it, and set `spec.tls.plaintextClients` to `Deny`.
+    QuotaExceedsVolume: The volumes can fill up before the database reaches its quota. | Raise `spec.storage.size` or
+      lower `spec.etcd.quotaBackend`, as the message says. See [Maintenance](../etcd/maintenance.md#size-the-volumes).
     EvenSize: An even number of members tolerates no more failures than one member fewer. | Use an odd `spec.size`.
     VersionDiffers: The image runs another version than `spec.version` says. | Set `spec.version` to the version of the
       image.

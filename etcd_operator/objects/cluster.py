@@ -18,7 +18,7 @@ from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import Storage
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.api.versions import Version
-from etcd_operator.objects import flags, names, restore_containers
+from etcd_operator.objects import flags, names, quota, restore_containers
 from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.observation.cluster import Observation
@@ -165,6 +165,7 @@ class ClusterObjects:
                 names.IMAGE_ANNOTATION: self._image,
                 **self._pvc_spec_annotation(),
                 **self._tls_annotation(),
+                **self._quota_annotation(),
             },
             replicas=self._replicas,
             template=self._pod_template(),
@@ -179,7 +180,12 @@ class ClusterObjects:
         return {
             **template_annotations(None),
             **({TLS_ANNOTATION: PVC_PEER_TLS} if self._observed.tls.config.peer else {}),
+            **self._quota_annotation(),
         }
+
+    def _quota_annotation(self) -> dict[str, str]:
+        derived = self._record.default_quota
+        return {names.QUOTA_ANNOTATION: str(derived)} if derived else {}
 
     def _token(self) -> str:
         """A recreated resource has a new UID, which must not restart the members."""
@@ -209,7 +215,8 @@ class ClusterObjects:
     def _pod_template(self) -> dict[str, Any]:
         observed = self._observed
         user = observed.spec.pod_template
-        options = with_frequent_snapshots(self._version, observed.spec.etcd, self._record)
+        derived = self._record.default_quota
+        options = with_frequent_snapshots(self._version, quota.with_derived_quota(observed.spec, derived), self._record)
         domain = names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)
         tls = observed.tls.config.mounted
         generated = names.TEMPLATES.render(
@@ -220,6 +227,7 @@ class ClusterObjects:
             token=self._token(),
             flags=[
                 *flags.etcd_flags(self._version, options, frozenset(etcd_env(user))),
+                *quota.wal_flags(observed.spec, derived),
                 *tls_objects.tls_flags(tls, self._version, observed.key, observed.spec, any_peer=self._any_peer),
             ],
             peer_scheme=observed.tls.config.peer_scheme,

@@ -27,6 +27,12 @@ IMAGE_ANNOTATION = "triad.dev/etcd-image"
 PVC_SPEC_ANNOTATION = "triad.dev/etcd-claim"
 """StatefulSet annotation with the PVC spec that its PVC template was created for."""
 
+QUOTA_ANNOTATION = "triad.dev/etcd-default-quota"
+"""Annotation of the StatefulSet and the PVCs with the quota that was derived from the volume size, in bytes."""
+
+RELEASE_ANNOTATION = "triad.dev/etcd-release"
+"""Annotation of the resource with the deployed version and image, in case the StatefulSet and the record are lost."""
+
 CONTAINER = "etcd"
 DATA_VOLUME = "data"
 

@@ -145,6 +145,8 @@ class ObservedPvc(ObservedPVC, frozen=True, kw_only=True):
     ordinal: int
     peers_by_tls: bool = False
     """True if the PVC was created for a member that uses peer TLS."""
+    default_quota: int = 0
+    """The derived quota when its PVC template was created, if there was one."""
 
 
 class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
@@ -176,6 +178,8 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     """True if its controller has observed the current template, so that `ObservedPod.outdated` is reliable."""
     restore_security: dict[str, Any] = {}
     """The securityContext of its restore init containers, if it has any."""
+    default_quota: int = 0
+    """The derived quota that it was deployed with, if any."""
 
 
 class ClusterProtocol(Struct, frozen=True):

@@ -41,6 +41,7 @@ V2_LOG_STILL_WRITTEN = 0
 RECOVERY_KEY = "recovery"
 RESTORE_PENDING_KEY = "restore-pending"
 TEMPLATE_KEY = "template"
+QUOTA_KEY = "default-quota"
 TLS_KEY = "tls"
 IMPORT_KEY = "import"
 SOURCE_MEMBER_PREFIX = "source."
@@ -91,6 +92,8 @@ class ClusterRecord(Struct, frozen=True):
     tls: TlsConfig | None = None
     """Present only while TLS is being turned on. `members_config_map` sets it."""
     importing: ImportState | None = None
+    default_quota: int = 0
+    """The quota in bytes that was derived from the volume size; 0 if etcd's default applies."""
 
     @property
     def own_urls(self) -> list[str]:
@@ -133,11 +136,12 @@ def decode_record(data: Mapping[str, str]) -> ClusterRecord:
     initial, existing = tuple((n, u) for n, _, u in pairs), data.get(INITIAL_STATE) != "new"
     version, _, image = data.get(TEMPLATE_KEY, "").partition(" ")
     recovery = decode_recovery_state(data.get(RECOVERY_KEY, ""))
-    v2_log = _parse_v2_log(data.get(V2_LOG_KEY, ""))
+    v2_log = parse_count(data.get(V2_LOG_KEY, ""))
+    quota = parse_count(data.get(QUOTA_KEY, "")) or 0
     tls = decode_tls_config(data[TLS_KEY]) if TLS_KEY in data else None
     importing = decode_import_state(data.get(IMPORT_KEY, ""))
     return ClusterRecord(
-        initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log, tls, importing
+        initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log, tls, importing, quota
     )
 
 
@@ -147,7 +151,8 @@ def _role(recorded: MemberVolume) -> str:
     return VOTER if recorded.voter else LEARNER
 
 
-def _parse_v2_log(text: str) -> int | None:
+def parse_count(text: str) -> int | None:
+    """Parse a stored number, or return None if it is malformed."""
     return int(text) if text.isascii() and text.isdigit() else None
 
 
@@ -165,6 +170,8 @@ def encode_record(record: ClusterRecord) -> dict[str, str]:
         data[TEMPLATE_KEY] = f"{record.version} {record.image}"
     if record.v2_log is not None:
         data[V2_LOG_KEY] = str(record.v2_log)
+    if record.default_quota:
+        data[QUOTA_KEY] = str(record.default_quota)
     if record.tls is not None:
         data[TLS_KEY] = encode_tls_config(record.tls)
     if record.importing is not None:

@@ -12,10 +12,17 @@ from common.control.pvc_protection import template_annotations
 from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
 from common.workload.pvc import observe_pvc as volume_claim
 from etcd_operator.api.versions import parse_version
-from etcd_operator.objects.names import DATA_VOLUME, IMAGE_ANNOTATION, PVC_SPEC_ANNOTATION, VERSION_ANNOTATION
+from etcd_operator.objects.names import (
+    DATA_VOLUME,
+    IMAGE_ANNOTATION,
+    PVC_SPEC_ANNOTATION,
+    QUOTA_ANNOTATION,
+    VERSION_ANNOTATION,
+)
 from etcd_operator.objects.restore_containers import cleanup_succeeded, restore_image, restore_security
 from etcd_operator.objects.tls import TRUST_ANNOTATION
 from etcd_operator.observation.members import ObservedPod, ObservedPvc, ObservedStatefulSet
+from etcd_operator.observation.state import parse_count
 from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, decode_tls_config
 from etcd_operator.observe import pods
 
@@ -47,6 +54,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
         resource_version=found.metadata.resource_version,
         terms=decode_tls_config(annotations.get(TLS_ANNOTATION, "")),
         trust=_template_annotations(spec).get(TRUST_ANNOTATION, ""),
+        default_quota=parse_count(annotations.get(QUOTA_ANNOTATION, "")) or 0,
     )
 
 
@@ -107,6 +115,7 @@ def observe_pvc(cluster: str, pvc: PersistentVolumeClaim) -> ObservedPvc:
         pod=pod,
         ordinal=pod_ordinal(cluster, pod),
         peers_by_tls=pvc.metadata.annotations.get(TLS_ANNOTATION) == PVC_PEER_TLS,
+        default_quota=parse_count(pvc.metadata.annotations.get(QUOTA_ANNOTATION, "")) or 0,
     )
 
 

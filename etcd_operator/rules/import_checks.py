@@ -4,18 +4,16 @@ from __future__ import annotations
 
 from common.control.outcome import join_names
 from common.control.plan import Refused
-from common.kube.quantity import to_bytes
 from etcd_operator.api.versions import LEARNERS_SINCE, parse_version, safe_release
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.live_import import snapshot_destination
+from etcd_operator.objects.quota import ETCD_QUOTA_BYTES
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
 from etcd_operator.rules.restore_progress import WAL_RESERVE_BYTES
 from etcd_operator.rules.validation import requested_bytes
+from etcd_operator.rules.volume_space import MAX_QUOTA_USE, quota_in_effect
 
-DEFAULT_QUOTA_BYTES = 2 << 30
-MAX_QUOTA_USE = 0.8
-"""A new member that exceeds its quota raises NOSPACE for the source too, which stops all writes."""
 _AUTO_TLS_VARIABLE = "ETCD_PEER_AUTO_TLS"
 _TOKEN_VARIABLE = "ETCD_AUTH_TOKEN"  # noqa: S105 - a name, not a token
 
@@ -107,11 +105,10 @@ def _version_problem(observed: Observation) -> str:
 
 
 def _size_problem(observed: Observation) -> str:
+    """A new member that exceeds its quota raises NOSPACE for the source too, which stops all writes."""
     size = max(member.db_size for member in observed.members)
-    variable, field = etcd_env(observed.spec.pod_template).get("ETCD_QUOTA_BACKEND_BYTES", ""), observed.spec.etcd
-    quota = int(variable) if variable.isdecimal() else to_bytes(field.quota_backend or 0)
     has = f"the source's database has {_mebibytes(size)}"
-    if size > MAX_QUOTA_USE * (quota or DEFAULT_QUOTA_BYTES):
+    if size > MAX_QUOTA_USE * (quota_in_effect(observed) or ETCD_QUOTA_BYTES):
         return f"spec.etcd.quotaBackend: {has}; set at least {_mebibytes(size / MAX_QUOTA_USE)}, or defragment it"
     needed = 2 * size + WAL_RESERVE_BYTES  # a member keeps its database while it receives or defragments another copy
     volume = None if observed.ephemeral else requested_bytes(observed)

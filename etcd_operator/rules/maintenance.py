@@ -10,15 +10,21 @@ from common.control.plan import Plan, Reason
 from common.kube.quantity import to_bytes
 from common.snapshot.schedule import is_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
-from etcd_operator.objects.flags import etcd_env
+from etcd_operator.objects.quota import ETCD_QUOTA_BYTES
 from etcd_operator.observation.calls import Compact, Defragment, Disarm
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm, Member
 from etcd_operator.observation.state import DISARM_ATTEMPT, RECLAIM_ATTEMPT
 from etcd_operator.rules.scaling import transfer_leadership
 from etcd_operator.rules.state import save_state_after, save_state_before
+from etcd_operator.rules.volume_space import (
+    default_quota,
+    has_room_to_defragment,
+    quota_in_effect,
+    size_field,
+    warn_quota_exceeds_volume,
+)
 
-DEFAULT_QUOTA_BYTES = 2 << 30
 QUOTA_MARGIN_BYTES = 16 << 20
 """This far below the quota no single request can raise the alarm: by default etcd accepts at most 1.5 MiB."""
 DEFRAGMENT_INTERVAL_SECONDS = 3600.0
@@ -59,7 +65,9 @@ def reclaim_space(observed: Observation) -> Plan | None:
     full = [
         m
         for m in observed.members
-        if m.alive and observed.notes.defragmented.get(m.pod, 0.0) < observed.notes.space_since
+        if m.alive
+        and has_room_to_defragment(observed, m)
+        and observed.notes.defragmented.get(m.pod, 0.0) < observed.notes.space_since
     ]
     if full:
         return _defragment_next(observed, full, "MakingRoom", "Quota exceeded")
@@ -81,16 +89,7 @@ def _is_below_quota(observed: Observation, alarms: list[Alarm]) -> bool:
         return False
     requested = observed.spec.etcd.max_request
     slack = QUOTA_MARGIN_BYTES if requested is None else max(QUOTA_MARGIN_BYTES, 2 * to_bytes(requested))
-    return 0 < max(m.db_size for m in observed.members) < _quota_bytes(observed) - slack
-
-
-def _quota_bytes(observed: Observation) -> int:
-    """Return the backend quota, or 0 if it is unknown."""
-    given = etcd_env(observed.spec.pod_template).get("ETCD_QUOTA_BACKEND_BYTES")
-    if given is not None:
-        return int(given) if given.isdecimal() and given.isascii() else 0
-    requested = observed.spec.etcd.quota_backend
-    return DEFAULT_QUOTA_BYTES if requested is None else to_bytes(requested)
+    return 0 < max(m.db_size for m in observed.members) < quota_in_effect(observed) - slack
 
 
 def warn_no_space(observed: Observation) -> Reason | None:
@@ -98,6 +97,13 @@ def warn_no_space(observed: Observation) -> Reason | None:
     if not any(a.name == NOSPACE for a in observed.alarms):
         return None
     what = "Raise spec.etcd.quotaBackend or delete keys"
+    if (small := warn_quota_exceeds_volume(observed)) is not None:
+        what = f"{small.message}. Otherwise delete keys"
+    elif (
+        observed.spec.etcd.quota_backend is None
+        and quota_in_effect(observed) == default_quota(observed) < ETCD_QUOTA_BYTES
+    ):
+        what = f"Delete keys, or increase {size_field(observed)}, which the quota follows"
     if not observed.spec.maintenance.heal_no_space:
         clear = "then clear the alarm (etcdctl alarm disarm)"
         return Reason("NoSpace", f"The backend quota is exceeded and maintenance.healNoSpace is off. {what}, {clear}")
@@ -143,7 +149,8 @@ def defragment(observed: Observation) -> Plan | None:
         return None
     if not all(p.ready and not p.terminating for p in observed.pods) or observed.leader is None:
         return None
-    due = [m for m in observed.members if _is_fragmented(observed, m) or _is_scheduled(observed, m)]
+    roomy = [m for m in observed.members if has_room_to_defragment(observed, m)]
+    due = [m for m in roomy if _is_fragmented(observed, m) or _is_scheduled(observed, m)]
     return _defragment_next(observed, due, "Defragmenting", "") if due else None
 
 

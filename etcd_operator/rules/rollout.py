@@ -11,6 +11,8 @@ from etcd_operator.observation.members import Member, ObservedPod
 from etcd_operator.rules.bootstrap import delete_pod
 from etcd_operator.rules.scaling import is_caught_up, transfer_leadership, was_added
 from etcd_operator.rules.tls_switch import ENABLING_TLS, describe_stage
+from etcd_operator.rules.upgrade import target_release
+from etcd_operator.rules.upgrade_checks import changes_tls
 
 FAILING_POD_TIMEOUT_SECONDS = 15.0
 """The pod age from which a reported problem no longer counts as a transient startup error."""
@@ -83,7 +85,7 @@ def rolling_restart(observed: Observation) -> Plan | None:
             f"Not restarting {join_names(pinned)}: the PVC is being deleted, and only the pod keeps it alive. The "
             "AtRisk condition says how to keep the data",
         )
-    if not pairs:
+    if not pairs or (target_release(observed).imminent and not changes_tls(observed)):
         return None
     pod, member = max(pairs, key=lambda pair: (not pair[0].ready, not pair[1].leader, pair[1].ordinal))
     if observed.must_transfer_leadership(member):

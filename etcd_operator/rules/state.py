@@ -22,6 +22,7 @@ from etcd_operator.observation.state import (
 from etcd_operator.observation.v2_log import last_v2_entry
 from etcd_operator.rules.quorum import quorum_is_lost
 from etcd_operator.rules.restore_progress import next_recovery_state, recovery_replicas
+from etcd_operator.rules.volume_space import default_quota
 
 UNKNOWN_MEMBER_ID = 0
 """Marks a volume with unknown contents, on which no member may start."""
@@ -30,7 +31,12 @@ UNKNOWN_MEMBER_ID = 0
 def next_record(observed: Observation) -> ClusterRecord:
     """Return the record that this reconcile persists."""
     recovery = next_recovery_state(observed, quorum_lost=quorum_is_lost(observed))
-    return msgspec.structs.replace(_membership_record(observed), recovery=recovery, importing=observed.import_state)
+    return msgspec.structs.replace(
+        _membership_record(observed),
+        recovery=recovery,
+        importing=observed.import_state,
+        default_quota=default_quota(observed),
+    )
 
 
 def next_record_with_release(observed: Observation) -> ClusterRecord:

@@ -25,7 +25,7 @@ from etcd_operator.rules.import_status import ignored_import_fields, import_stat
 from etcd_operator.rules.restore_report import recovery_status
 from etcd_operator.rules.tls import handshake_failure
 from etcd_operator.rules.tls_switch import ignored_tls_change, plaintext_risks
-from etcd_operator.rules.volume_space import warn_volume_full
+from etcd_operator.rules.volume_space import warn_quota_exceeds_volume, warn_volume_full
 
 NEWEST_KNOWN_MINOR = (3, 7)
 _FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})
@@ -164,6 +164,8 @@ def _risks(observed: Observation) -> list[tuple[str, str]]:
     if (terminating := terminating_pvcs_condition(_endangered_pvcs(observed))) is not None:
         risks.append((terminating.reason, terminating.message))
     risks += plaintext_risks(observed)
+    if (small := warn_quota_exceeds_volume(observed)) is not None:
+        risks.append((small.code, small.message))
     if observed.ephemeral:
         message = "Data in emptyDirs is lost when a majority of the pods is deleted at once; use persistent volumes"
         risks.append(("EphemeralStorage", message))

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Apply, Plan, Reason
 from etcd_operator.api.versions import MinorVersion, Version, known_release, parse_version, version_change_blocker
-from etcd_operator.objects.names import image_for_version
+from etcd_operator.objects.names import RELEASE_ANNOTATION, image_for_version
 from etcd_operator.observation.calls import CancelDowngrade, EnableDowngrade, TurnLog
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules import upgrade_checks
@@ -31,6 +32,8 @@ class TargetRelease(Struct, frozen=True, kw_only=True):
     """Why this is not the desired version."""
     prerequisite: Prerequisite | None = None
     """The action that must come first, once nothing more urgent is left."""
+    imminent: bool = False
+    """True if only a short step precedes the version change, whose rollout then also applies any other edit."""
 
 
 def target_release(observed: Observation) -> TargetRelease:
@@ -76,9 +79,19 @@ def _current_release(observed: Observation, target: TargetRelease) -> TargetRele
         return TargetRelease(version=newest, image=image_for_version(observed.spec, newest), why=message)
     if observed.template_release is not None:
         return TargetRelease(version=observed.template_release[0], image=observed.template_release[1])
-    if observed.stateful_set is not None or not runs:
+    if observed.stateful_set is not None:
         return None
-    return TargetRelease(version=min(runs), image=image_for_version(observed.spec, min(runs)))
+    if runs:
+        return TargetRelease(version=min(runs), image=image_for_version(observed.spec, min(runs)))
+    text, _, image = observed.meta.annotations.get(RELEASE_ANNOTATION, "").partition(" ")
+    last = parse_version(text)
+    return None if last is None or not image or observed.is_new else TargetRelease(version=last, image=image)
+
+
+def release_annotation(observed: Observation) -> dict[str, str]:
+    """Return the copy of the deployed release that the resource carries once the cluster has formed."""
+    release = observed.template_release
+    return {RELEASE_ANNOTATION: f"{release[0]} {release[1]}"} if release is not None and observed.bootstrapped else {}
 
 
 def _newer_running_version(observed: Observation, desired: Version) -> Version | None:
@@ -125,7 +138,9 @@ def _plan_downgrade(
     if cluster_minor is not None and cluster_minor <= desired.line:
         newer = sorted(m.pod for m in observed.members if m.storage is not None and m.storage.line > desired.line)
         if newer:
-            return _blocked(current, "Downgrading", f"Waiting for {', '.join(newer)} to convert its data for {desired}")
+            return _imminent(
+                current, "Downgrading", f"Waiting for {', '.join(newer)} to convert its data for {desired}"
+            )
         return _with_change_message(target, current)
     blocker = version_change_blocker(newest, newest, desired)
     if not blocker and observed.ephemeral:
@@ -133,28 +148,30 @@ def _plan_downgrade(
     if blocker:
         return _blocked(current, UPGRADE_REFUSED, f"spec.version: {blocker}")
     if observed.protocol.downgrade_to is not None:
-        return _blocked(current, "Downgrading", f"Waiting for cluster version {desired.major}.{desired.minor}")
+        return _imminent(current, "Downgrading", f"Waiting for cluster version {desired.major}.{desired.minor}")
     ready = _await_readiness(observed, current, target)
     if ready is not None:
         return ready
     begins = f"Starting downgrade from {current.version} to {desired}{upgrade_checks.no_snapshot_warning(observed)}"
-    return _blocked(current, "Downgrading", begins, EnableDowngrade(*desired.line))
+    return _imminent(current, "Downgrading", begins, EnableDowngrade(*desired.line))
 
 
 def _await_readiness(observed: Observation, current: TargetRelease, target: TargetRelease) -> TargetRelease | None:
     oldest = min(observed.versions(), default=current.version)
-    if blocker := upgrade_checks.health_blocker(observed) or upgrade_checks.empty_keyspace_blocker(
-        observed, oldest, target.version
-    ):
+    until = upgrade_checks.required_raft_index(observed, oldest, target.version)
+    # The log is advanced by the snapshot count in the spec, which outdated pods may not have.
+    blocker = upgrade_checks.health_blocker(observed, allow_outdated=not (until or observed.template_too_old))
+    if blocker := blocker or upgrade_checks.empty_keyspace_blocker(observed, oldest, target.version):
         return _blocked(current, "UpgradeWaits", f"Waiting to move to {target.version}: {blocker}")
-    if until := upgrade_checks.required_raft_index(observed, oldest, target.version):
+    if until:
         message = f"Waiting to move to {target.version}: advancing the raft log past its v2 API requests"
         return _blocked(current, "UpgradeWaits", message, TurnLog(until))
     missing = upgrade_checks.await_pre_upgrade_snapshot(observed, target.version)
     if missing is None:
         return None
     job = None if missing.job is None else Apply(missing.job)
-    return _blocked(current, "UpgradeWaits", f"Waiting to move to {target.version}: {missing.why}", job)
+    waiting = _blocked(current, "UpgradeWaits", f"Waiting to move to {target.version}: {missing.why}", job)
+    return replace(waiting, imminent=not upgrade_checks.pre_upgrade_snapshot_failed(observed, target.version))
 
 
 def _downgrade_to_cancel(observed: Observation, current: MinorVersion, desired: MinorVersion) -> MinorVersion | None:
@@ -180,6 +197,10 @@ def _blocked(current: TargetRelease, code: str, message: str, first: Prerequisit
         blocked_by=Reason(code, message),
         prerequisite=first,
     )
+
+
+def _imminent(current: TargetRelease, code: str, message: str, first: Prerequisite | None = None) -> TargetRelease:
+    return replace(_blocked(current, code, message, first), imminent=True)
 
 
 def _with_change_message(target: TargetRelease, current: TargetRelease, note: str = "") -> TargetRelease:

@@ -22,9 +22,11 @@ from etcd_operator.rules.scaling import is_caught_up
 _V2_API_VARIABLES = ("ETCD_ENABLE_V2", "ETCD_EXPERIMENTAL_ENABLE_V2V3")
 
 
-def health_blocker(observed: Observation) -> str:
+def health_blocker(observed: Observation, *, allow_outdated: bool = False) -> str:
     """Return why the cluster is not healthy enough to mix minor versions, or "". See etcd,
     "Upgrading etcd clusters".
+
+    With `allow_outdated`, pods may leave their restart to the version change, unless it is a step of a TLS change.
     """
     down = [m.pod or m.url for m in observed.members if not m.alive]
     if down or observed.leader is None:
@@ -35,7 +37,8 @@ def health_blocker(observed: Observation) -> str:
     behind = [m.pod for m in observed.members if not is_caught_up(observed, m)]
     if behind:
         return f"{join_names(behind)} has not caught up"
-    unready = [p.name for p in observed.pods if not p.ready or p.outdated]
+    may_wait = allow_outdated and not changes_tls(observed)
+    unready = [p.name for p in observed.pods if not p.ready or (p.outdated and not may_wait)]
     if unready:
         return f"{join_names(unready)} is not ready{observed.pod_problems}"
     if observed.stateful_set is not None and not observed.stateful_set.settled:
@@ -43,6 +46,11 @@ def health_blocker(observed: Observation) -> str:
     if observed.alarms:
         return f"alarm {join_names({a.name for a in observed.alarms})} is active"
     return _version_disagreement(observed)
+
+
+def changes_tls(observed: Observation) -> bool:
+    """Whether TLS is being turned on or the CA is being rotated."""
+    return observed.tls.config.switch is not None or observed.tls.rotating
 
 
 def _version_disagreement(observed: Observation) -> str:
@@ -116,13 +124,23 @@ def await_pre_upgrade_snapshot(observed: Observation, desired: Version) -> Pendi
     """
     if default_destination(observed.spec.snapshots) is None:
         return None
-    before = f"{observed.key.name}-before-{desired.major}-{desired.minor}"
     return require_snapshot(
         observed.snapshots,
         observed.now,
-        lambda attempt: job_name(before, f"{observed.meta.generation}-{attempt}"),
+        lambda attempt: _snapshot_job_name(observed, desired, attempt),
         lambda name: snapshot_job(observed, name),
     )
+
+
+def pre_upgrade_snapshot_failed(observed: Observation, desired: Version) -> bool:
+    """Whether the first attempt has failed, after which the wait may be long."""
+    run = observed.snapshots.run(_snapshot_job_name(observed, desired, 1))
+    return run is not None and not run.running and not run.succeeded
+
+
+def _snapshot_job_name(observed: Observation, desired: Version, attempt: int) -> str:
+    before = f"{observed.key.name}-before-{desired.major}-{desired.minor}"
+    return job_name(before, f"{observed.meta.generation}-{attempt}")
 
 
 def no_snapshot_warning(observed: Observation) -> str:

@@ -1,16 +1,112 @@
-"""Reports volumes that are full. Their data is intact, so no rule deletes one.
+"""Keeps a database within its volume, and reports volumes that are full or too small.
 
 On a full volume, etcd exits with "failed to commit tx" and "no space left on device", and does so again at every start
-until there is space.
+until there is space. The data is intact, so no rule deletes such a volume.
 """
 
 from __future__ import annotations
 
 from common.control.outcome import join_names
 from common.control.plan import Reason
+from common.kube.quantity import QuantityError
 from etcd_operator.api import v1
+from etcd_operator.objects import quota
+from etcd_operator.objects.cluster import pvc_size, pvc_spec
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
+from etcd_operator.rules.restore_progress import restored_size
+
+MAX_QUOTA_USE = 0.8
+"""The share of the quota that restored or imported data may take."""
+
+
+def default_quota(observed: Observation) -> int:
+    """Return the quota in bytes that applies unless the user sets one, or 0 for etcd's default.
+
+    Only a cluster that was created on small volumes has one. It never shrinks, and it covers restored data, which would
+    otherwise be read-only. An imported cluster has none: a new member with a lower quota than the source's would raise
+    NOSPACE for all of them.
+    """
+    if observed.stateful_set is None and _holds_no_data(observed):
+        size = _desired_bytes(observed)
+        derived = quota.quota_for_volume(size) if size and observed.spec.import_from is None else 0
+        return derived if derived < quota.ETCD_QUOTA_BYTES else 0
+    holders = (observed.record, observed.stateful_set, *observed.claims)
+    before = max((holder.default_quota for holder in holders if holder is not None), default=0)
+    if not before:
+        return 0
+    size, restoring = volume_bytes(observed), observed.recovery_state.restoring
+    restored = 0 if restoring is None else int(restored_size(restoring.chosen) / MAX_QUOTA_USE)
+    fitting = quota.quota_for_volume(size) if size else quota.ETCD_QUOTA_BYTES
+    return min(max(before, fitting, restored), quota.ETCD_QUOTA_BYTES)
+
+
+def _holds_no_data(observed: Observation) -> bool:
+    unused = observed.is_new or (observed.never_had_volumes and observed.recovery_state.restoring is None)
+    return unused and not any(pod.address for pod in observed.pods)
+
+
+def volume_bytes(observed: Observation) -> int:
+    """Return the size of the smallest volume, which is the old one until an expansion has ended; 0 if unlimited."""
+    sizes = [] if observed.ephemeral else [pvc.least for pvc in observed.claims if not pvc.terminating]
+    return min(filter(None, sizes), default=0) or _desired_bytes(observed)
+
+
+def _desired_bytes(observed: Observation) -> int:
+    if observed.ephemeral:
+        return quota.empty_dir_limit(observed.spec)
+    try:
+        return pvc_size(pvc_spec(observed.spec.storage)) or 0
+    except QuantityError:
+        return 0  # a validation rejects the size
+
+
+def quota_in_effect(observed: Observation) -> int:
+    """Return the backend quota in bytes, or 0 if it is unknown."""
+    return quota.quota_bytes(observed.spec, default_quota(observed))
+
+
+def warn_quota_exceeds_volume(observed: Observation) -> Reason | None:
+    """Report a quota that lets the volumes fill up before etcd rejects writes."""
+    size, limit = volume_bytes(observed), quota_in_effect(observed)
+    needed = quota.volume_for_quota(observed.spec, default_quota(observed), limit)
+    if not size or not limit or size >= needed:
+        return None
+    remedy = f"Increase {size_field(observed)} to {-(-needed // quota.MEBIBYTE)}Mi"
+    if (fitting := _fitting_quota(observed, size)) is not None:
+        field = "spec.etcd.quotaBackend" if observed.key.kind == v1.KIND.key else "ETCD_QUOTA_BACKEND_BYTES"
+        remedy += f", or set {field} to {_mebibytes(fitting) if observed.key.kind == v1.KIND.key else fitting}"
+    message = (
+        f"Volumes of {_mebibytes(size)} can fill up before the database reaches its quota of {_mebibytes(limit)}, "
+        f"because the WAL and defragmentation need space too. {remedy}"
+    )
+    if skipped := [m.pod for m in observed.own_members if not has_room_to_defragment(observed, m)]:
+        message += f". There is no room to defragment {join_names(skipped)}"
+    return Reason("QuotaExceedsVolume", message)
+
+
+def _fitting_quota(observed: Observation, size: int) -> int | None:
+    """Return a quota that fits the volumes and holds the data, if there is one."""
+    fitting = quota.quota_for_volume(size)
+    needed = quota.volume_for_quota(observed.spec, default_quota(observed), fitting)
+    holds_data = all(m.db_size <= fitting * MAX_QUOTA_USE for m in observed.members)
+    return fitting if needed <= size and holds_data and observed.recovery_state.restoring is None else None
+
+
+def has_room_to_defragment(observed: Observation, member: Member) -> bool:
+    """Whether a copy of the data in use fits next to the database and the WAL.
+
+    A member that already has more than its PVC's size is on storage that does not enforce it.
+    """
+    pvc = None if observed.ephemeral else observed.pvc_of(member.pod)
+    size = volume_bytes(observed) if pvc is None else pvc.capacity or pvc.requested
+    if not size or member.db_size + quota.WAL_FILE_BYTES > size:
+        return True
+    return member.db_size + member.db_size_in_use + quota.MIN_WAL_BYTES <= quota.usable_bytes(size)
+
+
+def _mebibytes(size: int) -> str:
+    return f"{size // quota.MEBIBYTE}Mi"
 
 
 def is_out_of_space(observed: Observation, member: Member) -> bool:

@@ -30,7 +30,8 @@ OPAQUE_FIELDS = _names("endpointParams headers httpHeaders options params volume
 """Maps and lists that carry credentials under any name."""
 
 ANNOTATIONS = re.compile(
-    r"triad\.dev/(assigned-uids|default-memory|drained|es-tls|etcd-(image|tls|trust|version)|inherited|inventory"
+    r"triad\.dev/(assigned-uids|default-memory|drained|es-tls|inherited|inventory"
+    r"|etcd-(default-quota|image|release|tls|trust|version)"
     r"|not-(after|before)|original-image|partition-before-pause|pod-defaults|restart[a-z-]*|retained|rotation|run"
     r"|running-versions|skip-rules|trust-revision|version|when-scaled-down)"
     r"|kubectl\.kubernetes\.io/(default-container|restartedAt)|(pv|volume|volume\.beta)\.kubernetes\.io/[a-z-]+"

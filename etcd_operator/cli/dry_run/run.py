@@ -20,6 +20,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.rules.upgrade import target_release
 from etcd_operator.rules.upgrade_checks import await_pre_upgrade_snapshot
+from etcd_operator.rules.volume_space import warn_quota_exceeds_volume
 
 MAX_RECONCILES = 300  # seven members on emptyDirs that are replaced three times need about 120
 _INCIDENTAL_REASONS = frozenset({"TidyingUp", "TidyingFailed", "ForeignMember"})
@@ -47,6 +48,8 @@ def dry_run(observed: Observation, templates: Templates) -> Forecast:
         effects.notes.append(f"The cluster is not healthy: {temporary.message}.")
     if model.observed.tls.rotating:
         effects.notes.append(SECOND_ROLLOUT)
+    if (small := warn_quota_exceeds_volume(model.observed)) is not None:
+        effects.notes.append(f"{small.message}.")
     effects.notes += [f"{c.message}." for c in final.conditions if c.type == "FieldsNotActedOn"]
     return replace(effects.forecast(), blocked=blocked)
 
@@ -77,7 +80,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
 
 
 def _is_postponed(action: Action, observed: Observation) -> bool:
-    """Whether `act` refuses a call. A template that was just applied thus rolls out before a downgrade begins."""
+    """Whether `act` refuses a call."""
     unchecked = TlsCall | TlsSwitchCall | calls.SetSecretOwner | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
 

@@ -96,7 +96,7 @@ def test_users_roles_and_passwords_follow_the_spec(etcd: Etcd) -> None:
         "users": [{"name": "app", "passwordSecret": {"name": "app"}, "roles": ["app"]}, {"name": "seer"}],
         "roles": [role],
     }
-    etcd.create(size=3, version="3.6.16", storage={"size": "256Mi"}, tls={"mode": "Own"}, auth=auth)
+    etcd.create(size=3, version="3.6.16", storage={"size": "1Gi"}, tls={"mode": "Own"}, auth=auth)
     settled(etcd)
 
     with User(etcd) as app:
@@ -156,7 +156,7 @@ def test_users_roles_and_passwords_follow_the_spec(etcd: Etcd) -> None:
 def test_operator_logs_in_and_follows_the_root_password(etcd: Etcd, bucket: Bucket) -> None:
     put_password(etcd, "root", FIRST)
     auth = {"rootPasswordSecret": {"name": "root"}, "passwordLogin": True}
-    etcd.create(size=3, version="3.6.16", storage={"size": "256Mi"}, auth=auth, snapshots=schedules(bucket))
+    etcd.create(size=3, version="3.6.16", storage={"size": "1Gi"}, auth=auth, snapshots=schedules(bucket))
     settled(etcd)
     anybody = Etcdctl(f"http://{etcd.address()}:2379")
     first, second = (replace(anybody, user=f"root:{password}") for password in (FIRST, SECOND))
@@ -188,7 +188,7 @@ def test_quorum_is_rebuilt_although_nobody_can_log_in(etcd: Etcd, operator: Inst
     etcd.create(
         size=3,
         version="3.6.16",
-        storage={"size": "256Mi"},
+        storage={"size": "1Gi"},
         auth={"rootPasswordSecret": {"name": "root"}, "passwordLogin": True},
     )
     settled(etcd)

@@ -9,7 +9,7 @@ from tests.e2e.etcd.conftest import Etcd, LocalOperator
 from tests.e2e.installed import Installed
 
 OLD, NEW = "3.5.35", "3.6.16"
-STORAGE = {"size": "256Mi"}
+STORAGE = {"size": "1Gi"}
 
 
 def test_cluster_scales_up_and_down_under_load(etcd: Etcd) -> None:

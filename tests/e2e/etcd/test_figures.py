@@ -21,7 +21,7 @@ from tests.e2e.etcd.unmanaged_cluster import unmanaged_manifests
 from tests.support.clients.load import Load, Mix
 
 OLD, NEW = "3.5.35", "3.6.16"
-STORAGE = {"size": "256Mi"}
+STORAGE = {"size": "1Gi"}
 ROUNDS = 3
 READY_WITHIN = 120  # seconds
 FAILED = 0.001

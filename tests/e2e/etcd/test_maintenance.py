@@ -14,7 +14,7 @@ from tests.e2e.etcd.conftest import Etcd
 from tests.support.clients.connection import PROPOSAL_DROPPED
 
 VERSION = "3.6.16"
-STORAGE = {"size": "256Mi"}
+STORAGE = {"size": "8Gi"}
 OFF = {"mode": "Off"}
 MIB = 1 << 20
 AWAY = ("UNAVAILABLE", "DEADLINE_EXCEEDED")  # the errors that a member returns while it defragments
@@ -81,17 +81,17 @@ def test_volumes_expand_under_load_and_new_members_get_the_new_size(etcd: Etcd) 
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF)
     pods = {p["metadata"]["uid"] for p in etcd.pods().values()}
     with etcd.clients():
-        etcd.edit(storage={"size": "512Mi"})
+        etcd.edit(storage={"size": "16Gi"})
 
         def grown() -> bool:
             made = etcd.cluster.get("apps/v1", "StatefulSet", etcd.namespace, "db")
             if made is None:
                 return False
             (template,) = made["spec"]["volumeClaimTemplates"]
-            return bool(template["spec"]["resources"]["requests"]["storage"] == "512Mi")
+            return bool(template["spec"]["resources"]["requests"]["storage"] == "16Gi")
 
         etcd.settle(3, grown)
-        assert {c["status"]["capacity"]["storage"] for c in claims(etcd)} == {"512Mi"}
+        assert {c["status"]["capacity"]["storage"] for c in claims(etcd)} == {"16Gi"}
         assert {p["metadata"]["uid"] for p in etcd.pods().values()} == pods, "pods were recreated"
         owners = {o["uid"] for p in etcd.pods().values() for o in p["metadata"]["ownerReferences"]}
         made = etcd.cluster.get("apps/v1", "StatefulSet", etcd.namespace, "db")
@@ -99,7 +99,7 @@ def test_volumes_expand_under_load_and_new_members_get_the_new_size(etcd: Etcd) 
         assert owners == {made["metadata"]["uid"]}, "pods were not adopted"
         etcd.edit(size=5)
         etcd.settle(5)
-    assert {c["spec"]["resources"]["requests"]["storage"] for c in claims(etcd)} == {"512Mi"}
+    assert {c["spec"]["resources"]["requests"]["storage"] for c in claims(etcd)} == {"16Gi"}
     assert pods <= {p["metadata"]["uid"] for p in etcd.pods().values()}
 
 
@@ -117,14 +117,14 @@ def test_storage_class_without_expansion_is_reported(etcd: Etcd) -> None:
     }
     etcd.cluster.apply(rigid)
     try:
-        etcd.create(size=1, version=VERSION, storage={"size": "256Mi", "storageClassName": name}, tls=OFF)
-        etcd.edit(storage={"size": "512Mi"})
+        etcd.create(size=1, version=VERSION, storage={"size": "8Gi", "storageClassName": name}, tls=OFF)
+        etcd.edit(storage={"size": "16Gi"})
 
         def reported() -> State:
             degraded = etcd.condition("Degraded")
             return State(degraded.get("reason") == "VolumesCannotGrow", str(degraded))
 
         eventually(reported, 90)
-        assert {c["spec"]["resources"]["requests"]["storage"] for c in claims(etcd)} == {"256Mi"}
+        assert {c["spec"]["resources"]["requests"]["storage"] for c in claims(etcd)} == {"8Gi"}
     finally:
         etcd.cluster.delete("storage.k8s.io/v1", "StorageClass", None, name)

@@ -9,7 +9,7 @@ from tests.e2e.etcd import members
 from tests.e2e.etcd.conftest import Etcd
 
 VERSION = "3.6.16"
-STORAGE = {"size": "256Mi"}
+STORAGE = {"size": "1Gi"}
 OFF = {"mode": "Off"}
 
 

@@ -20,7 +20,7 @@ from tests.e2e.installed import Installed
 
 VERSION = "3.6.16"
 OLD, WHOLE = "3.1.16", ("svc", "svc.cluster.local")  # legacy members addressed each other by fully qualified names
-STORAGE = {"size": "256Mi"}
+STORAGE = {"size": "1Gi"}
 CLIENT = "db-client-tls"
 LEAVES = ("db-peer-tls", "db-server-tls", CLIENT)
 

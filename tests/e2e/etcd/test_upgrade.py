@@ -16,7 +16,7 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 
-STORAGE = {"size": "256Mi"}
+STORAGE = {"size": "1Gi"}
 UPGRADE_PATH = ("3.4.23", "3.5.35", "3.6.16", "3.7.3")
 OLD, NEW, MISSING = "3.5.35", "3.6.16", "3.6.99"
 LONGEST_GAP = 10.0  # seconds, over fifteen restarts; test_figures.py has a stricter limit for three

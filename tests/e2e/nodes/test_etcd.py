@@ -61,7 +61,7 @@ def etcd(cluster: Cluster, namespace: str) -> EtcdMembers:
 @pytest.fixture(scope="module")
 def scenarios(cluster: Cluster, workers: Workers, etcd: EtcdMembers) -> Iterator[Scenarios]:
     with installed(cluster, "etcd") as operator:
-        etcd.create(size=SIZE, version="3.6.16", storage={"size": "256Mi"}, tls={})
+        etcd.create(size=SIZE, version="3.6.16", storage={"size": "1Gi"}, tls={})
         scenarios = Scenarios(workers, operator, etcd)
         assert set(scenarios.members_by_worker()) == set(workers.names())
         yield scenarios

@@ -218,6 +218,6 @@ def test_completed_or_late_import_leaves_the_cluster_to_the_usual_rules():
     done = replace(late, import_state=ImportState(stage="Completed"))
     assert next_actions(late) == next_actions(done) == ["AddLearner db-3"]
     assert status(done)["phase"] == "Completed"
-    assert analyze(done).annotations == {"triad.dev/etcd-import": 'default/db {"stage":"Completed"}'}
-    assert not analyze(late).annotations
+    assert analyze(done).annotations["triad.dev/etcd-import"] == 'default/db {"stage":"Completed"}'
+    assert "triad.dev/etcd-import" not in analyze(late).annotations
     assert "only to a new cluster" in next(c.message for c in analyze(late).conditions if c.type == "FieldsNotActedOn")

@@ -48,7 +48,7 @@ def test_first_upgrade_event_says_that_no_snapshot_was_taken() -> None:
         ({"down": "b"}, "db-1 is not responding"),
         ({"behind": "c"}, "db-2 has not caught up"),
         ({"unready": "c"}, "db-2 is not ready"),
-        ({"outdated": "c"}, "db-2 is not ready"),
+        ({"outdated": "c", "unready": "c"}, "db-2 is not ready"),
         ({"learner": "c"}, "db-2 is still joining"),
         ({"size": 5}, "scaling is in progress"),
         ({"runs": {"b": "3.5.30"}}, "the members run 3.5.30 and 3.5.35"),

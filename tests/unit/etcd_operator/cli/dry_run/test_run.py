@@ -99,12 +99,20 @@ def test_skipped_minor_is_blocked_but_the_rest_of_the_edit_rolls_out():
     assert {restart.why.split(";")[0] for restart in forecast.restarts} == {"The pod template changes"}
 
 
-def test_upgrade_waits_for_a_snapshot_while_the_template_rolls_out():
+def test_upgrade_that_waits_for_a_snapshot_also_applies_the_template():
     before = cluster(snapshots=SCHEDULES)
     alone = edited(before, version="3.7.3")
     assert (restarts(alone), alone.restarts[0].why, alone.blocked) == ("210", "etcd 3.6.16 to 3.7.3", None)
     assert "snapshot" in alone.notes[0]
-    assert restarts(edited(before, version="3.7.3", etcd=DEBUG)) == "210201"
+    assert restarts(edited(before, version="3.7.3", etcd=DEBUG)) == "210"
+
+
+def test_downgrade_also_applies_the_template():
+    assert restarts(edited(cluster(), version="3.5.35", etcd=DEBUG)) == "210"
+
+
+def test_quota_that_does_not_fit_the_volumes_is_noted():
+    assert "can fill up" in edited(cluster(), etcd={"quotaBackend": "6Gi"}).notes[-1]
 
 
 def test_immutable_fields_are_reported_and_restart_nothing():

@@ -183,6 +183,9 @@ def _revision_bump(observed: Observation, selected: SelectedSnapshot) -> int | N
 
 def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
     """Wait until all members have stopped, so that none accepts writes or runs on old data during the restore."""
+    in_place = active.safety is not None and not observed.ephemeral
+    if in_place and not can_restore_without(stuck_pods(observed), observed.record, len(active.members)):
+        return _postpone(observed, active)
     if not members_stopped(observed) or not observed.restores.stopped:
         who = join_names([p.name for p in observed.pods]) or "all members"
         return wait("Stopping", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
@@ -190,6 +193,17 @@ def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
     state = msgspec.structs.replace(observed.recovery_state, restoring=going, last_id=active.id)
     message = f"All members have stopped; starting them from {describe_selection(active.chosen)}"
     return _save_state(observed, (state, message), ConfirmStopped(active.id), restarted=active)
+
+
+def _postpone(observed: Observation, active: ActiveRestore) -> Plan:
+    """Start the members again on their data, which is unchanged. The restore begins anew when enough pods can stop.
+
+    A dead node shows only when its pod fails to terminate, and releasing that pod may need manual action.
+    """
+    problem = f"{join_names(stuck_pods(observed))} cannot stop{observed.pod_problems}"
+    message = f"{active.asked_by}: postponing the restore and starting the other members again, because {problem}"
+    plan = _save_state(observed, (msgspec.structs.replace(observed.recovery_state, restoring=None), message))
+    return msgspec.structs.replace(plan, reasons=(Reason(active.stage, message),))
 
 
 def _await_start(observed: Observation, active: ActiveRestore) -> Plan:

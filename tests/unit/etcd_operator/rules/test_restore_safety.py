@@ -121,6 +121,18 @@ def test_restore_continues_only_if_the_stuck_members_cannot_acknowledge_writes(m
     assert bool(unmet_restore_precondition(ConfirmStopped("r1"), observed)) != continues
 
 
+def test_members_start_again_while_a_majority_cannot_stop_and_the_restore_follows_their_release():
+    active = written_by(analyze(asked(cluster("abc"), chosen()))).restoring
+    stopping = under_way(cluster("abc", known=False, replicas=0), "Stopping", stopped=True, safety=active.safety)
+    plan = analyze(only_stuck(stopping, "db-1", "db-2"))
+    assert written_by(plan).restoring is None
+    assert "db-1 and db-2 cannot stop" in plan.reasons[0].message
+    postponed = replace(stopping, record=replace(stopping.record, recovery=written_by(plan)))
+    waiting = only_stuck(postponed, "db-1", "db-2")
+    assert (applied(waiting, "StatefulSet")["spec"]["replicas"], confirmations(analyze(waiting))) == (3, [])
+    assert confirmations(analyze(postponed)) == [ConfirmRestore("r1")]
+
+
 def test_restore_needs_a_quorum_of_the_new_size_on_live_nodes():
     record = cluster("abc").record
     assert can_restore_without(["db-0"], record, size=3)

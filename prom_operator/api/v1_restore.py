@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from msgspec import Struct
+from msgspec import Meta, Struct
 
 from common.kube.resource import Resource
 from common.resources.fields import (
@@ -42,6 +42,14 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
             "creation time."
         ),
     ] = None
+    keys: Annotated[
+        list[Annotated[str, Meta(min_length=1, max_length=1024)]],
+        doc("Object keys of the snapshots to restore, one per shard and in that order. Needs destination."),
+    ] = []
+
+    def __post_init__(self) -> None:
+        if self.keys and (self.snapshot_name or self.before):
+            raise ValueError("keys cannot be combined with snapshotName or before; remove one of them")
 
 
 class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -81,6 +89,6 @@ KIND = Kind(
     family="restore",
     one_shot=OneShot(overwrites=lambda restore: str(restore.spec.prometheus_name)),
     doc="A one-time restore of a snapshot in S3 into a new Prometheus.",
-    revision=4,
+    revision=5,
     readiness=Readiness(),
 )

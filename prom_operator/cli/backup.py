@@ -8,7 +8,6 @@ from common.cli.api import Api, Object
 from common.cli.backup.model import JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.backup.places import destination_fields
 from common.cli.errors import CommandError
-from common.control.condition import epoch, timestamp
 from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.resources.decode import decode_spec
@@ -74,15 +73,15 @@ def snapshot_fields(subject: Subject, place: Place) -> Object:
 
 
 def restore_fields(request: RestoreRequest) -> Object:
-    """Select the snapshots by time, as the API does. A restore always creates a Prometheus."""
+    """Select the snapshots that were shown. A restore always creates a Prometheus."""
     spec = _template(request)
     if (reason := volume_blocker(request.target, spec)) is not None:
         raise CommandError(f"{reason.message}.")
     if max(1, spec.shards) != len(request.snapshots):
         raise CommandError(f"The snapshot needs spec.shards: {len(request.snapshots)}. Give such a manifest with -f.")
     destination = destination_fields(request.place.destination, prefix=request.snapshots[0].prefix)
-    before = timestamp(max(epoch(snapshot.time) for snapshot in request.snapshots) + 1)
-    return {"source": {"destination": destination, "before": before}, **_job_fields(request.place)}
+    keys = [snapshot.key for snapshot in request.snapshots]
+    return {"source": {"destination": destination, "keys": keys}, **_job_fields(request.place)}
 
 
 def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:

@@ -34,22 +34,14 @@ def read_snapshots(bucket: Bucket, request: ListRequest) -> list[StoredSnapshot]
 
 
 def restored_together(selected: StoredSnapshot, found: Sequence[StoredSnapshot]) -> list[StoredSnapshot]:
-    """Return what a restore reads for each shard. `found` is in the order of writing, newest first.
-
-    A PrometheusRestore selects only by time, and the shards' Jobs of one run start at slightly different times.
-    """
+    """Return each shard's snapshot that is nearest in time, because the Jobs of one run do not start at once."""
     shards = [
         [s for s in found if s.shard == shard and s.state == COMPLETE]
         for shard in range(1 + max(s.shard or 0 for s in found))
     ]
     if [] in shards:
         raise Failure(SNAPSHOT_MISSING, f"Shard {shards.index([])} has no complete snapshot under {selected.prefix}")
-    until = max(min(shard, key=lambda s: abs(epoch(s.time) - epoch(selected.time))).time for shard in shards)
-    restored = [next(s for s in shard if s.time <= until) for shard in shards]
-    if selected not in restored:
-        other = restored[selected.shard or 0].name
-        raise Failure(SNAPSHOT_MISSING, f"A restore selects by time, and would take {other} instead; select that one")
-    return restored
+    return [min(shard, key=lambda s: (s != selected, abs(epoch(s.time) - epoch(selected.time)))) for shard in shards]
 
 
 def main(arguments: Sequence[str]) -> int:

@@ -66,6 +66,8 @@ def _permanent_failure(observed: RestoreObservation) -> Reason | None:
         return reason
     if len(names.SERVER.stateful_set(name, max(1, template.shards) - 1)) > MAX_NAME_LENGTH:
         return Reason("NameTooLong", f"spec.prometheusName: {name} is too long for its pods' revision label")
+    if len(observed.spec.source.keys) not in (0, shards := max(1, template.shards)):
+        return Reason("InvalidTemplate", f"spec.source.keys: must have one key for each of the {shards} shards")
     if not observed.replicas:
         return Reason("InvalidTemplate", f"spec.template: shards times replicas must not exceed {MAX_VOLUMES}")
     return next((Reason(r.result.reason, r.result.message) for r in observed.runs if r.ended and not r.succeeded), None)

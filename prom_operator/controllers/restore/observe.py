@@ -78,9 +78,8 @@ def resolve_location(spec: PrometheusRestoreSpec, namespace: str, world: World) 
         return _location_of_snapshot(source.snapshot_name, namespace, world)
     if source.destination is None:
         return "Set spec.source.snapshotName or spec.source.destination"
-    return SnapshotLocation(
-        destination=source.destination, prefix=key_prefix(source.destination, namespace, spec.prometheus_name)
-    )
+    prefix = key_prefix(source.destination, namespace, spec.prometheus_name)
+    return SnapshotLocation(destination=source.destination, prefix=prefix, keys=dict(enumerate(source.keys)))
 
 
 def _location_of_snapshot(name: str, namespace: str, world: World) -> SnapshotLocation | str:

@@ -14,10 +14,9 @@ def test_a_shard_that_started_later_belongs_to_the_same_run():
     assert restored_together(found[3], found) == [found[3], found[2]]
 
 
-def test_a_snapshot_that_a_restore_would_not_select_is_refused():
+def test_the_selected_snapshot_is_restored_although_an_earlier_one_finished_later():
     slow, fast = taken(0, "01:00:00"), taken(0, "01:00:30")
-    with pytest.raises(Failure, match="would take 01:00:00 instead"):
-        restored_together(fast, [slow, fast])
+    assert restored_together(fast, [slow, fast]) == [fast]
 
 
 def test_a_missing_shard_is_refused():

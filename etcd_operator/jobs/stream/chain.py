@@ -9,11 +9,13 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from common.snapshot.catalog import MAX_CONCURRENT_READS
 from common.snapshot.failure import OBJECT_MISSING, Failure
 from common.snapshot.s3 import Bucket
-from etcd_operator.jobs.stream.segment import CorruptSegment, Revision, decode_segment, next_digest
+from etcd_operator.jobs.stream.segment import CorruptSegment, Event, Revision, decode_chunks, next_digest
 from etcd_operator.jobs.stream.store import Base, Segment, StreamStore
 from etcd_operator.observation.stream_report import CHAIN_BROKEN
 
 PREFETCH_BYTES = 16 << 20
+CHUNK_BYTES = 4 << 20
+"""A larger segment is read in ranges. One revision can make it as large as the database."""
 MAX_SKIPPED_SEGMENTS = 100
 """How far to look past a gap for a longer segment, from another streamer, that covers it."""
 
@@ -27,21 +29,24 @@ class ChainBroken(Failure):
         self.last_revision = last_revision
 
 
-def read_revisions(store: StreamStore, base: Base, until: int | None = None) -> Iterator[Revision]:
+def read_revisions(
+    store: StreamStore, base: Base, until: int | None = None, *, with_events: bool = True
+) -> Iterator[Revision]:
     """Yield each revision after the base once and in order, up to `until` or else the end of the timeline.
 
+    Without `with_events`, the events are verified and dropped, so that a large revision is never in memory as a whole.
     Raises ChainBroken after the last reachable revision, and Failure if S3 fails.
     """
-    chain = _Chain(base)
+    chain = _Chain(base, with_events)
     failed_at = None
     while until is None or chain.reached < until:
         newest, skipped = chain.reached, 0
-        for segment, download in _prefetch(store.bucket, store.segments(base.timeline, chain.reached)):
+        for segment, chunks in _prefetch(store.bucket, store.segments(base.timeline, chain.reached)):
             newest = segment.last
             skipped = skipped + 1 if segment.first > chain.reached + 1 else 0
             if skipped > MAX_SKIPPED_SEGMENTS:
                 break
-            for revision in () if skipped else chain.extend(segment.key, download):
+            for revision in () if skipped else chain.extend(segment.key, chunks):
                 yield revision
                 if revision.number == until:
                     return
@@ -54,17 +59,16 @@ def read_revisions(store: StreamStore, base: Base, until: int | None = None) -> 
 
 
 class _Chain:
-    def __init__(self, base: Base) -> None:
+    def __init__(self, base: Base, with_events: bool) -> None:
+        self._with_events = with_events
         self.reached, self._digest = base.revision, base.digest
         self.problem = ""
         """Why a segment did not provide the next revision."""
 
-    def extend(self, key: str, download: Future[bytes]) -> Iterator[Revision]:
+    def extend(self, key: str, chunks: Iterable[bytes]) -> Iterator[Revision]:
         try:
-            for revision in decode_segment(download.result()):
-                if revision.number != self.reached + 1:
-                    continue
-                if next_digest(self._digest, revision.events) != revision.digest:
+            for revision, digest in self._successors(chunks):
+                if digest != revision.digest:
                     self.problem = f"{key} belongs to a different history"
                     continue
                 self.reached, self._digest, self.problem = revision.number, revision.digest, ""
@@ -75,13 +79,38 @@ class _Chain:
             if failure.reason != OBJECT_MISSING:
                 raise
 
+    def _successors(self, chunks: Iterable[bytes]) -> Iterator[tuple[Revision, int]]:
+        """Yield each whole revision that has the next number, with the digest that it would give this chain."""
+        events: list[Event] = []
+        begun = digest = 0
+        for part in decode_chunks(chunks, views=not self._with_events):
+            if begun and part.number != begun:
+                break
+            if part.number == self.reached + 1:
+                digest = next_digest(digest if begun else self._digest, part.events)
+                events += part.events if self._with_events else ()
+                if not part.partial:
+                    yield Revision(part.number, events, part.digest, part.observed, part.not_before), digest
+                    events = []
+            part.events.clear()  # frees this block before the next one is read
+            begun = part.number if part.partial else 0
+        if begun:
+            raise CorruptSegment(f"has only a part of revision {begun}")
 
-def _prefetch(bucket: Bucket, segments: Iterable[Segment]) -> Iterator[tuple[Segment, Future[bytes]]]:
-    """Yield each segment with its download, while the next ones are being downloaded."""
-    ahead: deque[tuple[Segment, Future[bytes]]] = deque()
+
+def _prefetch(bucket: Bucket, segments: Iterable[Segment]) -> Iterator[tuple[Segment, Iterator[bytes]]]:
+    """Yield each segment with its contents, while the next small ones are being downloaded."""
+    ahead: deque[tuple[Segment, Iterator[bytes]]] = deque()
     with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
         for segment in segments:
-            ahead.append((segment, readers.submit(bucket.read, segment.key)))
+            if segment.size <= CHUNK_BYTES:
+                ahead.append((segment, map(Future.result, [readers.submit(bucket.read, segment.key)])))
+            else:
+                ahead.append((segment, _ranges(bucket, segment)))
             while len(ahead) > MAX_CONCURRENT_READS or sum(s.size for s, _ in ahead) > PREFETCH_BYTES:
                 yield ahead.popleft()
         yield from ahead
+
+
+def _ranges(bucket: Bucket, segment: Segment) -> Iterator[bytes]:
+    return (bucket.read(segment.key, first, CHUNK_BYTES) for first in range(0, segment.size, CHUNK_BYTES))

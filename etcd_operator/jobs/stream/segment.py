@@ -9,6 +9,7 @@ import hashlib
 import struct
 import zlib
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 
 import msgspec
 from msgspec import Struct
@@ -17,6 +18,8 @@ MAGIC = b"TRIADSEG"
 FORMAT_VERSION = 1
 COMPRESSION_LEVEL = 1  # higher levels cost several times the CPU for a few percent
 SAMPLE_BYTES = 8 << 10
+PIECE_BYTES = 64 << 10
+"""How much is decompressed at once."""
 _HEADER = struct.Struct(">8sHI32s")  # magic, version, length of the body, SHA-256 of the body
 
 
@@ -47,10 +50,18 @@ class Revision(Struct, array_like=True, gc=False):
     not_before: int = 0
     """0 if unknown, as for a revision that was written while no streamer ran."""
     partial: bool = False
-    """The events continue in the next block. `decode_segment` joins the parts."""
+    """The events continue in the next block."""
 
 
-_DECODER = msgspec.msgpack.Decoder(list[Revision])
+class _EventView(Event):
+    kv: memoryview  # type: ignore[assignment]
+
+
+class _RevisionView(Revision):
+    events: list[_EventView]  # type: ignore[assignment]
+
+
+_DECODER, _VIEW_DECODER = msgspec.msgpack.Decoder(list[Revision]), msgspec.msgpack.Decoder(list[_RevisionView])
 
 
 def next_digest(digest: int, events: Iterable[Event]) -> int:
@@ -78,13 +89,7 @@ def verified_blocks(segment: bytes) -> list[memoryview]:
     bodies: list[memoryview] = []
     rest = memoryview(segment)
     while rest or not bodies:
-        if len(rest) < _HEADER.size:
-            raise CorruptSegment("is truncated")
-        magic, version, length, checksum = _HEADER.unpack_from(rest)
-        if magic != MAGIC:
-            raise CorruptSegment("is not a segment")
-        if version != FORMAT_VERSION:
-            raise CorruptSegment(f"has format version {version}, which needs a newer release of triad")
+        length, checksum = _parse_header(bytes(rest[: _HEADER.size]))
         body, rest = rest[_HEADER.size : _HEADER.size + length], rest[_HEADER.size + length :]
         if len(body) != length or hashlib.sha256(body).digest() != checksum:
             raise CorruptSegment("does not match its checksum")
@@ -93,26 +98,62 @@ def verified_blocks(segment: bytes) -> list[memoryview]:
 
 
 def decode_parts(segment: bytes) -> Iterator[Revision]:
-    """Yield the revisions as stored, so that a large one is never in memory as a whole. Raises CorruptSegment."""
-    for body in verified_blocks(segment):
+    """Yield the revisions as stored. Raises CorruptSegment, for a wrong checksum before it yields any."""
+    verified_blocks(segment)
+    yield from decode_chunks([segment])
+
+
+def decode_chunks(chunks: Iterable[bytes], *, views: bool = False) -> Iterator[Revision]:
+    """Yield the revisions as stored, with one block in memory. Raises CorruptSegment at the first corrupt block.
+
+    With `views`, the events point into the block, which saves a copy of a large value.
+    """
+    reader, decoder = _Reader(chunks), _VIEW_DECODER if views else _DECODER
+    while True:
         try:
-            revisions = _DECODER.decode(zlib.decompress(body))
-        except (zlib.error, msgspec.MsgspecError) as error:
+            yield from decoder.decode(_read_block(reader))
+        except msgspec.MsgspecError as error:
             raise CorruptSegment(f"cannot be decoded: {error}") from None
-        yield from revisions
+        if reader.at_end():
+            return
 
 
-def decode_segment(segment: bytes) -> Iterator[Revision]:
-    """Yield whole revisions. Raises CorruptSegment, for a wrong checksum before it yields any."""
-    begun: Revision | None = None
-    for revision in decode_parts(segment):
-        if begun is not None:
-            if revision.number != begun.number:
-                break
-            begun.events += revision.events
-            revision.events = begun.events
-        begun = revision if revision.partial else None
-        if begun is None:
-            yield revision
-    if begun is not None:
-        raise CorruptSegment(f"has only a part of revision {begun.number}")
+class _Reader:
+    def __init__(self, chunks: Iterable[bytes]) -> None:
+        self._chunks, self._rest = iter(chunks), memoryview(b"")
+
+    def at_end(self) -> bool:
+        self._rest = self._rest or memoryview(next(self._chunks, b""))
+        return not self._rest
+
+    def take(self, length: int) -> Iterator[memoryview]:
+        """Yield the next bytes in pieces; fewer if the segment ends."""
+        while length and not self.at_end():
+            piece = self._rest[: min(length, PIECE_BYTES)]
+            self._rest, length = self._rest[len(piece) :], length - len(piece)
+            yield piece
+
+
+def _read_block(reader: _Reader) -> bytearray:
+    length, checksum = _parse_header(b"".join(reader.take(_HEADER.size)))
+    packed, actual, inflater = bytearray(), hashlib.sha256(), zlib.decompressobj()
+    with suppress(zlib.error):  # reported below
+        for piece in reader.take(length):
+            length -= len(piece)
+            actual.update(piece)
+            packed += inflater.decompress(piece)
+    if actual.digest() != checksum or not inflater.eof or length:
+        raise CorruptSegment("does not match its checksum")
+    return packed
+
+
+def _parse_header(header: bytes) -> tuple[int, bytes]:
+    """Return the length and checksum of a block's body."""
+    if len(header) < _HEADER.size:
+        raise CorruptSegment("is truncated")
+    magic, version, length, checksum = _HEADER.unpack(header)
+    if magic != MAGIC:
+        raise CorruptSegment("is not a segment")
+    if version != FORMAT_VERSION:
+        raise CorruptSegment(f"has format version {version}, which needs a newer release of triad")
+    return length, checksum

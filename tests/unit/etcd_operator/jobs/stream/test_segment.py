@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from etcd_operator.jobs.stream.segment import CorruptSegment, Event, Revision, decode_segment, encode_block
+from etcd_operator.jobs.stream.segment import CorruptSegment, Event, Revision, decode_chunks, decode_parts, encode_block
 
 PUT, DELETE = Event(b"put", False, 7, 60), Event(b"delete", True)
 SEGMENT = encode_block([Revision(2, [PUT], 1, 1000, 900)]) + encode_block([Revision(3, [PUT, DELETE], 2, 2000)])
@@ -17,22 +17,24 @@ VERSION_1 = (
 
 
 def test_a_stored_segment_of_version_1_can_be_read() -> None:
-    assert list(decode_segment(bytes.fromhex(VERSION_1))) == [Revision(3, [PUT, DELETE], 2, 2000, 1500)]
+    assert list(decode_parts(bytes.fromhex(VERSION_1))) == [Revision(3, [PUT, DELETE], 2, 2000, 1500)]
 
 
 @given(st.integers(0, len(SEGMENT) - 1), st.integers(1, 255))
 def test_any_changed_byte_is_detected_before_a_revision_is_returned(at: int, flip: int) -> None:
     with pytest.raises(CorruptSegment):
-        next(decode_segment(SEGMENT[:at] + bytes([SEGMENT[at] ^ flip]) + SEGMENT[at + 1 :]))
+        next(decode_parts(SEGMENT[:at] + bytes([SEGMENT[at] ^ flip]) + SEGMENT[at + 1 :]))
 
 
-def test_a_revision_in_several_blocks_is_returned_whole_or_not_at_all() -> None:
-    begun = encode_block([Revision(2, [PUT], 1, 1000, partial=True)])
-    whole = begun + encode_block([Revision(2, [DELETE], 2, 1000)])
-    assert list(decode_segment(whole)) == [Revision(2, [PUT, DELETE], 2, 1000)]
-    for broken in (begun, begun + encode_block([Revision(3, [PUT], 2, 1000)])):
-        with pytest.raises(CorruptSegment, match="only a part of revision 2"):
-            next(decode_segment(broken))
+@given(st.integers(0, len(SEGMENT) - 1), st.integers(1, 255), st.integers(1, len(SEGMENT)))
+def test_chunks_of_any_size_give_the_same_revisions_and_detect_a_changed_byte(at: int, flip: int, size: int) -> None:
+    def decode(segment):
+        return list(decode_chunks(segment[first : first + size] for first in range(0, len(segment), size)))
+
+    assert [revision.events for revision in decode(SEGMENT)] == [[PUT], [PUT, DELETE]]
+    for corrupt in (SEGMENT[:at] + bytes([SEGMENT[at] ^ flip]) + SEGMENT[at + 1 :], SEGMENT[:-1], b""):
+        with pytest.raises(CorruptSegment):
+            decode(corrupt)
 
 
 @pytest.mark.parametrize(
@@ -41,4 +43,4 @@ def test_a_revision_in_several_blocks_is_returned_whole_or_not_at_all() -> None:
 def test_large_values_are_compressed_if_that_helps(value: bytes, most: int) -> None:
     revisions = [Revision(2, [Event(value)], 1, 1000)]
     assert len(encode_block(revisions)) < most
-    assert list(decode_segment(encode_block(revisions))) == revisions
+    assert list(decode_parts(encode_block(revisions))) == revisions

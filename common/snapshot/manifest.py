@@ -49,8 +49,15 @@ class Manifest(Struct, frozen=True, rename="camel", kw_only=True):
     """The time of the oldest sample, in milliseconds since the epoch; 0 without samples."""
     max_time: int = 0
     """The exclusive end of the samples' time range."""
+    finished: int = 0
+    """When the application had sent the snapshot, in milliseconds since the epoch; 0 if unknown."""
 
     @property
     def taken(self) -> float:
         """The snapshot's time in seconds since the epoch."""
         return datetime.fromisoformat(self.time).timestamp()
+
+    @property
+    def complete_by(self) -> int:
+        """The time after which the snapshot has no change, in milliseconds. `time` is its start, rounded down."""
+        return self.finished or round(self.taken + 1) * 1000

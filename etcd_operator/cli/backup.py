@@ -82,7 +82,7 @@ def snapshot_fields(subject: Subject, place: Place) -> Object:
 
 
 def restore_fields(request: RestoreRequest) -> Object:
-    """Select the snapshot or revision that was shown, unless the cluster's version cannot read it."""
+    """Select the snapshot and revision that were shown, unless the cluster's version cannot read them."""
     (snapshot,) = request.snapshots
     live = request.subject.live
     if request.template is not None:
@@ -93,10 +93,8 @@ def restore_fields(request: RestoreRequest) -> Object:
     if conflict := version_conflict(snapshot.version, str(version).removeprefix("v")):
         raise CommandError(f"{conflict[1]}.")
     destination = destination_fields(request.place.destination, prefix=snapshot.prefix)
-    if request.point is None:
-        return {"source": {"destination": destination, "key": snapshot.key}}
-    to = {"toLatest": True} if request.to_latest else {"toRevision": request.point.revision}
-    return {"source": {"destination": destination, **to, "timeline": request.point.timeline}}
+    replay = {"toRevision": request.point.revision, "timeline": request.point.timeline} if request.point else {}
+    return {"source": {"destination": destination, "key": snapshot.key, **replay}}
 
 
 def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:
@@ -114,7 +112,7 @@ def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:
     current = f" (now at revision {revision})" if revision else ""
     replaced, lost, work = "including users and roles", "since the snapshot", "downloaded the snapshot"
     if request.point is not None:
-        lost = "that is not in the backup" if request.to_latest else f"after revision {request.point.revision}"
+        lost = f"after revision {request.point.revision}"
         replaced, work = "and users and roles with those of the snapshot", "replayed the backup"
     return [
         ("Replaces", f"all data{current}, {replaced}; every write {lost} is lost"),

@@ -138,6 +138,7 @@ def store_snapshot(
     key = snapshot_key(request.style, request.prefix, moment, member.revision, member.version, name)
     before = _existing_manifest(bucket, key, owner)
     checked = _stream_to_bucket(etcd, member, bucket, key, request.longest, part_bytes)
+    finished = int(clock() * 1000) + 1
     if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
         changed = {"size": checked.size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
         write_manifest(bucket, msgspec.structs.replace(before, **changed))
@@ -155,6 +156,7 @@ def store_snapshot(
         version=member.version,
         hash_kv=hash_kv,
         compact_revision=compacted,
+        finished=finished,
     )
     write_manifest(bucket, manifest)
     log.info("Snapshot uploaded", extra={"key": key, "bytes": checked.size, "revision": revision})

@@ -11,17 +11,10 @@ import msgspec
 from common.control.condition import timestamp
 from common.snapshot.catalog import HOLD_SUFFIX, index_objects
 from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
-from common.snapshot.listing import (
-    COMPLETE,
-    Listing,
-    RecoveryPoint,
-    StoredSnapshot,
-    newest_first,
-    select,
-)
+from common.snapshot.listing import COMPLETE, Listing, StoredSnapshot, newest_first, select
 from common.snapshot.manifest import MANIFEST_SUFFIX
 from common.snapshot.s3 import Bucket, StoredObject
-from etcd_operator.jobs.replay.choose import ContinuousBackup, newer_snapshot, newer_snapshot_warning
+from etcd_operator.jobs.replay.choose import preview_point
 from etcd_operator.jobs.replay.target import add_target_options, target_from
 from etcd_operator.jobs.replay.timelines import read_timelines
 from etcd_operator.jobs.stream.store import StreamStore
@@ -72,12 +65,7 @@ def _with_continuous_backup(bucket: Bucket, options: argparse.Namespace, listing
         timelines = () if options.select else read_timelines(StreamStore(bucket, options.prefix))
         windows = [window for timeline in timelines for window in timeline.windows]
         return Listing(snapshots=listing.snapshots, windows=tuple(reversed(windows)))
-    base, replay, warning = ContinuousBackup(bucket, options.prefix).preview(target)
-    point = RecoveryPoint(timeline=replay.timeline, revision=replay.revision, time=replay.time, warning=warning)
-    if (newer := newer_snapshot(bucket, target, replay)) is not None:
-        warning = newer_snapshot_warning(newer)
-        point = RecoveryPoint(timeline="", revision=newer.revision, time=newer.time, warning=warning)
-    key = (newer or base.manifest).key
+    key, point = preview_point(bucket, options.prefix, target)
     return Listing(snapshots=tuple(s for s in listing.snapshots if s.key == key), target=point)
 
 

@@ -74,7 +74,7 @@ def parser() -> argparse.ArgumentParser:
 def _query_options(command: argparse.ArgumentParser) -> None:
     add_bucket_options(command)
     command.add_argument("--prefix", default="", help="key prefix under which to search for snapshots")
-    command.add_argument("--key", default="", help="exact key of the snapshot; overrides the other filters")
+    command.add_argument("--key", default="", help="exact key of the snapshot, or of the one to replay from")
     command.add_argument("--before", default="", metavar="TIME", help="only snapshots taken before this RFC 3339 time")
     command.add_argument("--before-revision", type=int, help="only snapshots at or below this revision")
     command.add_argument("--etcd-version", default="", help="etcd version that will restore the snapshot")
@@ -124,7 +124,7 @@ def _choose(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.restore_select import select_snapshot
 
     bucket = Bucket(bucket_config_from(options))
-    if (target := target_from(options)) is None:
+    if (target := target_from(options, options.key)) is None:
         selected = select_snapshot(bucket, _query(options))
     else:
         from etcd_operator.jobs.replay.choose import select_point

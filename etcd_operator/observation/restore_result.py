@@ -54,6 +54,8 @@ class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", 
     """Set for a point-in-time restore. The other fields then describe the base snapshot."""
     warning: str = ""
     """How the selection differs from what was requested, for the user."""
+    cluster_id: str = ""
+    """The etcd cluster that it was taken from, if it was selected for being newer than the continuous backup."""
 
     @property
     def restored_revision(self) -> int:

@@ -181,13 +181,13 @@ def _is_ahead(observed: Observation, selected: SelectedSnapshot, best: Survivor)
 
     A rebuild keeps the cluster ID, so revisions that were recorded before the last one may have been discarded by it.
     """
-    replay, record = selected.replay, observed.record
-    if replay is None or record is None or replay.cluster_id != f"{record.cluster_id:x}":
+    end, record = selected.replay or selected, observed.record
+    if record is None or end.cluster_id != f"{record.cluster_id:x}":
         return False
     discarded = any(
-        epoch(replay.time) < epoch(done.time) for done in observed.recovery_state.finished if not done.snapshot
+        epoch(end.time) < epoch(done.time) for done in observed.recovery_state.finished if not done.snapshot
     )
-    return replay.revision > best.revision and not discarded
+    return end.revision > best.revision and not discarded
 
 
 def _await_stop(observed: Observation, rebuild: ActiveRebuild) -> Plan:

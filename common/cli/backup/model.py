@@ -93,8 +93,6 @@ class RestoreRequest:
     now: float
     point: RecoveryPoint | None = None
     """For a point-in-time restore, the revision that is reached from the snapshot."""
-    to_latest: bool = False
-    """Whether the restore also replays what is recorded after `point`."""
 
 
 class Backup(Protocol):

@@ -48,11 +48,8 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
         raise CommandError(f"{subject} cannot be restored in place. Add --into NAME to create another one.")
     check_target(api, subject, target)
     place, found = _resolve(api, subject, flags) if to is None else _resolve_point(api, subject, flags, to)
-    latest = to is not None and to.is_latest
     point = found.target if found.target and found.target.timeline else None  # a snapshot may be newer than the stream
-    request = RestoreRequest(
-        subject, place, found.snapshots, target.name, target.template, own, api.now(), point, latest
-    )
+    request = RestoreRequest(subject, place, found.snapshots, target.name, target.template, own, api.now(), point)
     spec = {subject.feature.CLUSTER_FIELD: target.name, **subject.feature.restore_fields(request), **own}
     if target.template is not None:
         spec["template"] = target.template
@@ -118,9 +115,8 @@ def _describe_point(request: RestoreRequest) -> list[Row]:
     point = request.point
     if point is None:
         return []
-    later = ", and any that are recorded until the restore starts" * request.to_latest
     return [
-        ("Restores", f"revision {point.revision} of timeline {point.timeline}{later}"),
+        ("Restores", f"revision {point.revision} of timeline {point.timeline}"),
         ("Recorded", f"{point.time} ({units.duration(request.now - epoch(point.time))} ago)"),
     ]
 

@@ -8,6 +8,7 @@ import msgspec
 
 from common.control.condition import epoch
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Failure
+from common.snapshot.listing import RecoveryPoint
 from common.snapshot.manifest import Manifest
 from common.snapshot.result import shorten
 from common.snapshot.s3 import Bucket
@@ -53,6 +54,14 @@ _UNUSABLE_BASE = {
 }
 
 
+class InGap(Failure):
+    """The target time is after the end of a timeline, and the bucket lacks writes that followed that end."""
+
+    def __init__(self, refusal: Failure, end: Replay) -> None:
+        super().__init__(refusal.reason, refusal.message)
+        self.end = end
+
+
 def select_point(bucket: Bucket, query: SnapshotQuery, target: Target, *, best_effort: bool) -> SelectedSnapshot:
     """Return what a restore to the target reads. Raises Failure, and changes nothing.
 
@@ -62,27 +71,59 @@ def select_point(bucket: Bucket, query: SnapshotQuery, target: Target, *, best_e
     try:
         backup = ContinuousBackup(bucket, query.prefix)
         selected = backup.select(target, query.version, best_effort=best_effort)
+    except InGap as gap:
+        return _verify_newer(bucket, _snapshot_in_gap(bucket, target, gap), query.version, target)
     except Failure as failure:
         if not best_effort or failure.reason not in {STREAM_MISSING, TARGET_NOT_RECOVERABLE, *_UNUSABLE_BASE}:
             raise
         return _warn(select_snapshot(bucket, query), f"Using the newest full snapshot. {failure.message}")
-    newer = newer_snapshot(bucket, target, selected.replay)
+    newer = _newer_snapshot(bucket, target, selected.replay)
     if newer is None:
         return selected
     try:
-        snapshot = verify_snapshot(bucket, newer.key, newer, query.version)
+        return _verify_newer(bucket, newer, query.version, target)
     except Failure as failure:
         if failure.reason not in _UNUSABLE_BASE:
             raise
         return _warn(selected, _skipped(newer, failure))
-    return _warn(snapshot, newer_snapshot_warning(newer))
 
 
-def newer_snapshot(bucket: Bucket, target: Target, end: Replay | None) -> Manifest | None:
-    """Return the full snapshot that is the latest state instead, because the streamer stopped before it was taken."""
-    if end is None or not target.latest or target.timeline:
+def preview_point(bucket: Bucket, prefix: str, target: Target) -> tuple[str, RecoveryPoint]:
+    """Return the snapshot's key and the point that `select_point` finds if that snapshot is intact. Raises Failure."""
+    try:
+        base, end, warning = ContinuousBackup(bucket, prefix).preview(target)
+    except InGap as gap:
+        return _snapshot_point(_snapshot_in_gap(bucket, target, gap), target)
+    if (newer := _newer_snapshot(bucket, target, end)) is not None:
+        return _snapshot_point(newer, target)
+    return base.manifest.key, RecoveryPoint(
+        timeline=end.timeline, revision=end.revision, time=end.time, warning=warning
+    )
+
+
+def _snapshot_point(snapshot: Manifest, target: Target) -> tuple[str, RecoveryPoint]:
+    warning = _newer_snapshot_warning(snapshot, target)
+    return snapshot.key, RecoveryPoint(timeline="", revision=snapshot.revision, time=snapshot.time, warning=warning)
+
+
+def _verify_newer(bucket: Bucket, snapshot: Manifest, version: str, target: Target) -> SelectedSnapshot:
+    selected = verify_snapshot(bucket, snapshot.key, snapshot, version)
+    selected = msgspec.structs.replace(selected, cluster_id=snapshot.owner.cluster_id)
+    return _warn(selected, _newer_snapshot_warning(snapshot, target))
+
+
+def _snapshot_in_gap(bucket: Bucket, target: Target, gap: InGap) -> Manifest:
+    if (snapshot := _newer_snapshot(bucket, target, gap.end)) is None:
+        raise gap
+    return snapshot
+
+
+def _newer_snapshot(bucket: Bucket, target: Target, end: Replay | None) -> Manifest | None:
+    """Return the full snapshot that is closer to the target, because no streamer had recorded its revision by then."""
+    if end is None or target.revision is not None or target.timeline:
         return None
-    newest = newest_matching(catalogue_under(bucket, end.prefix).good(), SnapshotQuery())
+    good = catalogue_under(bucket, end.prefix).good()
+    newest = newest_matching((m for m in good if target.time is None or m.complete_by <= target.time), SnapshotQuery())
     if newest is None:
         return None
     seconds_later = newest.taken - epoch(end.time)
@@ -92,9 +133,12 @@ def newer_snapshot(bucket: Bucket, target: Target, end: Replay | None) -> Manife
     return newest if newest.revision > end.revision or rolled_back else None
 
 
-def newer_snapshot_warning(snapshot: Manifest) -> str:
-    """Tell the user that nothing is replayed."""
-    return f"Using full snapshot {snapshot.key}, which is newer than the end of the continuous backup"
+def _newer_snapshot_warning(snapshot: Manifest, target: Target) -> str:
+    using = f"Using full snapshot {snapshot.key}, which is newer than"
+    if target.time is None:
+        return f"{using} the end of the continuous backup"
+    lacks = f"any writes between {snapshot.time} and {format_time(target.time)} are not restored"
+    return f"{using} what the continuous backup had recorded by that time; {lacks}"
 
 
 class ContinuousBackup:
@@ -119,14 +163,14 @@ class ContinuousBackup:
         base, selected = self._first_usable(bases[:1] if newest_base_only else bases, version)
         if timeline.number < self._timelines[-1].number and target.latest and not target.timeline:
             selected = _warn(selected, f"Timeline {self._timelines[-1].record.id} has no full snapshot to start from")
-        replay, warning = self._follow(timeline, base, target, best_effort=best_effort)
+        replay, warning = self._follow(timeline, base, target, Growth(), best_effort=best_effort)
         return _warn(msgspec.structs.replace(selected, replay=replay), warning)
 
     def preview(self, target: Target) -> tuple[Base, Replay, str]:
         """Return the base, the revisions and a warning, without downloading the base."""
         timeline = pick_timeline(self._timelines, target)
         base = timeline.bases_for(target)[0]
-        return base, *self._follow(timeline, base, target, best_effort=False)
+        return base, *self._follow(timeline, base, target, None, best_effort=False)
 
     def _first_usable(self, bases: Sequence[Base], version: str) -> tuple[Base, SelectedSnapshot]:
         failures: list[Failure] = []
@@ -141,47 +185,49 @@ class ContinuousBackup:
                 return base, _warn(selected, _skipped(bases[0].manifest, failures[0]) if failures else "")
         raise failures[0]
 
-    def _follow(self, timeline: StoredTimeline, base: Base, target: Target, *, best_effort: bool) -> tuple[Replay, str]:
-        """Read the revisions up to the target, and return their description and a warning."""
+    def _follow(
+        self, timeline: StoredTimeline, base: Base, target: Target, growth: Growth | None, *, best_effort: bool
+    ) -> tuple[Replay, str]:
+        """Read the revisions up to the target, and return their description and a warning.
+
+        Only `growth` takes memory for each key. Without it, the size in the description is 0.
+        """
         reached, digest, observed = base.revision, base.digest, base.observed
-        growth, warning = Growth(), ""
+        warning, past_end = "", False
         try:
-            for revision in read_revisions(self._store, base, target.revision):
+            for revision in read_revisions(self._store, base, target.revision, with_events=growth is not None):
                 if target.time is not None and revision.observed > target.time:
                     if target.time - max(observed, revision.not_before) > MAX_UNCERTAINTY_MILLISECONDS:
                         seen = f"Revision {revision.number} was only recorded at {format_time(revision.observed)}"
                         warning = f"{seen} and is not restored, but may be older; use toRevision to include it"
                     break
                 reached, digest, observed = revision.number, revision.digest, revision.observed
-                growth.add(revision)
+                if growth is not None:
+                    growth.add(revision)
             else:
-                if target.revision is None:
-                    warning = self._check_end(timeline, target, reached, observed)
+                if target.revision is None and reached < timeline.last_revision:
+                    raise ChainBroken(timeline.record.id, reached, f"no segment contains revision {reached + 1}")
+                past_end = target.time is not None and target.time > max(observed, base.complete_by)
         except ChainBroken as broken:
             if not best_effort:
                 raise
             warning = broken.message
-        return Replay(
+        replay = Replay(
             prefix=self._store.prefix,
             timeline=base.timeline,
             revision=reached,
             time=format_time(observed),
-            size=growth.bytes,
+            size=growth.bytes if growth is not None else 0,
             digest=digest,
             cluster_id=timeline.record.cluster_id,
             highest_revision=max(reached, *(t.last_revision for t in self._timelines)),
-        ), warning
-
-    def _check_end(self, timeline: StoredTimeline, target: Target, reached: int, observed: int) -> str:
-        """Return a warning, or raise Failure, for a target at or after the last segment."""
-        if reached < timeline.last_revision:
-            raise ChainBroken(timeline.record.id, reached, f"no segment contains revision {reached + 1}")
-        if target.time is None or target.time == observed:
-            return ""
-        if ends_in_gap(self._timelines, timeline):
-            raise not_recoverable(self._timelines, target)
-        last = f"revision {reached} at {format_time(observed)}"
-        return f"The continuous backup ends with {last}; after that, the cluster was idle or was not being streamed"
+        )
+        if past_end:
+            if ends_in_gap(self._timelines, timeline):
+                raise InGap(not_recoverable(self._timelines, target), replay)
+            last = f"The continuous backup ends with revision {reached} at {replay.time}"
+            warning = f"{last}; after that, the cluster was idle or was not being streamed"
+        return replay, warning
 
 
 def _skipped(snapshot: Manifest, failure: Failure) -> str:

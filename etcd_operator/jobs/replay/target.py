@@ -19,6 +19,8 @@ class Target(Struct, frozen=True, kw_only=True):
     time: int | None = None
     """Milliseconds since the epoch."""
     timeline: str = ""
+    base_key: str = ""
+    """The only snapshot from which the replay may start. It decides the users and roles."""
 
     @property
     def latest(self) -> bool:
@@ -35,14 +37,14 @@ def add_target_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--timeline", default="", help="timeline to replay, if several contain the target")
 
 
-def target_from(options: argparse.Namespace) -> Target | None:
+def target_from(options: argparse.Namespace, base_key: str = "") -> Target | None:
     """Return the target that the options name, or None if they name a full snapshot. Raises Failure."""
     if options.to_revision is None and not options.to_time and not options.to_latest:
         if options.timeline:
             raise Failure(TARGET_NOT_RECOVERABLE, "A timeline needs a target; add toRevision, toTime or toLatest")
         return None
     moment = _past_time(options.to_time) if options.to_time else None
-    return Target(revision=options.to_revision, time=moment, timeline=options.timeline)
+    return Target(revision=options.to_revision, time=moment, timeline=options.timeline, base_key=base_key)
 
 
 def _past_time(text: str) -> int:

@@ -43,7 +43,8 @@ class StoredTimeline(Struct, frozen=True, kw_only=True):
             base
             for base in reversed(self.bases)
             if (target.revision is None or base.revision <= target.revision <= self.last_revision)
-            and (target.time is None or base.observed <= target.time)
+            and (target.time is None or base.complete_by <= target.time)
+            and target.base_key in ("", base.manifest.key)
         ]
 
 
@@ -93,6 +94,7 @@ def not_recoverable(timelines: Sequence[StoredTimeline], target: Target) -> Fail
     else:
         wanted = "The latest revision" if target.revision is None else f"Revision {target.revision}"
     wanted += f" of timeline {target.timeline}" if target.timeline else ""
+    wanted += f" from snapshot {target.base_key}" if target.base_key else ""
     return Failure(TARGET_NOT_RECOVERABLE, f"{wanted} is not in a recoverable window: {_describe_windows(timelines)}")
 
 

@@ -59,6 +59,11 @@ class Base(Struct, frozen=True, rename="camel", kw_only=True):
         """The snapshot's revision."""
         return self.manifest.revision
 
+    @property
+    def complete_by(self) -> int:
+        """The earliest time that it can restore. Users and roles change without a revision, and so after `observed`."""
+        return max(self.observed, self.manifest.complete_by)
+
 
 class BaseRecord(Struct, frozen=True):
     """What the key of a base says."""
@@ -205,7 +210,7 @@ def recoverable_windows(bases: Sequence[Base], segments: Iterable[Segment]) -> l
         run = next((run for run in runs if run.first - 1 <= base.revision < run.last), None)
         last, observed = (run.last, run.observed) if run else (base.revision, base.observed)
         if not windows or last > windows[-1].last_revision:
-            first_time = -(-base.observed // 1000)  # rounded up, so that a restore to this time finds the base
+            first_time = -(-base.complete_by // 1000)  # rounded up, so that a restore to this time finds the base
             windows.append(
                 RecoverableWindow(
                     timeline=base.timeline,

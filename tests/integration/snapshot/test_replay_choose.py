@@ -101,6 +101,7 @@ class Backup:
             owner=Owner(uid="u", cluster_id=cluster),
             revision=revision,
             version="3.5.35",
+            finished=(START + start + revision) * 1000,
         )
         self.bucket.write(key, body)
         write_manifest(self.bucket, manifest)

@@ -64,7 +64,7 @@ def options_of(observed):
         ({"toRevision": 5, "toLatest": True}, "toRevision cannot be combined with toLatest"),
         ({"toTime": TIME, "before": TIME}, "toTime cannot be combined with before"),
         ({"toLatest": True, "snapshotName": "one"}, "toLatest cannot be combined with snapshotName"),
-        ({"toRevision": 5, "key": "k"}, "toRevision cannot be combined with key"),
+        ({"toLatest": True, "key": "k"}, "toLatest cannot be combined with key"),
         ({"timeline": "1-ab"}, "timeline requires toRevision, toTime or toLatest"),
         ({"toTime": "2026-02-30T03:00:00Z"}, "toTime is not a valid time"),
         ({"toTime": "2026-11-25T03:00:00"}, "an RFC 3339 time"),
@@ -211,6 +211,15 @@ def test_stream_that_is_ahead_of_the_survivor_is_restored():
     plan = analyze(with_job(observed, selected(AUTOMATIC)))
     assert ConfirmLoss(("db-1", "db-2")) in confirmations(plan)
     assert (written_by(plan).rebuild, written_by(plan).restoring.chosen.restored_revision) == (None, 50)
+
+
+def test_full_snapshot_that_is_newer_than_the_stream_and_the_survivor_is_restored():
+    newer = msgspec.convert(
+        msgspec.to_builtins(CHOSEN) | {"revision": 60, "time": TIME, "clusterId": "7"}, type(CHOSEN)
+    )
+    run = replace(selected(AUTOMATIC), outcome=RestoreResult(chosen=newer))
+    state = written_by(analyze(with_job(lost("bc", A, since=900.0, **REBUILD), run)))
+    assert (state.rebuild, state.restoring and state.restoring.chosen) == (None, newer)
 
 
 RUNNING = ObservedRestoreJob(name="j", id=AUTOMATIC, part="choose", started_at=870.0)

@@ -112,4 +112,4 @@ spec:
             severity: warning
           annotations:
             summary: "Continuous backup {{ $labels.schedule }} of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has a gap"
-            description: etcd compacted revisions before they were stored. Find out what delayed the streamer, or keep more history.
+            description: The streamer skipped revisions and continued from a full snapshot. Run triad status to see the cause.

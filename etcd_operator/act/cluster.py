@@ -22,6 +22,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.observe.cluster import observe_live
+from etcd_operator.rules.learners import must_join_as_voter
 
 MAX_LOG_ENTRIES_PER_CALL = 5000
 """Limits how far one reconcile advances the raft log, so that more urgent rules can run in between."""
@@ -76,6 +77,8 @@ async def _call_leader(call: Call, observed: Observation) -> None:
     address = source or SourceAddress(_leader_address(observed), CLIENT_PORT, observed.credentials)
     async with session(address.host, address.port, address.credentials) as leader:
         match call:
+            case calls.AddLearner(url=url) if must_join_as_voter(observed):
+                await leader.add_voter(url)
             case calls.AddLearner(url=url):
                 await leader.add_learner(url)
             case calls.PromoteMember(id=id_):

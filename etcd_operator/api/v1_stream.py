@@ -25,7 +25,7 @@ def streaming_schedules(schedules: Iterable[EtcdSchedule]) -> list[EtcdSchedule]
 
 
 class BackupGap(Struct, rename="camel", frozen=True, kw_only=True):
-    """The last time that etcd compacted revisions before they were streamed."""
+    """The last time that the stream skipped revisions, because they were compacted or it was too far behind."""
 
     time: Annotated[str, doc("Time at which the gap was detected (RFC 3339).")] = ""
     message: Annotated[str, doc("Which revisions cannot be restored.")] = ""

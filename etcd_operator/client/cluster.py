@@ -21,6 +21,7 @@ from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.channel import AUTH_DISABLED_ERROR, BASE_CHANNEL_OPTIONS, WRONG_PASSWORD_ERROR, is_denial
 from etcd_operator.client.handshake import diagnose, needs_probe
 from etcd_operator.client.login import LoginChannel, token_of
+from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe_that_excludes_3_4
 from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials
@@ -47,6 +48,10 @@ class PermissionDeniedError(EtcdError):
 
 class UnhealthyClusterError(EtcdError):
     """etcd rejects membership changes until all members have been connected for five seconds."""
+
+
+class ClusterVersionError(EtcdError):
+    """The request was not sent, because a member may be too old to apply it."""
 
 
 class MemberStatus(Struct, frozen=True, kw_only=True):
@@ -98,6 +103,7 @@ class Session:
         self._maintenance = rpc.MaintenanceStub(channel)
         self._auth = rpc.AuthStub(channel)
         self._kv = rpc.KVStub(channel)
+        self._excludes_3_4 = False
 
     async def status(self) -> MemberStatus:
         """Return the member's status."""
@@ -179,7 +185,14 @@ class Session:
 
     async def add_learner(self, url: str) -> int:
         """Add a learner (before 3.4, a voter) and return its ID."""
-        request = self._rpc.MemberAddRequest(peerURLs=[url], isLearner=True)
+        return await self._add_member(url, learner=True)
+
+    async def add_voter(self, url: str) -> int:
+        """Add a voter and return its ID."""
+        return await self._add_member(url, learner=False)
+
+    async def _add_member(self, url: str, *, learner: bool) -> int:
+        request = self._rpc.MemberAddRequest(peerURLs=[url], isLearner=learner)
         response = await self._call(self._cluster.MemberAdd(request, timeout=self._write_timeout))
         return int(response.member.ID)
 
@@ -208,24 +221,32 @@ class Session:
 
         No RPC reports the cluster version, but a downgrade validates only for the minor directly below it.
         """
-        request = self._rpc.DowngradeRequest(action="VALIDATE", version=f"{line[0]}.{line[1] - 1}.0")
+        request = self._rpc.DowngradeRequest(action="VALIDATE", version=probe_target(line))
         try:
             await self._call(self._maintenance.Downgrade(request, timeout=self._read_timeout))
         except EtcdError as refused:
-            if "invalid downgrade target version" in str(refused):
-                return False, False
-            if "downgrade job in progress" in str(refused):
-                return True, True
-            raise
+            if (result := parse_probe_error(str(refused))) is None:
+                raise
+            return result
         return True, False
+
+    async def _require_3_5(self) -> None:
+        """Raise ClusterVersionError unless no member can run 3.4."""
+        if not self._excludes_3_4:
+            probe = probe_that_excludes_3_4((await self.status()).version)
+            if probe is None or (await self.probe_cluster_version(probe.line))[0] != probe.expected:
+                raise ClusterVersionError(f"{self._address}: the cluster version is not yet 3.5")
+            self._excludes_3_4 = True
 
     async def enable_downgrade(self, version: str) -> None:
         """Enable a downgrade to the previous minor. etcd ends it once all members run that version."""
+        await self._require_3_5()
         request = self._rpc.DowngradeRequest(action="ENABLE", version=version)
         await self._call(self._maintenance.Downgrade(request, timeout=self._write_timeout))
 
     async def cancel_downgrade(self) -> None:
         """Cancel the downgrade in progress."""
+        await self._require_3_5()
         request = self._rpc.DowngradeRequest(action="CANCEL")
         await self._call(self._maintenance.Downgrade(request, timeout=self._write_timeout))
 
@@ -262,6 +283,8 @@ class Session:
 
     async def auth(self, method: str, **fields: Any) -> Any:
         """Call a method of the Auth API. The request may contain a password and never appears in an error."""
+        if method != "Authenticate":
+            await self._require_3_5()
         name = method if method.startswith("Auth") else f"Auth{method}"
         request = getattr(self._rpc, f"{name}Request")(**fields)
         return await self._call(getattr(self._auth, method)(request, timeout=self._write_timeout))

@@ -29,11 +29,11 @@ TLS_SECRET_INVALID = "TLSSecretInvalid"  # noqa: S105 - a reason, not a secret
 CA_FILE_NAMES = {keys.authorities for names in ACCEPTED_SECRET_KEYS.values() for keys in names}
 WINDOW_BYTES = 4 << 20
 """The HTTP/2 window: how much etcd may send ahead of the upload, per round trip."""
+MAX_MESSAGE_BYTES = 64 << 20
 _CHANNEL_OPTIONS = (
     *BASE_CHANNEL_OPTIONS,
     # By default gRPC grows the window to the link's capacity, and the buffer fills up when S3 is slower.
     ("grpc.http2.bdp_probe", 0),
-    ("grpc.max_receive_message_length", 64 << 20),
     # Without keepalives, the stream from a dead node never ends.
     ("grpc.keepalive_time_ms", 20_000),
     ("grpc.keepalive_timeout_ms", 20_000),
@@ -106,9 +106,9 @@ class SnapshotClient:
         return list(found.values())
 
     @contextmanager
-    def channel(self, url: str) -> Iterator[Any]:
+    def channel(self, url: str, max_message_bytes: int = MAX_MESSAGE_BYTES) -> Iterator[Any]:
         """Connect to one member, for any stub. With a password, a call raises Failure if etcd rejects it."""
-        with self._connect(url) as channel:
+        with self._connect(url, max_message_bytes) as channel:
             yield channel if self._login is None else BlockingLoginChannel(channel, self._login)
 
     @contextmanager
@@ -160,12 +160,15 @@ class SnapshotClient:
         usable = ([u for s in schemes for u in m.clientURLs if u.startswith(s)] for m in response.members)
         return [urls[0] for urls in usable if urls]
 
-    def _connect(self, url: str) -> Any:
+    def _connect(self, url: str, max_message_bytes: int) -> Any:
         scheme, _, address = url.partition("://")
         address = address.rstrip("/")
+        limit = ("grpc.max_receive_message_length", max_message_bytes)
         if scheme == "http":
-            return grpc.insecure_channel(address, options=self._options)
-        return grpc.secure_channel(address, grpc.ssl_channel_credentials(*self._tls), options=self._tls_options)
+            return grpc.insecure_channel(address, options=(*self._options, limit))
+        return grpc.secure_channel(
+            address, grpc.ssl_channel_credentials(*self._tls), options=(*self._tls_options, limit)
+        )
 
 
 def _tls_files(folder: Path) -> tuple[bytes, bytes | None, bytes | None]:

@@ -6,6 +6,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from common.kube.quantity import to_bytes
 from common.kube.resource import DEPLOYMENT
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import build_job_pod, stream_name
@@ -14,9 +15,11 @@ from common.workload import names
 from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.v1_stream import EtcdSchedule
 from etcd_operator.objects.backup import observed_source, snapshot_options, snapshot_task
+from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.names import OPERATOR, TEMPLATES, Manifest
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.stream import ObservedStreamer
+from etcd_operator.observation.stream_memory import MEMORY_LIMIT_VARIABLE, memory_limit_mib
 from etcd_operator.observation.stream_report import STREAM_PORT
 
 STREAM_APPLICATION = "etcd-stream"
@@ -36,7 +39,12 @@ def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest
         program="stream",
         arguments=[module, "stream", *options, f"--port={STREAM_PORT}"],
         labels=values["labels"],
-        more=TEMPLATES.render("stream_pod", port=STREAM_PORT),
+        more=TEMPLATES.render(
+            "stream_pod",
+            port=STREAM_PORT,
+            memory_limit=f"{memory_limit_mib(_max_request_bytes(observed))}Mi",
+            memory_variable=MEMORY_LIMIT_VARIABLE,
+        ),
     )
     pod = build_job_pod(task)
     return TEMPLATES.render(
@@ -57,6 +65,12 @@ def stream_pod_monitor(observed: Observation, schedule: EtcdSchedule, streamer: 
         name=f"{observed.key.name}.stream.{schedule.name}",  # no cluster, and so no members' PodMonitor, has a dot
         owner=owner,
     )
+
+
+def _max_request_bytes(observed: Observation) -> int:
+    """Return the members' request limit, or 0 for etcd's default."""
+    given = etcd_env(observed.spec.pod_template).get("ETCD_MAX_REQUEST_BYTES") or ""
+    return int(given) if given.isdecimal() else to_bytes(observed.spec.etcd.max_request or 0)
 
 
 def _template_values(observed: Observation, schedule: EtcdSchedule) -> dict[str, Any]:

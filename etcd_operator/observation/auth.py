@@ -133,6 +133,8 @@ class AuthObservation(Struct, frozen=True, kw_only=True):
     """The root password with which the operator and its Jobs log in; None if their certificate makes them root."""
     denied: bool = False
     """True if the leader accepts none of the passwords. Before 3.5.28 and 3.6.9, it still reports its status."""
+    deferred: bool = False
+    """True if users and roles were not read, because the cluster version is below 3.5."""
 
 
 NO_AUTH = AuthObservation()

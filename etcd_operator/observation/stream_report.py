@@ -12,7 +12,7 @@ CHAIN_BROKEN = "ChainBroken"
 
 
 class StreamGap(Struct, frozen=True, rename="camel", kw_only=True):
-    """Revisions that etcd compacted before they were streamed."""
+    """Revisions that were not streamed, because etcd compacted them or the streamer was too far behind."""
 
     time: str
     message: str

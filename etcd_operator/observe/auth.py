@@ -16,7 +16,7 @@ from common.resources.fields import PasswordSource
 from common.workload.manifests import json_digest
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.client.auth import read_auth_state, read_auth_status
-from etcd_operator.client.cluster import EtcdError, PermissionDeniedError, session
+from etcd_operator.client.cluster import ClusterVersionError, EtcdError, PermissionDeniedError, session
 from etcd_operator.observation import auth as auth_state
 from etcd_operator.observation.login import (
     PasswordCredentials,
@@ -79,22 +79,20 @@ async def observe_auth(
         return auth_state.NO_AUTH
     managed, settled = read_auth_config_map(config_map)
     if spec.auth is None:
-        live, denied = await _read_live_auth(leader, credentials, None)
-        return auth_state.AuthObservation(live=live, managed=managed, denied=denied)
+        return msgspec.structs.replace(await _read_live_auth(leader, credentials, None), managed=managed)
     desired = auth_state.desired_auth(key.name, spec.auth)
     secrets, missing, unusable = await _password_versions(key, desired, managed, world)
     current = auth_digest(desired, secrets, spec.auth.enabled, logs_in=login is not None)
     synced_revision = settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
-    live, denied = await _read_live_auth(leader, credentials, synced_revision)
-    return auth_state.AuthObservation(
-        live=live,
+    found = await _read_live_auth(leader, credentials, synced_revision)
+    return msgspec.structs.replace(
+        found,
         managed=managed,
         secrets=secrets,
         missing=missing,
         unusable=unusable,
-        settled=live is not None and settled == f"{current} {live.revision}",
+        settled=found.live is not None and settled == f"{current} {found.live.revision}",
         login=login,
-        denied=denied,
     )
 
 
@@ -115,22 +113,22 @@ def auth_digest(
 
 async def _read_live_auth(
     leader: str, credentials: Credentials | None, settled: str | None
-) -> tuple[auth_state.LiveAuth | None, bool]:
-    """Read all users and roles, or only the auth status if its revision still equals `settled`.
-
-    Also return whether the passwords were rejected.
-    """
+) -> auth_state.AuthObservation:
+    """Read all users and roles, or only the auth status if its revision still equals `settled`."""
     if not leader:
-        return None, False
+        return auth_state.NO_AUTH
     try:
         async with session(leader, credentials=credentials) as member:
             if settled is not None:
                 current = await read_auth_status(member)
                 if str(current.revision) == settled:
-                    return current, False
-            return await read_auth_state(member), False
+                    return auth_state.AuthObservation(live=current)
+            return auth_state.AuthObservation(live=await read_auth_state(member))
+    except ClusterVersionError:
+        return auth_state.AuthObservation(deferred=True)
     except EtcdError as error:
-        return None, isinstance(error, PermissionDeniedError) and isinstance(credentials, PasswordCredentials)
+        denied = isinstance(error, PermissionDeniedError) and isinstance(credentials, PasswordCredentials)
+        return auth_state.AuthObservation(denied=denied)
 
 
 async def _password_versions(

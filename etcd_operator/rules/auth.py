@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from common.control.outcome import join_names, proceed
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
 from common.control.plan import Plan, Reason, Refused
 from etcd_operator.api.v1_security import Auth
 from etcd_operator.api.versions import Version, parse_version
@@ -92,6 +92,9 @@ def sync_auth(observed: Observation) -> Plan | None:
             return None
         call = calls.MakeRootPassword(root_secret_name(observed.key.name))
         return proceed("Authenticating", "Generating the root password", call)
+    if auth is not None and current.deferred and not auth_blocker(observed):
+        message = "Waiting to apply spec.auth until every member has started with etcd 3.5 or later"
+        return wait("Authenticating", message, REQUEUE_SOON_SECONDS)
     if observed.leader is None or current.live is None or auth_blocker(observed):
         return None
     if current.unusable:

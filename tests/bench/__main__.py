@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster
-from tests.bench import baseline, command, continuous, table, unrelated
+from tests.bench import baseline, catch_up, command, continuous, table, unrelated
 from tests.bench.account import as_in_a_pod
 from tests.bench.clusters import ELASTICSEARCH, ETCD, Run
 from tests.bench.environment import environment
@@ -107,6 +107,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["status"] = partial(command.measure, options.listed)
     runs["unrelated"] = partial(unrelated.measure, options.unrelated, LOGS)
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)
+    runs["etcd-catch-up"] = partial(asyncio.to_thread, catch_up.measure)
     results: dict[str, Any] = {}
     for name in options.operators or runs:
         print(f"measuring {name}", file=sys.stderr)

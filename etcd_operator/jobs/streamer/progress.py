@@ -17,7 +17,7 @@ from common.snapshot.failure import Failure
 from common.snapshot.listing import RecoverableWindow
 from common.snapshot.result import shorten
 from etcd_operator.jobs.stream.store import Segment, Timeline
-from etcd_operator.jobs.streamer.resume import COMPACTED, Position
+from etcd_operator.jobs.streamer.resume import GAP_REASONS, Position
 from etcd_operator.jobs.streamer.source import Connection
 from etcd_operator.observation.stream_report import StreamGap, StreamReport
 
@@ -34,7 +34,7 @@ UPLOADED = Counter(
     "triad_etcd_stream_uploaded_bytes", "Size of the segments uploaded from the watch.", registry=REGISTRY
 )
 SNAPSHOTS = Counter("triad_etcd_stream_snapshots", "Number of full snapshots the streamer took.", registry=REGISTRY)
-GAPS = Counter("triad_etcd_stream_gaps", "Number of times that compaction overtook the stream.", registry=REGISTRY)
+GAPS = Counter("triad_etcd_stream_gaps", "Number of times that the stream skipped revisions.", registry=REGISTRY)
 ERRORS = Counter("triad_etcd_stream_errors", "Number of failures, by reason.", ["reason"], registry=REGISTRY)
 _GAUGES: dict[Gauge, Callable[[StreamReport], float]] = {
     Gauge(f"triad_etcd_stream_{name}", text, registry=REGISTRY): value
@@ -55,7 +55,7 @@ _GAUGES: dict[Gauge, Callable[[StreamReport], float]] = {
         ),
         (
             "last_gap_timestamp_seconds",
-            "Unix time at which compaction last overtook the stream; 0 if it has not.",
+            "Unix time at which the stream last skipped revisions; 0 if it has not.",
             lambda r: epoch(r.last_gap.time) if r.last_gap else 0,
         ),
     )
@@ -101,7 +101,7 @@ class Progress:
             timeline = position.timeline
             if timeline.id != self._timeline:
                 self._windows, self._based = self._current_windows(), ""
-                GAPS.inc(timeline.reason == COMPACTED and epoch(timeline.time) >= int(etcd.opened))
+                GAPS.inc(timeline.reason in GAP_REASONS and epoch(timeline.time) >= int(etcd.opened))
             self._etcd, self._timeline = etcd, timeline.id
             self.stored_revision, self._observed = position.revision, position.observed / 1000
             self._failures.pop("watch", None)
@@ -119,7 +119,7 @@ class Progress:
 
     def surveyed(self, timelines: Sequence[Timeline], windows: Sequence[RecoverableWindow], based: str) -> None:
         """Note what the bucket holds. `based` is the current timeline if a base reaches its end."""
-        gaps = [StreamGap(time=t.time, message=t.message) for t in timelines if t.reason == COMPACTED]
+        gaps = [StreamGap(time=t.time, message=t.message) for t in timelines if t.reason in GAP_REASONS]
         with self._lock:
             self._windows, self._gap = windows[-MAX_REPORTED_WINDOWS:], gaps[-1] if gaps else None
             self._based = based if based == self._timeline else ""

@@ -14,10 +14,14 @@ from common.control.condition import timestamp
 from common.snapshot.failure import OBJECT_MISSING, Failure
 from etcd_operator.jobs.stream.segment import CorruptSegment, Event, decode_parts, next_digest
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline, sequence_number
-from etcd_operator.jobs.streamer.source import Compacted, Connection, to_event
+from etcd_operator.jobs.streamer.backlog import Backlog
+from etcd_operator.jobs.streamer.source import Compacted, Connection, MessageTooLarge, to_event
 
 log = logging.getLogger(__name__)
 COMPACTED = "Compacted"
+FELL_BEHIND = "FellBehind"
+MESSAGE_TOO_LARGE = "MessageTooLarge"
+GAP_REASONS = (COMPACTED, FELL_BEHIND, MESSAGE_TOO_LARGE)
 CLUSTER_REPLACED = "ClusterReplaced"
 DIVERGED = "Diverged"
 STREAM_DAMAGED = "StreamDamaged"
@@ -46,37 +50,58 @@ class TimelineEnded(Exception):
         self.reason = reason
 
 
-def resume(store: StreamStore, etcd: Connection, own: Segment | None, skipped_after: int | None) -> Position:
+class Gap(NamedTuple):
+    """A revision after which a session could not continue, and why."""
+
+    after: int
+    reason: str
+    message: str
+
+
+def fell_behind(received: int, newest: int) -> Gap:
+    """Return the gap of a backlog that is too large to read."""
+    message = f"revisions {received + 1} to {newest} were not streamed in time, and reading them would stall etcd"
+    return Gap(received, FELL_BEHIND, message)
+
+
+def too_large(received: int) -> Gap:
+    """Return the gap of a response that the streamer cannot receive."""
+    message = (
+        f"the revisions after {received} were not streamed, because etcd sent a message that is too large for the "
+        "streamer's memory limit. Raise the limit in spec.jobs.podTemplate"
+    )
+    return Gap(received, MESSAGE_TOO_LARGE, message)
+
+
+def resume(store: StreamStore, etcd: Connection, backlog: Backlog, own: Segment | None, gap: Gap | None) -> Position:
     """Return the position from which to stream. Raises Failure.
 
-    `own` is this streamer's last upload, and `skipped_after` a revision whose successor a watch left out.
+    `own` is this streamer's last upload, and `gap` what ended its last session.
     """
     newest = next(reversed(store.timeline_ids()), "")
     if not newest:
         return _start_timeline(store, etcd, 1, "", "")
     try:
-        position = _verified_end(store, etcd, newest, own)
-        if position.revision == skipped_after:
-            raise TimelineEnded(COMPACTED, f"etcd's history lacks revision {position.revision + 1}")
+        return _verified_end(store, etcd, backlog, newest, own=own, gap=gap)
     except TimelineEnded as ended:
         return _start_timeline(
             store, etcd, sequence_number(newest) + 1, ended.reason, f"Timeline {newest} ended: {ended}"
         )
-    return position
 
 
-def _verified_end(store: StreamStore, etcd: Connection, timeline_id: str, own: Segment | None) -> Position:
+def _verified_end(
+    store: StreamStore, etcd: Connection, backlog: Backlog, timeline_id: str, *, own: Segment | None, gap: Gap | None
+) -> Position:
     timeline = store.timeline(timeline_id)
     if timeline is None:
         raise TimelineEnded(STREAM_DAMAGED, "its record is unreadable")
     if timeline.cluster_id != f"{etcd.member.cluster_id:x}":
         raise TimelineEnded(CLUSTER_REPLACED, f"the cluster ID changed to {etcd.member.cluster_id:x}")
-    start = timeline.start_revision
     newest_base = max((record.revision for record in store.base_records(timeline_id)), default=0)
     tail = deque(store.segments(timeline_id, max(0, newest_base - COMPARED_REVISIONS)), COMPARED_SEGMENTS)
     while len(tail) > 1 and sum(segment.size for segment in tail) > COMPARED_BYTES:
         tail.popleft()
-    end = tail[-1].last if tail else start
+    end = tail[-1].last if tail else timeline.start_revision
     if end < newest_base:
         raise TimelineEnded(STREAM_DAMAGED, "its last segments are missing")
     etcd.probe()  # after the listing, because another streamer may be adding segments
@@ -84,20 +109,43 @@ def _verified_end(store: StreamStore, etcd: Connection, timeline_id: str, own: S
         raise TimelineEnded(DIVERGED, f"the cluster went back from revision {end} to {etcd.revision}")
     if not etcd.has_revision(end):
         raise TimelineEnded(COMPACTED, f"etcd compacted revision {end + 1} before it was streamed")
+    if gap is None or gap.after != end:
+        try:
+            # First, because the watch of the comparison also makes etcd read the backlog.
+            if backlog.is_affordable(end):
+                return _compared_end(store, etcd, backlog, timeline, tail, newest_base=newest_base, own=own)
+            gap = fell_behind(end, etcd.revision)
+        except MessageTooLarge:
+            gap = too_large(end)
+    raise TimelineEnded(gap.reason, gap.message)
+
+
+def _compared_end(
+    store: StreamStore,
+    etcd: Connection,
+    backlog: Backlog,
+    timeline: Timeline,
+    tail: Sequence[Segment],
+    *,
+    newest_base: int,
+    own: Segment | None,
+) -> Position:
+    start = timeline.start_revision
     if not tail:
-        # A timeline starts without a segment only at the compaction revision, which a rollback would have undone.
+        # With no segment to compare, only a compaction, which a rollback would have undone, identifies the history.
         if newest_base > 1 and not etcd.is_compacted_at(start):
             raise TimelineEnded(DIVERGED, f"the cluster is no longer compacted at revision {start}")
         return Position(timeline, start)
-    if own is not None and store.contains(timeline_id, own) and own not in tail:
-        _compare_own(store, etcd, own)
-    return Position(timeline, end, _compare(store, etcd, list(tail)), tail[-1].observed)
+    if own is not None and store.contains(timeline.id, own) and own not in tail:
+        _compare_own(store, etcd, backlog, own)
+    return Position(timeline, tail[-1].last, _compare(store, etcd, tail), tail[-1].observed)
 
 
-def _compare_own(store: StreamStore, etcd: Connection, own: Segment) -> None:
+def _compare_own(store: StreamStore, etcd: Connection, backlog: Backlog, own: Segment) -> None:
     """Detect a late upload of revisions that were rolled back, after which another streamer continued the timeline."""
     try:
-        _compare(store, etcd, [own])
+        if backlog.is_affordable(own.last):
+            _compare(store, etcd, [own])
     except Compacted:
         return
     except Failure as failure:
@@ -167,10 +215,11 @@ def _start_timeline(store: StreamStore, etcd: Connection, sequence: int, reason:
     """Start just before the current revision if possible, so that the next connect has a revision to compare."""
     etcd.probe()
     current = etcd.revision
+    readable = current > 1 and reason != MESSAGE_TOO_LARGE and etcd.has_revision(current - 1)
     timeline = Timeline(
         id=f"{sequence}-{secrets.token_hex(3)}",
         cluster_id=f"{etcd.member.cluster_id:x}",
-        start_revision=current - 1 if current > 1 and etcd.has_revision(current - 1) else current,
+        start_revision=current - 1 if readable else current,
         time=timestamp(time.time()),
         reason=reason,
         message=message,

@@ -14,6 +14,7 @@ from aetcd import rpc
 
 from common.snapshot.failure import Failure
 from etcd_operator.client.channel import is_denial
+from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe_that_excludes_3_4
 from etcd_operator.jobs.backup_source import READ_TIMEOUT_SECONDS, UNREACHABLE, Candidate
 from etcd_operator.jobs.login import ETCD_REFUSED
 from etcd_operator.jobs.stream.segment import Event
@@ -37,6 +38,10 @@ class Compacted(Exception):
     def __init__(self, revision: int) -> None:
         super().__init__(f"etcd compacted its history up to revision {revision}")
         self.revision = revision
+
+
+class MessageTooLarge(Exception):
+    """A response of a watch would not fit in the streamer's memory."""
 
 
 def to_event(event: Any) -> Event:
@@ -67,6 +72,7 @@ class Connection:
         self.opened = self.confirmed = time.time()
         """`confirmed` is when the last successful probe was sent."""
         self._kv, self._leases, self._auth = rpc.KVStub(channel), rpc.LeaseStub(channel), rpc.AuthStub(channel)
+        self._maintenance = rpc.MaintenanceStub(channel)
         # etcd keeps a watch open after the client's last request, and this spares gRPC a thread for the requests.
         self._watch = channel.unary_stream(
             "/etcdserverpb.Watch/Watch", rpc.WatchRequest.SerializeToString, rpc.WatchResponse.FromString
@@ -116,14 +122,19 @@ class Connection:
 
     @contextmanager
     def watch(self, start: int) -> Iterator[Iterator[Any]]:
-        """Yield the responses with events, for all keys from a revision on. Reading them can raise Compacted."""
+        """Yield the responses with events, for all keys from a revision on.
+
+        Reading them can raise Compacted or MessageTooLarge.
+        """
         self._call = call = self._open_watch(key=FIRST_KEY, range_end=FIRST_KEY, start_revision=start, fragment=True)
         try:
             self._check_unbroken()
             yield self._responses(call)
-        except grpc.RpcError:
+        except grpc.RpcError as error:
             if self._failure is not None:
                 raise self._failure from None
+            if "message larger than max" in (error.details() or ""):
+                raise MessageTooLarge from None
             raise
         finally:
             call.cancel()
@@ -158,16 +169,28 @@ class Connection:
             event.lease_ttl = self._ttls[event.lease]
 
     def auth_state(self) -> str:
-        """Return a value that changes with any user, role or password; empty on 3.4, which cannot tell."""
+        """Return a value that changes with any user, role or password; empty while a member may run 3.4."""
         try:
+            if not self._excludes_3_4():
+                return ""
             status = self._auth.AuthStatus(rpc.AuthStatusRequest(), timeout=READ_TIMEOUT_SECONDS)
         except grpc.RpcError as error:
-            if error.code() == grpc.StatusCode.UNIMPLEMENTED:
-                return ""
             raise etcd_failure(self.member.url, error) from None
         except ValueError:
             raise Failure(UNREACHABLE, f"The connection to {self.member.url} was closed") from None
         return f"{'enabled' if status.enabled else 'disabled'}/{status.authRevision}"
+
+    def _excludes_3_4(self) -> bool:
+        if (probe := probe_that_excludes_3_4(self.member.version)) is None:
+            return False
+        request = rpc.DowngradeRequest(action="VALIDATE", version=probe_target(probe.line))
+        try:
+            self._maintenance.Downgrade(request, timeout=READ_TIMEOUT_SECONDS)
+        except grpc.RpcError as error:
+            if (result := parse_probe_error(error.details() or "")) is None:
+                raise
+            return result[0] == probe.expected
+        return probe.expected
 
     def _granted_ttl(self, lease: int) -> int:
         request = rpc.LeaseTimeToLiveRequest(ID=lease)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import os
 import random
 import threading
 import time
@@ -19,10 +20,12 @@ from common.snapshot.manifest import Manifest, Owner
 from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client
 from etcd_operator.jobs.backup_source import select_member
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline
+from etcd_operator.jobs.streamer.backlog import Backlog
 from etcd_operator.jobs.streamer.outbox import Assembler, Batch, Outbox, RevisionSkipped
 from etcd_operator.jobs.streamer.progress import Progress
-from etcd_operator.jobs.streamer.resume import Position, resume
-from etcd_operator.jobs.streamer.source import WINDOW_BYTES, Compacted, Connection, etcd_failure
+from etcd_operator.jobs.streamer.resume import COMPACTED, Gap, Position, fell_behind, resume, too_large
+from etcd_operator.jobs.streamer.source import WINDOW_BYTES, Compacted, Connection, MessageTooLarge, etcd_failure
+from etcd_operator.observation.stream_memory import MEMORY_LIMIT_VARIABLE, max_message_bytes
 
 log = logging.getLogger(__name__)
 TOO_OLD = ("3.0.", "3.1.", "3.2.", "3.3.")
@@ -76,7 +79,8 @@ class Streamer:
         self.connected = threading.Event()
         """Set at the start of each session."""
         self._uploaded: Segment | None = None
-        self._skipped_after: int | None = None
+        self._gap: Gap | None = None
+        self._max_message_bytes = max_message_bytes(os.environ.get(MEMORY_LIMIT_VARIABLE, ""))
         self._stopping = False
 
     def receive_forever(self) -> None:
@@ -148,21 +152,22 @@ class Streamer:
         owner = msgspec.structs.replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
         claim_prefix(self._store.bucket, self._store.prefix, owner)
         try:
-            with client.channel(member.url) as channel:
+            with client.channel(member.url, self._max_message_bytes) as channel:
                 etcd = Connection(channel, member)
                 try:
                     etcd.confirm()
-                    position = self._resume(etcd)
-                    self._follow(self._begin_session(etcd, owner, position), position.digest)
+                    backlog = Backlog(etcd, self._interval)
+                    position = self._resume(etcd, backlog)
+                    self._gap = self._follow(self._begin_session(etcd, owner, position), backlog, position.digest)
                 finally:
                     etcd.close()
         except grpc.RpcError as error:
             raise etcd_failure(member.url, error) from None
 
-    def _resume(self, etcd: Connection) -> Position:
+    def _resume(self, etcd: Connection, backlog: Backlog) -> Position:
         threading.Thread(target=etcd.keep_probing, args=(self._interval,), daemon=True).start()
-        position = resume(self._store, etcd, self._uploaded, self._skipped_after)
-        self._skipped_after = None
+        position = resume(self._store, etcd, backlog, self._uploaded, self._gap)
+        self._gap = None
         return position
 
     def _begin_session(self, etcd: Connection, owner: Owner, position: Position) -> Session:
@@ -175,21 +180,33 @@ class Streamer:
         log.info("Streaming", extra=extra)
         return session
 
-    def _follow(self, session: Session, digest: int) -> None:
+    def _follow(self, session: Session, backlog: Backlog, digest: int) -> Gap:
+        """Watch until the session fails or has to skip revisions."""
+        try:
+            self._watch_while_affordable(session, backlog, digest)
+        except MessageTooLarge:
+            return too_large(session.received)
+        return fell_behind(session.received, session.etcd.revision)
+
+    def _watch_while_affordable(self, session: Session, backlog: Backlog, digest: int) -> None:
         rate = WriteRate(session.received, time.monotonic())
-        while True:
+        while not backlog.needs_measuring(session.received) or backlog.is_affordable(session.received):
             assembler = Assembler(session.etcd, self.outbox, session.received, digest)
             with session.etcd.watch(session.received + 1) as responses:
                 for response in responses:
                     try:
                         assembler.add(response)
                     except RevisionSkipped as skipped:
-                        self._skipped_after = assembler.revision
+                        missing = f"etcd's history lacks revision {assembler.revision + 1}"
+                        self._gap = Gap(assembler.revision, COMPACTED, missing)
                         raise Failure("RevisionSkipped", str(skipped)) from None
+                    advanced = assembler.revision > session.received  # a slow, large revision must not start over
                     session.received, digest = assembler.revision, assembler.digest
                     caught_up = session.received >= response.header.revision
                     busy = caught_up and rate.is_busy(session.received, time.monotonic())
                     if busy or not self.outbox.wait_for_room(STALL_SECONDS):
+                        break
+                    if advanced and backlog.needs_measuring(session.received):
                         break
             time.sleep(BATCH_PAUSE_SECONDS)
             self.outbox.wait_for_room()

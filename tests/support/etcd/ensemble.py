@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import signal
 import subprocess
 from pathlib import Path
 
@@ -24,8 +25,8 @@ class Ensemble:
         """Return a member's client URL."""
         return f"http://{address}:{self.port}"
 
-    def start(self) -> str:
-        """Start the first member, or add and start a learner. Return its address."""
+    def start(self, module: str = "") -> str:
+        """Start the first member, or add and start a learner, by default of the same release. Return its address."""
         address, state = f"127.0.0.{len(self.members) + 1}", "existing" if self.members else "new"
         peers = {a: f"http://{a}:{self.peer_port}" for a in (*self.members, address)}
         if self.members:
@@ -43,10 +44,27 @@ class Ensemble:
             "election-timeout": 500,
             "bcrypt-cost": 4,
         }
-        words = [str(program(self._module, "server")), *(f"--{name}={value}" for name, value in flags.items())]
+        words = [
+            str(program(module or self._module, "server")),
+            *(f"--{name}={value}" for name, value in flags.items()),
+        ]
         self.members[address] = Process(words, self.port, self.folder / f"{address}.log", address=address)
         self.members[address].start()
         return address
+
+    def start_voter(self, module: str = "") -> str:
+        """Add, start and promote a member. Return its address."""
+        address = self.start(module)
+        learner = next(line for line in self.ctl("member", "list").splitlines() if f"//{address}:" in line)
+        self.ctl("member", "promote", learner.partition(",")[0])
+        return address
+
+    def upgrade(self, address: str, module: str) -> None:
+        """Restart a member with another release."""
+        member = self.members[address]
+        member.stop(signal.SIGTERM)
+        member._words[0] = str(program(module, "server"))
+        member.start()
 
     def stop(self) -> None:
         """Kill all members."""

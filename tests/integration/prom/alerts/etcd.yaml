@@ -146,5 +146,5 @@ tests:
           - exp_labels: {severity: warning, namespace: a, name: e, schedule: s}
             exp_annotations:
               summary: Continuous backup s of etcd cluster a/e has a gap
-              description: etcd compacted revisions before they were stored. Find out what delayed the streamer, or keep more history.
+              description: The streamer skipped revisions and continued from a full snapshot. Run triad status to see the cause.
       - {eval_time: 85m, alertname: etcdContinuousBackupGap}

@@ -248,6 +248,7 @@ async def test_downgrade_is_enabled_and_cancelled(etcd: Server) -> None:
         await leader.enable_downgrade("3.5.0")
         await leader.cancel_downgrade()
     assert etcd.maintenance.asked == [
+        (rpc.DowngradeRequest.VALIDATE, "3.3.0"),  # shows that the cluster version is not 3.4
         (rpc.DowngradeRequest.ENABLE, "3.5.0"), (rpc.DowngradeRequest.CANCEL, "")
     ]  # fmt: skip
 

@@ -14,6 +14,7 @@ from etcd_operator.analyze import analyze
 from etcd_operator.objects.backup import snapshot_cron_job
 from etcd_operator.objects.stream import NODE_FAILURE_SECONDS, stream_deployment
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.stream_memory import MEMORY_LIMIT_VARIABLE, max_message_bytes
 from tests.support.etcd.streams import schedule, streaming
 
 UNREACHABLE = "node.kubernetes.io/unreachable"
@@ -44,8 +45,16 @@ def test_the_pod_has_the_access_and_placement_of_a_snapshot_job():
     assert (spec["nodeSelector"], spec["serviceAccountName"]) == ({"pool": "db"}, "b")
     assert "runAsUser" not in spec["securityContext"]
     (theirs,), (ours,) = job["containers"], spec["containers"]
-    assert {field for field in theirs if theirs[field] != ours[field]} == {"name", "args", "resources"}
+    assert {field for field in theirs if theirs[field] != ours[field]} == {"name", "args", "resources", "env"}
+    assert [v for v in ours["env"] if v["name"] != MEMORY_LIMIT_VARIABLE] == theirs["env"]
     assert ours["args"] == ["etcd_operator", "stream", *theirs["args"][2:], "--port=8080"]
+
+
+@pytest.mark.parametrize(("request_mib", "limit_mib"), [(2, 256), (48, 684), (100, 1308)])
+def test_the_memory_limit_admits_the_largest_message_of_etcd(request_mib, limit_mib):
+    (container,) = pod(streaming(etcd={"maxRequest": f"{request_mib}Mi"}))["spec"]["containers"]
+    assert container["resources"]["limits"] == {"memory": f"{limit_mib}Mi"}
+    assert max_message_bytes(str(limit_mib << 20)) >= (request_mib << 20) + (512 << 10)
 
 
 def test_settings_that_only_a_job_may_have_are_dropped():

@@ -188,7 +188,7 @@ class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
     destination: Annotated[Destination | None, doc("S3 location to search, with the source cluster's prefix.")] = None
     key: Annotated[
         Annotated[str, Meta(min_length=1, max_length=1024)] | None,
-        doc("Object key of the snapshot. Defaults to the newest valid snapshot under the prefix."),
+        doc("Object key of the snapshot, from which toRevision replays. Defaults to the newest valid snapshot."),
     ] = None
     before: Annotated[
         Timestamp | None, doc("Use the last snapshot before this time, such as 2026-01-31T12:00:00Z.")
@@ -225,7 +225,7 @@ class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
         targets = {"toRevision": self.to_revision, "toTime": self.to_time, "toLatest": self.to_latest}
         snapshots = {
             "snapshotName": self.snapshot_name,
-            "key": self.key,
+            "key": None if self.to_revision else self.key,
             "before": self.before,
             "beforeRevision": self.before_revision,
         }

@@ -158,9 +158,9 @@
       and that NetworkPolicies let the operator reach port 8080 of its pod.
     StreamStalled: The streamer reports no error, but is more than 30 seconds behind. | Check its log, its CPU and the
       latency of the bucket.
-    StreamOvertaken: etcd compacted revisions before they were stored, and a new full snapshot is being taken. | If it
-      recurs, raise `spec.etcd.autoCompactionRetention`.
-    BackupGap: Some revisions cannot be restored, because etcd compacted them before they were stored (event).
+    StreamOvertaken: The streamer skipped revisions, and a new full snapshot is being taken. | The message has the cause.
+      If it recurs, find out what delays the streamer.
+    BackupGap: Some revisions cannot be restored, because the streamer skipped them. The message has the cause (event).
     StreamCleanupFailed: Revisions are being stored, but retention, merging or an additional snapshot failed. | Check
       that the credentials may list, read, write and delete objects.
     TimelineConflict: Another streamer has started a newer timeline, which this one joins. | If it lasts, check that no

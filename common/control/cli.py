@@ -53,7 +53,8 @@ def _run_print_command(operator: Operator, options: argparse.Namespace) -> int:
         from common.workload.assigned_uids import configured_value
         from common.workload.job_defaults import publish
 
-        crds = build_crds((*operator.kinds, *operator.dependents))
+        skipped = {name.rpartition("/")[2] for name in options.skip}
+        crds = [c for c in build_crds((*operator.kinds, *operator.dependents)) if c["metadata"]["name"] not in skipped]
         try:
             publish(crds, os.environ, assigned_uids=bool(configured_value(os.environ)))
         except ValueError as error:
@@ -93,7 +94,9 @@ def build_parser(operator: Operator, programs: Sequence[JobCommand] = ()) -> arg
     _add_why(add("why", "show the conditions, wait reasons and next steps of live resources"))
     for name in _RECONCILING_COMMANDS:
         operator.flags.add(commands.choices[name])
-    add("crds", "print the CustomResourceDefinitions as YAML")
+    add("crds", "print the CustomResourceDefinitions as YAML").add_argument(
+        "--skip", nargs="*", default=[], metavar="CRD", help="omit these CRDs, named as by `kubectl get crd -o name`"
+    )
     for program in programs:
         commands.add_parser(program.command, help=program.help, add_help=False)
     return top

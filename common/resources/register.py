@@ -89,7 +89,7 @@ async def _check_installed(client: Client, crds: Sequence[Crd]) -> None:
     if missing:
         raise RegistrationError(
             f"These CRDs are not installed: {', '.join(missing)}. Pipe the output of this operator's `crds` command "
-            "into `kubectl apply --server-side -f -`, or let the operator install them "
+            "into `kubectl create -f -`, which leaves existing CRDs unchanged, or let the operator install them "
             f"(Helm value crds.install=true, or {INSTALL_VARIABLE}=true)"
         )
 

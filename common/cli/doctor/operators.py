@@ -125,9 +125,13 @@ def check_kinds(survey: Survey) -> Iterator[Finding]:
             yield report(f"No {application.title} kind is served", INSTALL)
             continue
         operator = application.operator()
-        kinds = (kind.resource for kind in (*operator.kinds, *operator.dependents) if kind.served)
+        # The operators read only the storage version, and another project's CRD need not serve the others.
+        kinds = (kind.resource for kind in (*operator.kinds, *operator.dependents) if kind.served and kind.storage)
         if missing := [qualified(resource) for resource in kinds if not survey.serves(resource)]:
-            remedy = f"Restart the operator, or apply the output of `python -m {application.package} crds`."
+            remedy = (
+                f"Restart the operator, or run `python -m {application.package} crds | kubectl create -f -`. "
+                "Both add the missing CRDs and leave those of other projects unchanged."
+            )
             yield KINDS.warning(f"Not served for {application.title}: {some(missing)}", remedy)
         else:
             complete.append(application.title)

@@ -143,6 +143,13 @@ def test_the_newer_of_two_resources_with_the_same_name_is_rejected(planned):
     assert len(json.loads(out)["steps"]) == 1
 
 
+def test_crds_of_another_project_can_be_skipped(capsys: pytest.CaptureFixture[str]) -> None:
+    assert (
+        main(OPERATOR, ["crds", "--skip", "customresourcedefinition.apiextensions.k8s.io/boxes.old.toy.triad.dev"]) == 0
+    )
+    assert [crd["metadata"]["name"] for crd in yaml.safe_load_all(capsys.readouterr().out)] == ["boxes.toy.triad.dev"]
+
+
 def test_a_closed_stdout_exits_without_an_error_message() -> None:
     """For example, `crds | head`."""
     command = [sys.executable, "-m", "etcd_operator", "crds"]

@@ -1,11 +1,14 @@
 """Judging the Kubernetes version, an operator's Deployment and the statuses that it wrote."""
 
+from types import SimpleNamespace
+
 import pytest
 
 from common.cli.clusters import Cluster
-from common.cli.doctor.operators import Installation, judge_installation, judge_statuses, judge_version
+from common.cli.doctor.operators import Installation, check_kinds, judge_installation, judge_statuses, judge_version
 from common.control.condition import epoch
 from etcd_operator.cli import APPLICATION
+from prom_operator.cli import APPLICATION as PROMETHEUS
 
 NOON = "2026-01-01T12:00:00Z"
 
@@ -62,3 +65,20 @@ def test_the_wait_for_an_operator_starts_with_the_last_edit(status, waited, resu
     metadata["managedFields"] = [{"time": NOON, "fieldsV1": {"f:spec": {}}}]
     cluster = Cluster(APPLICATION, APPLICATION.clusters[0], {"metadata": metadata, "status": status})
     assert [finding.result for finding in judge_statuses([cluster], epoch(NOON) + waited)] == [result]
+
+
+def kinds_finding(is_missing):
+    survey = SimpleNamespace(applications=[PROMETHEUS], unlisted=[], serves=lambda resource: not is_missing(resource))
+    [finding] = check_kinds(survey)
+    return finding
+
+
+def test_crds_of_kube_prometheus_stack_are_complete():
+    """They serve AlertmanagerConfig only as v1alpha1."""
+    assert kinds_finding(lambda resource: resource.version == "v1beta1").result == "ok"
+
+
+def test_remedy_for_a_missing_crd_replaces_no_other():
+    finding = kinds_finding(lambda resource: resource.kind == "PrometheusSnapshot")
+    assert finding.result == "warning"
+    assert "crds | kubectl create -f -" in finding.remedy and "apply" not in finding.remedy

@@ -22,6 +22,7 @@ from common.control.operator import World
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.objects import Secret
+from common.kube.ownership import create_owned, write_owned
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
@@ -174,12 +175,12 @@ class Issuer:
         encoded = {key: base64.b64encode(value).decode() for key, value in data.items()}
         manifest = self._build_secret(name, annotations, encoded)
         if before is None:
-            response = await self._client.create(manifest)
+            response = await create_owned(self._client, manifest)
             if name == self._desired.authority and self._world.secrets is not None:
                 self._world.secrets.keep(response)
         else:
             manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
-            response = await self._client.apply(manifest, self._operator)
+            response = await write_owned(self._client, manifest, self._operator, before.metadata)
         store = self._world.store(SECRET)
         if store.decode is not None:
             store.put(store.decode(response))

@@ -17,8 +17,8 @@ from common.control.pvc_protection import missing_annotations
 from common.control.status import merge_patch
 from common.kube.apply import dry_run_create
 from common.kube.client import Client
-from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
-from common.kube.objects import RawObject
+from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
+from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, PVC, STATEFUL_SET
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
@@ -141,12 +141,16 @@ class Bookkeeper:
         metadata = {"namespace": namespace, "name": name, "labels": {MANAGED_BY: self._operator.name}}
         manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {identity: completed}}
         try:
-            try:
-                patch = {"metadata": metadata, "data": {**dict.fromkeys(expired), identity: completed}}
-                response = await self._client.merge_patch(CONFIG_MAP, namespace, name, patch)
-            except NotFound:
+            found = await self._client.get_as(CONFIG_MAP, namespace, name, Object)
+            if found is None:
                 response = await self._client.create(manifest)
-        except Forbidden as error:  # a quota must not keep the restore from reporting its result
+            elif found.metadata.labels.get(MANAGED_BY) == self._operator.name:
+                data = {**dict.fromkeys(expired), identity: completed}
+                patch = {"metadata": {"uid": found.metadata.uid}, "data": data}
+                response = await self._client.merge_patch(CONFIG_MAP, namespace, name, patch)
+            else:
+                raise NameTaken(f"ConfigMap {name}", "")
+        except (Forbidden, NameTaken) as error:  # this must not keep the restore from reporting its result
             log.warning("Cannot record the restore", extra={"object": name, "error": str(error)})
             return
         self._world.store(CONFIG_MAP).put(msgspec.json.decode(response, type=RawObject))

@@ -11,14 +11,16 @@ from typing import Any
 
 import msgspec
 
-from common.control import metrics
+from common.control import accepted_spec, metrics
 from common.control.bookkeeping import Bookkeeper, same_input
 from common.control.events import EventRecorder, record_conditions, record_plan_events, record_steps
 from common.control.executor import Executor, needed_steps, step_batches
 from common.control.key import Key
+from common.control.name_taken import with_taken_names
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Manifest, Plan, Step
 from common.control.planner import compute_plan
+from common.control.preexisting import Releaser
 from common.control.queue import WorkQueue
 from common.control.status import build_status, merge_patch, unobserved_status, with_previous_generation
 from common.kube.apply import Applier
@@ -55,6 +57,9 @@ class Controller:
         self._recorder = recorder
         self._executor = Executor(operator, world, client, applier, self._on_skipped)
         self._bookkeeper = Bookkeeper(operator, world, client, self.queue.add)
+        self._releaser = Releaser(operator.name, world, client, recorder)
+        self._taken: dict[Key, list[NameTaken]] = {}
+        """The name conflicts of each resource's latest steps."""
         self._unobserved_since: dict[Key, float] = {}
         self._blocked: dict[Key, tuple[str, ...]] = {}
         self._plan_slots = asyncio.Semaphore(MAX_CONCURRENT_PLANS)
@@ -114,12 +119,15 @@ class Controller:
     def _forget(self, key: Key) -> None:
         self._world.rejections.pop(key, None)
         self._unobserved_since.pop(key, None)
-        self._set_blocked(key, ())
+        self._taken.pop(key, None)
+        self._releaser.forget(key)
+        self._set_blocked(key, Plan())
         metrics.CLUSTER_METRICS.update(key, {})
         self._operator.instrumentation.planned(key, None)
 
     async def _plan_and_act(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> str:
         plan = await self._compute_plan(key, resource, slot)
+        await self._releaser.release(key, resource, plan.steps)
         steps = needed_steps(plan.steps, self._applier)
         if await self._bookkeeper.rejects(key, resource, plan, steps):
             self.queue.add(key)
@@ -133,7 +141,7 @@ class Controller:
         elif any(isinstance(s.action, Apply) and self._applier.adopts(s.action.object) for s in steps):
             # During a deletion with --cascade=orphan, restoring the owner reference would get the object collected.
             await self._confirm(resource)
-        self._set_blocked(key, tuple(reason.code for reason in plan.reasons))
+        self._set_blocked(key, with_taken_names(plan, self._taken.pop(key, ())))
         if not plan.refused:
             metrics.CLUSTER_METRICS.update(key, plan.metrics)
         self._operator.instrumentation.planned(key, plan)
@@ -148,9 +156,12 @@ class Controller:
             self.queue.add_after(key, REQUEUE_AFTER_DENIAL_SECONDS)
             raise
         finally:
-            if not applied and (completed or plan.reasons or resource.status):
+            started = completed or bool(accepted_spec.stored_spec(resource))
+            outcome = with_taken_names(plan, self._taken.get(key, ()), started=started)
+            self._set_blocked(key, outcome)
+            if not applied and (completed or outcome.reasons or resource.status):
                 # After a failed step, a plan without reasons must not read as "this generation is applied".
-                await self._report(resource, plan, settled=completed or bool(plan.reasons))
+                await self._report(resource, plan if started else outcome, outcome, completed or bool(outcome.reasons))
         if applied:
             # The observation is now stale, so its status would report an edit as complete before the rollout starts.
             self.queue.add(key)
@@ -239,7 +250,7 @@ class Controller:
                     await self._confirm(resource)
                 try:
                     executed = await self._executor.execute(key, group)
-                except (Forbidden, Invalid) as error:
+                except (Forbidden, Invalid, NameTaken) as error:
                     if not applies or group[0].alone or group[0].lane:
                         raise
                     refused = error
@@ -257,6 +268,8 @@ class Controller:
         self.queue.add_after(key, REQUEUE_AFTER_DENIAL_SECONDS)
 
     def _record_denial(self, key: Key, refused: ApiError) -> None:
+        if isinstance(refused, NameTaken):
+            self._taken.setdefault(key, []).append(refused)
         if (resource := self._world.resource(key)) is not None:
             message = f"A reconcile step was rejected: {refused.message}"
             self._recorder.record(resource, "Warning", refused.reason, "Act", message)
@@ -266,9 +279,10 @@ class Controller:
             log.info("Executed steps", extra={"key": str(key), "steps": list(dict.fromkeys(s.why for s in executed))})
             record_steps(self._recorder, resource, executed)
 
-    async def _report(self, resource: CustomResource, plan: Plan, *, settled: bool) -> None:
-        record_conditions(self._recorder, resource, plan)
-        status = build_status(self._operator, resource, plan, self._world.now)
+    async def _report(self, resource: CustomResource, plan: Plan, outcome: Plan, settled: bool) -> None:
+        """Write the status of `outcome`, which is the plan with the name conflicts of its steps."""
+        record_conditions(self._recorder, resource, outcome)
+        status = build_status(self._operator, resource, outcome, self._world.now)
         if settled:
             resource, status = await self._bookkeeper.before_status(resource, plan, status)
         elif resource.kind.one_shot is None:
@@ -310,9 +324,9 @@ class Controller:
             store.discard(meta.namespace, meta.name)
             store.put(msgspec.structs.replace(resource, status=to_unstructured(status)))
 
-    def _set_blocked(self, key: Key, reasons: tuple[str, ...]) -> None:
+    def _set_blocked(self, key: Key, plan: Plan) -> None:
         """Export the reasons that block the cluster as metrics."""
-        before = self._blocked.pop(key, ())
+        before, reasons = self._blocked.pop(key, ()), tuple(reason.code for reason in plan.reasons)
         for reason in set(before) - set(reasons):
             metrics.BLOCKED.remove(*key, reason)
         for reason in set(reasons) - set(before):

@@ -6,9 +6,10 @@ import asyncio
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import groupby
 
+from common.control import preexisting
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.plan import Apply, Call, Delete, Manifest, Step
+from common.control.plan import Action, Apply, Call, Delete, Manifest, Step
 from common.kube.apply import Applier, dry_run_create
 from common.kube.client import Client
 from common.kube.errors import Conflict, Invalid, NameTaken
@@ -26,11 +27,19 @@ from common.workload.names import MANAGED_BY
 
 OPTIONAL_KINDS = frozenset(r.kind for r in (CRON_JOB, DEPLOYMENT, DISRUPTION_BUDGET, NETWORK_POLICY, SERVICE))
 """No later step depends on these kinds, so a name conflict on one must not block the replacement of a member."""
+_DELETED_WHEN_UNUSED = {r.kind: r for r in (*preexisting.KINDS, CRON_JOB, DEPLOYMENT)}
+"""Plans find these by their labels alone, and no rule waits for their deletion."""
 
 
 def needed_steps(steps: Iterable[Step], applier: Applier) -> tuple[Step, ...]:
-    """Return the steps without the Apply steps whose object is already up to date."""
-    return tuple(s for s in steps if not isinstance(s.action, Apply) or applier.needed(s.action.object))
+    """Return the steps without those that apply an up-to-date object, or delete one that triad did not create."""
+    return tuple(step for step in steps if _is_needed(step.action, applier))
+
+
+def _is_needed(action: Action, applier: Applier) -> bool:
+    if isinstance(action, Delete) and action.kind in _DELETED_WHEN_UNUSED:
+        return applier.may_delete(_DELETED_WHEN_UNUSED[action.kind], action.namespace, action.name)
+    return not isinstance(action, Apply) or applier.needed(action.object)
 
 
 def step_batches(steps: Sequence[Step]) -> Iterator[tuple[Step, ...]]:
@@ -121,7 +130,6 @@ class Executor:
                 try:
                     return await self._applier.apply(manifest)
                 except (NameTaken, Invalid) as refused:
-                    # Kubernetes 1.25 rejects some PodDisruptionBudget fields.
                     optional = OPTIONAL_KINDS if isinstance(refused, NameTaken) else {DISRUPTION_BUDGET.kind}
                     if manifest["kind"] not in optional:
                         raise

@@ -1,4 +1,4 @@
-"""Changes the owner of a Secret, and finds objects that another operator created."""
+"""Writes the objects of calls, changes the owner of a Secret, and finds objects that another operator created."""
 
 from __future__ import annotations
 
@@ -7,16 +7,25 @@ import logging
 import msgspec
 
 from common.control.operator import World
+from common.control.plan import Manifest
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Object
-from common.kube.resource import SECRET, Resource
+from common.kube.ownership import write_owned
+from common.kube.resource import SECRET, Resource, resource_of
 from common.resources.kind import CustomResource
 from common.workload.manifests import owner_reference
 from common.workload.names import MANAGED_BY
 
 log = logging.getLogger(__name__)
+
+
+async def write_object(manifest: Manifest, field_manager: str, world: World, client: Client) -> None:
+    """Create or apply an object during a call, and cache it. Raises NameTaken if it belongs to something else."""
+    resource, meta = resource_of(manifest), manifest["metadata"]
+    known = world.store(resource).get(meta["namespace"], meta["name"])
+    world.remember(resource, await write_owned(client, manifest, field_manager, known.metadata if known else None))
 
 
 async def set_secret_owner(

@@ -12,8 +12,10 @@ import msgspec
 
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, Manifest, differences, differs, with_applied_hash
-from common.kube.errors import Conflict, Forbidden, Invalid, NameTaken
-from common.kube.objects import Object, ObjectMeta, RawObject
+from common.kube.errors import Forbidden, Invalid
+from common.kube.objects import RawObject
+from common.kube.ownership import OWN_API_GROUP as OWN_API_GROUP
+from common.kube.ownership import may_delete, write_owned
 from common.kube.resource import Resource, resource_of
 from common.kube.store import Store
 
@@ -21,8 +23,6 @@ log = logging.getLogger(__name__)
 
 UNWATCHED_TTL_SECONDS = 600.0  # how long an unwatched object is assumed to be unchanged
 MAX_CACHED_OBJECTS = 20_000  # exceeds what a single operator is expected to own
-
-OWN_API_GROUP = "data.triad.dev/"
 
 ObjectKey = tuple[Resource, str, str]
 _BODY = msgspec.json.Decoder(RawObject)
@@ -35,7 +35,7 @@ async def apply(
     desired = with_applied_hash(manifest)
     if not differs(desired, live):
         return False
-    response = await client.apply(desired, field_manager)
+    response = await write_owned(client, desired, field_manager, live.metadata if live else None)
     if store is not None and store.decode is not None:
         store.put(store.decode(response))
     return True
@@ -120,8 +120,14 @@ class Applier:
         owners = {owner["uid"] for owner in manifest["metadata"].get("ownerReferences", ())}
         return live is not None and not owners <= {owner.uid for owner in live.metadata.owner_references}
 
+    def may_delete(self, resource: Resource, namespace: str, name: str) -> bool:
+        """Whether the cache gives no reason to keep an object that a plan would delete."""
+        store = self._stores.get(resource)
+        live = None if store is None else store.get(namespace, name)
+        return live is None or may_delete(live.metadata)
+
     async def apply(self, manifest: Manifest) -> bool:
-        """Apply the manifest unless the object is in sync. Return whether anything was written."""
+        """Apply the manifest unless the object is in sync. Return whether anything was written. Raises NameTaken."""
         object_key, desired = _object_key(manifest), with_applied_hash(manifest)
         resource, namespace, name = object_key
         store = self._stores.get(resource)
@@ -135,29 +141,9 @@ class Applier:
             live = store.get(namespace, name)
         if self._is_in_sync(object_key, desired, live):
             return False
-        if live is None:
-            response = await self._create(self._client, object_key, desired)
-        elif _has_other_controller(desired, live.metadata):
-            raise _name_taken(object_key, live.metadata)
-        else:
-            response = await self._client.apply(desired, self._field_manager, resource=resource)
+        response = await write_owned(self._client, desired, self._field_manager, live.metadata if live else None)
         self._store_response(object_key, desired, response, store)
         return True
-
-    async def _create(self, client: Client, object_key: ObjectKey, desired: Manifest) -> bytes:
-        """Apply an object that is not in the cache. Raises NameTaken.
-
-        Watches select only the operator's objects, so a user's object may already have this name. An unforced apply
-        detects that through a conflict, without an extra read for every new object.
-        """
-        resource, namespace, name = object_key
-        try:
-            return await client.apply(desired, self._field_manager, force=False, resource=resource)
-        except Conflict:
-            found = await client.get_as(resource, namespace or None, name, Object)
-            if found is not None and not _is_adoptable(desired, found.metadata):
-                raise _name_taken(object_key, found.metadata) from None
-        return await client.apply(desired, self._field_manager, resource=resource)
 
     def _was_recently_applied(self, object_key: ObjectKey, desired: Manifest) -> bool:
         known = self._in_sync.get(object_key)
@@ -215,37 +201,6 @@ class Applier:
 def _digest(desired: Manifest) -> str:
     digest: str = desired["metadata"]["annotations"][APPLIED_HASH]
     return digest
-
-
-def _is_adoptable(desired: Manifest, found: ObjectMeta) -> bool:
-    """Whether an existing object may be taken over.
-
-    It may if it has the same owner, or if it has no controller and triad applied it. For a kind that triad took over
-    from another operator, having no controller is enough: that operator created the object or would have replaced it.
-    """
-    owners = desired["metadata"].get("ownerReferences", ())
-    if not {owner["uid"] for owner in owners}.isdisjoint(owner.uid for owner in found.owner_references):
-        return True
-    foreign_owner = any(not owner["apiVersion"].startswith(OWN_API_GROUP) for owner in owners)
-    return found.controller is None and (foreign_owner or APPLIED_HASH in found.annotations)
-
-
-def _has_other_controller(desired: Manifest, observed: ObjectMeta) -> bool:
-    """Whether a resource of another kind or name controls the object. UIDs are ignored, so leftovers are adopted.
-
-    Otherwise, the clusters `a` and `a-client` would keep taking the Service `a-client` from each other.
-    """
-    owners = {(o["kind"], o["name"]) for o in desired["metadata"].get("ownerReferences", ()) if o.get("controller")}
-    return (
-        bool(owners)
-        and observed.controller is not None
-        and (observed.controller.kind, observed.controller.name) not in owners
-    )
-
-
-def _name_taken(object_key: ObjectKey, found: ObjectMeta) -> NameTaken:
-    owner = found.controller
-    return NameTaken(f"{object_key[0].kind} {object_key[2]}", f"{owner.kind} {owner.name}" if owner is not None else "")
 
 
 def _object_key(manifest: Manifest) -> ObjectKey:

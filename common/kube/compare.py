@@ -20,6 +20,8 @@ from common.kube.quantity import QuantityError, parse
 
 APPLIED_HASH = "triad.dev/applied-hash"
 """Annotation with the hash of the last applied manifest, which makes a removed field show up as a difference."""
+PREEXISTING = "triad.dev/preexisting"
+"""Annotation of a managed object that someone else created. It gets no owner and is never deleted."""
 
 Manifest = Mapping[str, Any]
 
@@ -79,7 +81,7 @@ def differences(desired: Manifest, live: RawObject | None) -> Iterator[str]:
                 yield f"metadata.{part}.{key}"
     owners = {owner.uid: owner for owner in live.metadata.owner_references}
     for reference in metadata.get("ownerReferences") or ():
-        if not _same_owner(reference, owners.get(reference["uid"])):
+        if PREEXISTING not in live.metadata.annotations and not _same_owner(reference, owners.get(reference["uid"])):
             yield f"metadata.ownerReferences.{reference['uid']}"
     for field, value in desired.items():
         name = _PAYLOAD.get(field)

@@ -15,7 +15,7 @@ from collections.abc import Mapping
 
 from common.control.key import Key
 from common.control.operator import World
-from common.control.ownership import set_secret_owner
+from common.control.ownership import set_secret_owner, write_object
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.objects import Secret
@@ -66,7 +66,7 @@ class FileRealmWriter:
         files = (security_plugin_files if self._opensearch else realm_files)(self._realm, hashes)
         data = {file: base64.b64encode(text).decode() for file, text in files.items()}
         manifest = self._secret(call.secret, {USERS_ANNOTATION: realm_digest(self._realm, states)}, data)
-        self._world.remember(SECRET, await self._client.apply(manifest, OPERATOR))
+        await write_object(manifest, OPERATOR, self._world, self._client)
 
     async def _generate_password(self, user: str) -> None:
         source = self._realm.users[user].password

@@ -12,9 +12,11 @@ import msgspec
 
 from common.control.key import Key
 from common.control.operator import World
+from common.control.ownership import write_object
 from common.kube.client import Client, annotate_pod
 from common.kube.errors import Conflict
 from common.kube.objects import Secret
+from common.kube.ownership import create_owned, write_owned
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
@@ -127,10 +129,10 @@ def _desired_entries(
 
 async def _write_secret(manifest: dict[str, Any], before: Secret | None, world: World, client: Client) -> None:
     if before is None:
-        response = await client.create(manifest)
+        response = await create_owned(client, manifest)
     else:
         manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
-        response = await client.apply(manifest, OPERATOR)
+        response = await write_owned(client, manifest, OPERATOR, before.metadata)
     world.remember(SECRET, response)
 
 
@@ -161,8 +163,7 @@ async def write_legacy_s3_secret(
         },
         "data": {name: base64.b64encode(value.encode()).decode() for name, value in values.items()},
     }
-    response = await client.apply(manifest, OPERATOR)
-    world.remember(SECRET, response)
+    await write_object(manifest, OPERATOR, world, client)
 
 
 async def act_on_keystore(

@@ -11,9 +11,9 @@ from common.certificates.parse import InvalidCertificate, as_pkcs8, bundle_diges
 from common.certificates.secret_keys import STANDARD_KEYS, find_keys
 from common.control.key import Key
 from common.control.operator import World
+from common.control.ownership import write_object
 from common.kube.client import Client
 from common.kube.errors import Conflict
-from common.kube.resource import SECRET
 from common.kube.secrets import read_secret, secret_version
 from common.resources.kind import CustomResource
 from es_operator.objects.names import OPERATOR
@@ -44,7 +44,7 @@ async def copy_certificate(
     files = (source.data[keys.certificate], as_pkcs8(source.data[keys.key]), source.data[keys.authorities])
     data = {name: base64.b64encode(file).decode() for name, file in zip(STANDARD_KEYS.all, files, strict=True)}
     manifest = secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, data)
-    world.remember(SECRET, await client.apply(manifest, OPERATOR))
+    await write_object(manifest, OPERATOR, world, client)
 
 
 def certificate_issuer(observed: Observation, resource: CustomResource, world: World, client: Client) -> Issuer:

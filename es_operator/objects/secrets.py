@@ -9,6 +9,7 @@ import msgspec
 
 from common.control.key import Key
 from common.control.pvc_protection import PRUNE_PROTECTION
+from common.kube.compare import PREEXISTING
 from common.kube.objects import ObjectMeta
 from common.resources.kind import CustomResource
 from common.workload.manifests import owner_reference
@@ -54,4 +55,4 @@ def has_wrong_owner(secret: ObjectMeta, resource: CustomResource, layout: Layout
         return secret.controller is not None and secret.controller.uid == resource.metadata.uid
     # A user's own Secret may carry the cluster's labels.
     generated = secret.name in (layout.keystore, *msgspec.structs.astuple(layout.secrets))
-    return generated and secret.controller is None
+    return generated and secret.controller is None and PREEXISTING not in secret.annotations

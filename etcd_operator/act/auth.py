@@ -10,9 +10,11 @@ import msgspec
 
 from common.control.key import Key
 from common.control.operator import World
+from common.control.ownership import write_object
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.objects import RawObject, Secret
+from common.kube.ownership import require_owned
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.kube.secrets import read_secret, secret_version
 from common.resources.kind import CustomResource
@@ -21,7 +23,7 @@ from etcd_operator.api.hub import hub_of
 from etcd_operator.client.auth import apply_auth_change, read_auth_state, read_auth_status
 from etcd_operator.client.cluster import Session, session
 from etcd_operator.objects.cluster import auth_config_map
-from etcd_operator.objects.names import OPERATOR, object_labels
+from etcd_operator.objects.names import OPERATOR
 from etcd_operator.objects.secrets import password_secret, secret_owner
 from etcd_operator.observation import auth as auth_state
 from etcd_operator.observation import calls
@@ -102,14 +104,14 @@ class AuthExecutor:
         """Store a password before etcd gets it. Only the previous password can set the next one."""
         name = auth_state.password_history_name(self._key.name)
         found = await read_secret(self._client, self._key.namespace, name)
-        if found is not None and not object_labels(self._key).items() <= found.metadata.labels.items():
-            raise Conflict(409, "Unmet", f"Secret {name} does not belong to this cluster; rename or delete it")
+        owner = secret_owner(self._resource, name)
+        if found is not None:
+            require_owned(password_secret(self._key, owner, name, {}), found.metadata)
         earlier = decode_password_history(found.data) if found is not None else []
         if earlier[:1] == [password]:
             return
         data = {k: base64.b64encode(v).decode() for k, v in encode_password_history([password, *earlier]).items()}
-        manifest = password_secret(self._key, secret_owner(self._resource, name), name, data)
-        self._world.remember(SECRET, await self._client.apply(manifest, OPERATOR))
+        await write_object(password_secret(self._key, owner, name, data), OPERATOR, self._world, self._client)
 
     async def _passwords(self, desired: auth_state.DesiredAuth) -> dict[str, tuple[Secret, bytes]]:
         found = {}
@@ -130,8 +132,7 @@ class AuthExecutor:
             auth_state.auth_config_map_name(self._key.name),
             auth_state.encode_managed_auth(managed, settled),
         )
-        answer = await self._client.apply(manifest, OPERATOR)
-        self._world.remember(CONFIG_MAP, answer)
+        await write_object(manifest, OPERATOR, self._world, self._client)
 
 
 async def _adopted(

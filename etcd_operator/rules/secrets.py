@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from common.control.plan import Plan, Step
+from common.kube.compare import PREEXISTING
 from etcd_operator.objects.secrets import credential_secrets
 from etcd_operator.observation.calls import SetSecretOwner
 from etcd_operator.observation.cluster import Observation
@@ -19,7 +20,7 @@ def set_secret_owners(observed: Observation) -> Plan | None:
     issued = observed.tls.config.secrets if observed.tls.config.mode == "Own" else ()
     steps = []
     for secret in observed.secrets:
-        if secret.name not in (*credential_secrets(observed.key.name), *issued):
+        if secret.name not in (*credential_secrets(observed.key.name), *issued) or PREEXISTING in secret.annotations:
             continue
         owners, owned = [owner.uid for owner in secret.owner_references], secret.name not in unowned
         if owners == ([] if owned else [observed.meta.uid]):

@@ -15,8 +15,9 @@ from common.control.metrics import REGISTRY
 from common.control.operator import World
 from common.kube.client import Client
 from common.kube.codec import Codec
-from common.kube.errors import ApiError, Forbidden
+from common.kube.errors import ApiError, Forbidden, NameTaken
 from common.kube.informer import MAX_BACKOFF_SECONDS, Backoff, Informer, Watch
+from common.kube.ownership import create_only
 from common.kube.resource import ENDPOINT_SLICE, ENDPOINTS, NODE, SERVICE, Resource
 from prom_operator.controllers.kubelet import objects
 from prom_operator.controllers.kubelet.analyze import Write, update, update_slices
@@ -142,7 +143,12 @@ class _Controller:
             await self._write(ENDPOINT_SLICE, write)
 
     async def _read(self, resource: Resource) -> Manifest | None:
-        return await self._client.get_as(resource, self._settings.namespace, self._settings.name, dict)
+        """Read the Service or its Endpoints. Raises NameTaken if neither operator created the object."""
+        namespace, name = self._settings.namespace, self._settings.name
+        live: Manifest | None = await self._client.get_as(resource, namespace, name, dict)
+        if live is not None and not objects.is_managed(live):
+            raise NameTaken(f"{resource.kind} {namespace}/{name}", "")
+        return live
 
     async def _write(self, resource: Resource, write: Write) -> bytes:
         """Send a write, and return the object that the API server stored, if any."""
@@ -153,7 +159,7 @@ class _Controller:
         elif write.live is not None:
             stored = await client.merge_patch(resource, namespace, meta["name"], write.body)
         elif "name" in meta:  # RBAC can restrict a creation to one name only if it is an apply
-            stored = await client.apply(write.body, OPERATOR, force=False, resource=resource)
+            stored = await create_only(client, write.body, OPERATOR)
         else:
             stored = await client.create(write.body, resource)
         log.info("Updated the kubelet Service", extra={"kind": resource.kind, "service": self._settings.name})

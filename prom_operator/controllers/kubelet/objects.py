@@ -16,6 +16,12 @@ SKIP_MIRROR = "endpointslice.kubernetes.io/skip-mirror"
 _LABELS = {"k8s-app": "kubelet", APPLICATION: "kubelet", MANAGED_BY: OPERATOR}
 
 
+def is_managed(live: Manifest) -> bool:
+    """Whether triad or prometheus-operator created a Service or Endpoints."""
+    labels = live["metadata"].get("labels") or {}
+    return OPERATOR in (labels.get(MANAGED_BY), labels.get("managed-by"))
+
+
 def service(settings: KubeletSettings) -> Manifest:
     """Return the headless Service, which has no selector."""
     return {

@@ -13,7 +13,7 @@ from common.kube.apply import Applier
 from common.kube.client import Client
 from common.kube.codec import codec_for
 from common.kube.compare import differences, with_applied_hash
-from common.kube.errors import Invalid, NameTaken
+from common.kube.errors import Invalid
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, SECRET, resource_of
 from common.kube.store import Store
@@ -125,24 +125,3 @@ async def test_rejected_secret_is_not_quoted(client: Client, namespace: str) -> 
         await client.apply(manifest, "test")
     assert "s3cret" not in repr(raised.value)
     assert raised.value.__cause__ is None
-
-
-async def test_foreign_object_with_the_same_name_is_not_changed(client: Client, namespace: str) -> None:
-    theirs = await client.create(config_map(namespace, a="theirs"))
-    with pytest.raises(NameTaken, match="ConfigMap x already exists"):
-        await Applier(client, "test", {CONFIG_MAP: body_store()}).apply(config_map(namespace, a="ours"))
-    assert await client.get(CONFIG_MAP, namespace, "x") == theirs
-
-
-@pytest.mark.parametrize(("version", "had_owner"), [("data.triad.dev/v1", True), ("monitoring.coreos.com/v1", False)])
-async def test_object_of_a_previous_operator_is_adopted(
-    client: Client, namespace: str, version: str, had_owner: bool
-) -> None:
-    """This applies to objects of the same resource, and to third-party types, whose operator may set no owner."""
-    owner = {"apiVersion": version, "kind": "Any", "name": "owner", "uid": "1"}
-    owned = {"name": "x", "namespace": namespace, "ownerReferences": [owner]}
-    await client.create(config_map(namespace, a="theirs") | ({"metadata": owned} if had_owner else {}))
-    store = body_store()
-    ours = config_map(namespace, a="ours") | {"metadata": owned}
-    assert await Applier(client, "test", {CONFIG_MAP: store}).apply(ours)
-    assert store.get(namespace, "x") is not None

@@ -114,8 +114,6 @@ class ApiServer:
                 return await self._delete(plural, namespace, name, json.loads(body))
             case "PATCH" if request.content_type == MERGE_PATCH and (namespace, name) not in self.objects[plural]:
                 return failure(404, "NotFound")  # only an apply creates
-            case "PATCH" if request.query.get("force") == "false" and (namespace, name) in self.objects[plural]:
-                return failure(409, "Conflict")  # as if other field managers owned every field
         return await self._write(request.method, plural, namespace, name, json.loads(body))
 
     async def _write(self, method: str, plural: str, namespace: str, name: str, sent: Json) -> web.Response:
@@ -124,8 +122,13 @@ class ApiServer:
         if method == "POST" and old is not None:
             return failure(409, "AlreadyExists")
         expected = sent.get("metadata", {}).get("resourceVersion")
-        if expected and (old is None or old["metadata"]["resourceVersion"] != expected):
+        if expected and old is not None and old["metadata"]["resourceVersion"] != expected:
             return failure(409, "Conflict")
+        if method == "PATCH" and (uid := sent.get("metadata", {}).get("uid")):
+            if old is None:
+                return failure(409, "Conflict", "uid mismatch")
+            if old["metadata"]["uid"] != uid:
+                return failure(422, "Invalid", "metadata.uid: field is immutable")
         merged = merge(json.loads(json.dumps(old or {})), sent)
         if merged != old:
             merged = await self.put(plural, merged)

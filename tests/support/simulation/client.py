@@ -154,6 +154,10 @@ class FakeClient:
             return manifest
         what = f"apply {manifest['kind']} {manifest['metadata']['name']}"
         self._gate.before(what)
+        given = manifest["metadata"]
+        exists = self._api.check(resource_of(manifest), given["name"], given.get("uid"), given.get("resourceVersion"))
+        if given.get("uid") and not exists:
+            raise Conflict(409, "Conflict", f"{given['name']} has a UID, but does not exist")
         self._checker.applies(manifest)
         stored = self._api.apply(manifest)
         self._gate.after(what)

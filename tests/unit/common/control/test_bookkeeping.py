@@ -88,7 +88,8 @@ async def test_a_full_history_drops_its_oldest_entry(monkeypatch):
     api, name = ApiServer(), one_shot.history_name(RESTORE)
     data = {"older": "2001-01-01T00:00:00Z", "newer": "2001-02-01T00:00:00Z"}
     async with running_controller(api, OPERATOR) as (controller, world):
-        stored = await api.put("configmaps", {"metadata": {"name": name, "namespace": "a"}, "data": data})
+        metadata = {"name": name, "namespace": "a", "labels": {"app.kubernetes.io/managed-by": OPERATOR.name}}
+        stored = await api.put("configmaps", {"metadata": metadata, "data": data})
         world.store(CONFIG_MAP).put(msgspec.json.decode(json.dumps(stored), type=RawObject))
         await submit(api, controller, world, RESTORE, {}, {})
         await until(lambda: live(api, RESTORE)["status"].get("phase") == "Succeeded")

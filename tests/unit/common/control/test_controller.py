@@ -101,7 +101,7 @@ async def test_a_recreated_resource_replaces_the_cached_one() -> None:
 
 async def test_a_resource_that_adopts_objects_does_not_overwrite_one_that_the_cache_lacks() -> None:
     """After an import, the resource has no status, and a ConfigMap may hold state that cannot be rebuilt."""
-    api, labels = ApiServer(), {MANAGED_BY: OPERATOR.name}
+    api, labels = ApiServer(), {MANAGED_BY: OPERATOR.name, "triad.dev/kind": BOX.key}
 
     def manifest(name: str, state: str, **metadata: Any) -> dict[str, Any]:
         found = config_map(name, state=state)

@@ -198,6 +198,12 @@ async def hindered(spec: dict[str, Any], status: dict[str, Any] | None = None, *
     return await there.plan(there.add(v1_restore.KIND, "back", {"clusterName": "db", "source": {}}))
 
 
+async def test_taken_name_does_not_block_the_restore_of_a_running_cluster() -> None:
+    taken = {"conditions": [{"type": "Accepted", "status": "False", "reason": "NameTaken"}]}
+    assert not (await hindered({}, taken)).steps
+    assert (await hindered({}, {**taken, "lastAcceptedSpec": "recorded"})).steps
+
+
 async def test_blocker_is_reported_before_the_snapshot_is_read() -> None:
     """Otherwise the snapshot would be read again each time its Job expires."""
     refused = {"conditions": [{"type": "Accepted", "status": "False", "message": "spec.storage.size: less"}]}

@@ -1,0 +1,27 @@
+"""Reports the objects that a plan could not write because they belong to something else. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import msgspec
+
+from common.control.plan import Condition, Plan, Reason, with_rejection
+from common.kube.errors import NameTaken
+
+REASON = "NameTaken"
+
+
+def with_taken_names(plan: Plan, taken: Sequence[NameTaken], *, started: bool = True) -> Plan:
+    """Return the plan with Accepted=False, and Reconciled=False if it has that condition. An earlier rejection wins.
+
+    Unless the resource has `started`, the plan's status is dropped, because it assumes that the steps succeeded.
+    """
+    if not taken or plan.rejects_spec:
+        return plan
+    reason = Reason(REASON, ". ".join(sorted({error.message for error in taken})))
+    failed = Condition("Reconciled", "False", REASON, reason.message)
+    conditions = tuple(failed if c.type == failed.type else c for c in plan.conditions)
+    if not started:
+        return with_rejection(reason, Plan(conditions=(failed,) if failed in conditions else (), refused=True))
+    return with_rejection(reason, msgspec.structs.replace(plan, conditions=conditions))

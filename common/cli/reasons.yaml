@@ -48,6 +48,9 @@
       ConfigMaps to be imported too. | To continue without them, remove the annotation that the message names.
     Applied: Objects were created or updated. As the reason of `Reconciled`, the configuration is applied.
     Deleted: The operator deleted an object.
+    ManagedByOtherInstallation: Two installations of the operator watch this resource, and the one that reports this does
+      not act on it (event). | Uninstall one of them, or make them watch different namespaces.
+    InstallationChanged: The installation that managed the resource stopped responding, and another one took over (event).
     Invalid: The API server rejected an object as invalid. A request that RBAC, a quota or an admission policy denies is
       usually reported as `Forbidden`. | Fix the cause that the event names. The operator retries.
 - title: Snapshots and restores

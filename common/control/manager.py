@@ -11,6 +11,7 @@ import socket
 import time
 from collections.abc import Coroutine, Sequence
 from contextlib import AsyncExitStack
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -18,6 +19,7 @@ from common.control import metrics
 from common.control.controller import Controller
 from common.control.events import EventRecorder
 from common.control.health import HealthServer
+from common.control.installation import Installation
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.platform import platform_assigns_uids
@@ -68,9 +70,11 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         await register(client, publish(crds, os.environ, assigned_uids=world.assigns_uids), operator.name)
         recorder = EventRecorder(client, operator.name)
         stack.push_async_callback(recorder.close)
+        installation = Installation(own_namespace, operator, world, client, recorder)
+        operator = replace(operator, why_unmanaged=installation.why_unmanaged)
         controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
         stack.callback(controller.queue.close)
-        manager = _Manager(operator, world, client, controller, namespaces)
+        manager = _Manager(operator, world, client, controller, namespaces, installation)
         health = HealthServer(options.metrics_bind_address, lambda: manager.ready)
         await health.start()
         stack.push_async_callback(health.close)
@@ -83,14 +87,16 @@ class _Manager:
     """Supervises the tasks of an operator process."""
 
     def __init__(
-        self, operator: Operator, world: World, client: Client, controller: Controller, namespaces: Sequence[str | None]
-    ) -> None:
+        self, operator: Operator, world: World, client: Client, controller: Controller,
+        namespaces: Sequence[str | None], installation: Installation,
+    ) -> None:  # fmt: skip
         self.ready = False
         self._operator = operator
         self._world = world
         self._client = client
         self._controller = controller
         self._namespaces = namespaces
+        self._installation = installation
         self._stop = asyncio.Event()
         self._is_leader = asyncio.Event()
         self._failed = False
@@ -154,6 +160,7 @@ class _Manager:
             return
         reconciles.cancel()
         await asyncio.wait([reconciles])
+        self._installation.forget_resources_of_others()
         try:
             await asyncio.wait_for(on_shutdown(self._world), SHUTDOWN_TIMEOUT_SECONDS)
         except Exception as error:
@@ -212,6 +219,7 @@ class _Manager:
     async def _work(self) -> None:
         await self._is_leader.wait()
         async with asyncio.TaskGroup() as work:
+            work.create_task(self._installation.run())
             if self._operator.background is not None:
                 work.create_task(self._operator.background(self._world, self._client))
             await self._controller.run()

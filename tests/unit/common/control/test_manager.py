@@ -15,6 +15,7 @@ import pytest
 from common.control import manager
 from common.control.controller import Controller
 from common.control.events import EventRecorder
+from common.control.installation import Installation
 from common.control.key import Key
 from common.control.manager import _Manager
 from common.control.operator import Operator, World
@@ -35,7 +36,9 @@ async def leading(api: ApiServer, operator: Operator) -> AsyncIterator[tuple[Con
         world = live_world(operator, client)
         recorder = EventRecorder(client, operator.name)
         controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
-        process = _Manager(operator, world, client, controller, ["a"])
+        process = _Manager(
+            operator, world, client, controller, ["a"], Installation("a", operator, world, client, recorder)
+        )
         running = asyncio.create_task(process.run(client.access, LeaderElection(client, "a", "toy", "one")))
         await until(lambda: any(method == "WATCH" and "/boxes" in path for method, path in api.requests))
         yield controller, running
@@ -103,6 +106,23 @@ async def test_on_shutdown_runs_once_after_the_last_reconcile_and_before_the_lea
         signal.raise_signal(signal.SIGTERM)
         assert await running == 0
     assert (events, holder(api)) == (["reconciling", "cancelled", "shutdown while one leads"], "")
+
+
+async def test_on_shutdown_does_not_see_the_resources_of_another_installation():
+    api, seen = Discoverable(), []
+
+    async def on_shutdown(world):
+        seen.extend(resource.metadata.name for resource in world.custom[BOX.key])
+
+    theirs = box("theirs")
+    theirs["metadata"] |= {"uid": "1", "annotations": {"triad.dev/installation": "b/1"}}
+    for resource in (box("ours"), theirs):
+        await api.put("boxes", resource)
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), on_shutdown=on_shutdown)) as (_, running):
+        await until(lambda: api.objects["configmaps"])
+        signal.raise_signal(signal.SIGTERM)
+        assert await running == 0
+    assert seen == ["ours"]
 
 
 async def test_on_shutdown_that_hangs_does_not_keep_the_lease(monkeypatch, caplog):

@@ -9,6 +9,7 @@ from functools import partial
 
 from common.control.controller import Controller
 from common.control.events import EventRecorder
+from common.control.installation import Installation
 from common.control.key import Key
 from common.control.manager import _Manager
 from common.control.operator import Operator
@@ -31,7 +32,9 @@ async def watching(operator: Operator = OPERATOR) -> AsyncIterator[tuple[Callabl
     async with ApiServer().client() as client:
         world, recorder = live_world(operator, client), EventRecorder(client, operator.name)
         controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
-        manager = _Manager(operator, world, client, controller, ["a"])
+        manager = _Manager(
+            operator, world, client, controller, ["a"], Installation("a", operator, world, client, recorder)
+        )
         yield partial(manager._on_change, Watch(CONFIG_MAP, Object, key_of=lambda _: KEY)), controller.queue
 
 

@@ -17,6 +17,7 @@ from common.control.plan import (
     remediation_steps,
 )
 from common.snapshot.rules import snapshot_events, snapshot_metrics
+from common.snapshot.search import with_search
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
 from es_operator.objects.services import disruption_budgets, services
 from es_operator.objects.storage import storage_classes
@@ -90,6 +91,11 @@ REMEDIATION_RULES = (
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one cluster, or raise Refused if manual action is required."""
+    plan = _plan_cluster(observed)
+    return with_search(plan, observed.backup_search, restore.ELASTICSEARCH, restore.data_origin(observed))
+
+
+def _plan_cluster(observed: Observation) -> Plan:
     deletion = bootstrap.await_previous_cluster_deletion(observed)
     if deletion is not None:
         # No status is written: the nodes that answer belong to the previous cluster, which has another UUID.
@@ -105,6 +111,8 @@ def analyze(observed: Observation) -> Plan:
         records = node_shutdown.delete_records_despite_invalid_spec(observed)
         renewal = tls.renew_despite_invalid_spec(observed)
         return status.with_health(observed, refused_with_steps(refused, health_poll, allocation, records, renewal))
+    if (searching := restore.await_backup_search(observed)) is not None:
+        return _with_status(observed, searching)
     if (first := keystore.sync_secure_settings(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, first), provisional=True)
     replacement = bootstrap.replace_initial_masters(observed)
@@ -125,7 +133,8 @@ def analyze(observed: Observation) -> Plan:
         *apply_objects(observed, release),
         *storage.retention_policy_steps(observed, outcome),
         *next_steps,
-        *backup.snapshot_steps(observed),
+        # A snapshot of the empty cluster would be the newest one that the next optional restore finds.
+        *(() if restore.awaits_optional_restore(observed) else backup.snapshot_steps(observed)),
         *restore.drill_steps(observed, release),
     )
     steps += tuple(step for one in independent for step in one.steps)

@@ -43,6 +43,7 @@ from etcd_operator.rules import (
     validation,
     volume_space,
 )
+from etcd_operator.rules.backup_search import with_backup_search
 from etcd_operator.rules.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
 from etcd_operator.rules.import_checks import validate_import
 from etcd_operator.rules.import_status import import_annotations
@@ -104,6 +105,10 @@ REMEDIATION_REASONS = frozenset({"Replacing", "Joining"})
 
 def analyze(observed: Observation) -> Plan:
     """Plan the next safe steps for one cluster, without I/O. Raises Refused for a new cluster with an invalid spec."""
+    return with_backup_search(observed, _plan_cluster(observed))
+
+
+def _plan_cluster(observed: Observation) -> Plan:
     if (blocked := health.paused(observed)) is not None:
         return _with_status(observed, blocked)
     try:

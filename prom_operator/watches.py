@@ -8,9 +8,9 @@ from typing import Any, TypeVar
 from common.control.key import Key, owner_key
 from common.control.operator import World
 from common.kube.objects import Object
-from common.kube.resource import NAMESPACE, SERVICE, Resource
+from common.kube.resource import CRON_JOB, NAMESPACE, SERVICE, Resource
 from common.workload.names import APPLICATION, INSTANCE
-from prom_operator.api import alertmanager, thanos_ruler
+from prom_operator.api import alertmanager, thanos_ruler, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.rules import PROMETHEUS_RULE
@@ -39,6 +39,11 @@ def affected_prometheuses(resource: Resource, old: Any, new: Any, world: World, 
             for key, spec in _specs(world, CommonSpec, *BY_KIND)
         ]
         return keys_selecting_namespaces(old, new, within)
+    if resource == CRON_JOB and old is None:  # a new schedule is searched for earlier backups
+        owner = owner_key(new)
+        schedule = world.resource(owner) if owner is not None and owner.kind == v1_snapshot.KIND.key else None
+        if schedule is not None and schedule.spec is not None:
+            return [Key(v1.KIND.key, new.metadata.namespace, schedule.spec.prometheus_name)]
     if resource == SERVICE:
         keys = [key for key, _ in _specs(world, CommonSpec, *BY_KIND)]
         return [

@@ -17,6 +17,8 @@
     SnapshotsSucceed: Whether the scheduled snapshots work. Only resources with a schedule have it.
     DrillFailed: For etcd and Elasticsearch, `True` when the last restore drill failed. Only clusters with a drill have
       it.
+    EarlierBackupsIgnored: Set to `True` when a new cluster started empty although the data of an earlier one exists. It
+      is `Unknown` until the destinations of its schedules have been read.
     Succeeded: The result of a snapshot or restore resource. It is `Unknown` until the run has ended.
 - title: Reasons of all operators
   entries:
@@ -27,8 +29,10 @@
     Valid: The spec is accepted.
     InvalidSpec: A field has an invalid value, or the API server rejects the StatefulSet that results from the spec. |
       Correct the field that the message names.
-    NameTaken: An object that this resource needs belongs to another resource or was created by another tool. | Use
-      another name, or delete the other owner.
+    NameTaken: An object that this resource needs belongs to another resource or was created by another tool. | Delete
+      that object or its owner, or use another name.
+    PreexistingObject: The operator manages an object that someone else created, and never deletes it (event). | Move
+      your own content to an object with another name.
     NameTooLong: The name is too long for the labels or object names that are derived from it. | Recreate the resource
       with a shorter name.
     NameNotUsable: The name is not valid as part of a Service or pod name. | Recreate the resource with lower-case
@@ -53,6 +57,19 @@
     InstallationChanged: The installation that managed the resource stopped responding, and another one took over (event).
     Invalid: The API server rejected an object as invalid. A request that RBAC, a quota or an admission policy denies is
       usually reported as `Forbidden`. | Fix the cause that the event names. The operator retries.
+- title: Earlier backups
+  text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../gitops.md#recover-a-lost-cluster).
+  entries:
+    SearchingBackups: A Job is listing the destinations of the schedules. A cluster with an optional restore waits for it.
+    BackupSearchFailed: A destination cannot be read, so earlier backups may exist. A cluster with an optional restore does
+      not start. | Fix the cause that the message names. The operator retries.
+    NoCompleteSnapshot: The destination has snapshots, but none is complete. | Restore one by name, or delete them.
+    NoEarlierBackups: Every destination was read, and none had a backup. The cluster started empty.
+    BackupSelected: The optional restore starts the cluster from the backup that the message names.
+    NotStartedEmpty: The cluster was restored or imported, or it started on existing volumes.
+    EarlierBackupsExist: The cluster started empty, but its schedules point to the backups of an earlier one. | Run the
+      restore command in the message, or set the annotation `triad.dev/ignore-earlier-backups=true`.
+    EarlierBackupsDismissed: The annotation `triad.dev/ignore-earlier-backups` confirms that the cluster should be empty.
 - title: Snapshots and restores
   text: >-
     These reasons appear on `Succeeded`, `SnapshotsSucceed` and `DrillFailed`, and in events. A one-time snapshot or a

@@ -102,7 +102,16 @@ class EventRecorder:
 
 
 NEGATIVE_POLARITY = frozenset(
-    {"Degraded", "AtRisk", "QuorumLost", "DataLost", "DrillFailed", "FieldsNotActedOn", "Stalled"}
+    {
+        "Degraded",
+        "AtRisk",
+        "QuorumLost",
+        "DataLost",
+        "DrillFailed",
+        "FieldsNotActedOn",
+        "Stalled",
+        "EarlierBackupsIgnored",
+    }
 )
 """Condition types that report a problem when True. All others do so when False."""
 OUTAGE_CONDITIONS = ("DataLost", "QuorumLost", "Available", "Degraded")

@@ -44,16 +44,26 @@ def encode(resource: CustomResource, state: Iterable[tuple[Resource, Object]]) -
     return msgspec.json.encode(Inventory(meta.name, meta.uid, objects)).decode() if objects else ""
 
 
-def missing(resource: CustomResource, world: World) -> list[str]:
-    """Return the objects, as kind/name, that an imported resource had before its export and that are still missing."""
+def _exported(resource: CustomResource) -> Inventory | None:
     meta = resource.metadata
     if ANNOTATION not in meta.annotations:
-        return []
+        return None
     try:
         inventory = msgspec.json.decode(meta.annotations[ANNOTATION], type=Inventory)
     except msgspec.MsgspecError:
-        return []
-    if inventory.uid == meta.uid or inventory.name != meta.name:
+        return None
+    return inventory if inventory.uid != meta.uid and inventory.name == meta.name else None
+
+
+def was_imported(resource: CustomResource) -> bool:
+    """Whether the resource is a copy of an exported one, and has not been available since."""
+    return _exported(resource) is not None
+
+
+def missing(resource: CustomResource, world: World) -> list[str]:
+    """Return the objects, as kind/name, that an imported resource had before its export and that are still missing."""
+    meta, inventory = resource.metadata, _exported(resource)
+    if inventory is None:
         return []
     return [
         f"{kind}/{name}"

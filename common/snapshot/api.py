@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Annotated, Any, ClassVar, Literal
 
 import msgspec
@@ -50,6 +50,13 @@ SnapshotTime = Annotated[str, doc("Time when the snapshot was taken (RFC 3339)."
 LastSnapshotTime = Annotated[str, doc("Time of the last successful snapshot (RFC 3339).")]
 SnapshotPhase = Annotated[str, doc("Phase of the snapshot: Pending, Running, Succeeded or Failed.")]
 ScheduleName = Annotated[str, doc("Name of the schedule that took the snapshot. Empty for an on-demand snapshot.")]
+OptionalRestore = Annotated[
+    bool,
+    doc(
+        "Restore the newest backup in the destinations of this cluster's schedules, or start empty if they have none. "
+        "The cluster waits while one of them cannot be read."
+    ),
+]
 
 
 class WebIdentity(Struct, rename="camel", frozen=True, kw_only=True):
@@ -182,3 +189,13 @@ class DrillStatus(Struct, rename="camel", frozen=True, kw_only=True):
     key: Annotated[str, doc("Key of the snapshot that was tested.")] = ""
     succeeded: Annotated[bool, doc("Whether the snapshot was restored and verified.")] = False
     message: Annotated[str, doc("Details of the result.")] = ""
+
+
+def reject_source_with_optional(restore_from: Struct, allowed: Collection[str]) -> None:
+    """Raise ValueError if an optional restore selects its own source. `allowed` names the fields that do not."""
+    for field in msgspec.structs.fields(restore_from):
+        if field.name not in ("optional", *allowed) and getattr(restore_from, field.name):
+            problem = (
+                f"optional restores the newest backup of the cluster's schedules, and excludes {field.encode_name}"
+            )
+            raise ValueError(f"{problem}; remove one of them")

@@ -1,4 +1,7 @@
-"""The `list-snapshots` command, which the `triad` command runs in a Job. It only reads the bucket."""
+"""The `list-snapshots` command, which the `triad` command runs in a Job. It only reads the bucket.
+
+The operators run it with `--newest`, to search for the backups of an earlier cluster.
+"""
 
 from __future__ import annotations
 
@@ -8,14 +11,17 @@ from collections.abc import Callable, Iterator, Sequence
 
 from msgspec import Struct
 
-from common.control.condition import timestamp
-from common.snapshot.catalog import BucketIndex, read_manifests
+from common.control.condition import epoch, timestamp
+from common.snapshot.catalog import OWNER_MARKER, BucketIndex, hand_over_prefix, read_manifests
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
-from common.snapshot.failure import PERMANENT_REASONS
-from common.snapshot.listing import COMPLETE, CORRUPT, PROGRAM, Listing, StoredSnapshot, to_log
-from common.snapshot.manifest import MANIFEST_SUFFIX
+from common.snapshot.failure import PERMANENT_REASONS, Failure
+from common.snapshot.listing import COMPLETE, CORRUPT, LATEST, PROGRAM, Listing, StoredSnapshot, select, to_log
+from common.snapshot.manifest import MANIFEST_SUFFIX, Owner
 from common.snapshot.result import BaseResult
 from common.snapshot.s3 import Bucket, BucketConfig
+from common.snapshot.search import NewestBackup
+
+NO_COMPLETE_SNAPSHOT = "NoCompleteSnapshot"
 
 
 class ListRequest(Struct, frozen=True, kw_only=True):
@@ -48,11 +54,44 @@ def run_list_program(
         listing = Listing(snapshots=() if options.probe else tuple(read(bucket, request)))
         if extend is not None and not options.probe:
             listing = extend(bucket, options, listing)
+        if options.newest:
+            return _report_newest(bucket, options, listing)
         sys.stdout.buffer.write(to_log(listing))
         sys.stdout.flush()
         return BaseResult()
 
-    return run_restore_job(work, PERMANENT_REASONS, options.termination_log)
+    return run_restore_job(work, PERMANENT_REASONS | {NO_COMPLETE_SNAPSHOT}, options.termination_log)
+
+
+def _report_newest(bucket: Bucket, options: argparse.Namespace, listing: Listing) -> NewestBackup:
+    newest = newest_backup(listing, options.prefix, options.owner_uid, options.running_since)
+    if options.take_over:
+        namespace, _, name = options.take_over.partition("/")
+        folders = {options.prefix, *(s.key.rpartition("/")[0] for s in listing.snapshots if not s.safety)}
+        for folder in sorted(folder for folder in folders if bucket.size(f"{folder}/{OWNER_MARKER}") is not None):
+            hand_over_prefix(bucket, folder, Owner(uid=options.owner_uid, namespace=namespace, name=name))
+    return newest
+
+
+def newest_backup(listing: Listing, prefix: str, owner_uid: str, running_since: str) -> NewestBackup:
+    """Return the newest state in a listing, except what a cluster that is already running has stored itself.
+
+    Raises Failure if there are only unusable snapshots, which prove that the cluster had data.
+    """
+    snapshots, windows = listing.snapshots, listing.windows
+    if running_since:
+        snapshots = tuple(s for s in snapshots if s.owner_uid != owner_uid and epoch(s.time) <= epoch(running_since))
+        windows = tuple(w for w in windows if epoch(w.first_time) <= epoch(running_since))
+    snapshot, window = select(snapshots, LATEST), max(windows, key=lambda w: epoch(w.last_time), default=None)
+    timeline = window.timeline if window is not None else ""
+    if window is not None and (snapshot is None or epoch(window.last_time) >= epoch(snapshot.time)):
+        return NewestBackup(time=window.last_time, prefix=prefix, timeline=timeline)
+    if snapshot is not None:
+        return NewestBackup(time=snapshot.time, name=snapshot.name, prefix=snapshot.prefix, timeline=timeline)
+    if snapshots:
+        message = f"No snapshot under {prefix} is complete. `triad backups` lists them; restore one, or delete them."
+        raise Failure(NO_COMPLETE_SNAPSHOT, message)
+    return NewestBackup()
 
 
 def list_parser(operator: str) -> argparse.ArgumentParser:
@@ -63,6 +102,14 @@ def list_parser(operator: str) -> argparse.ArgumentParser:
     command.add_argument("--select", default="", metavar="SNAPSHOT", help="report only this snapshot, or the latest")
     command.add_argument("--owner-uid", default="", help="UID of the cluster, if it exists")
     command.add_argument("--probe", action="store_true", help="only check that the prefix can be listed")
+    command.add_argument("--newest", action="store_true", help="report only the newest backup, as the JSON result")
+    command.add_argument("--running-since", default="", metavar="TIME", help="with --newest, skip later backups")
+    command.add_argument(
+        "--take-over",
+        default="",
+        metavar="NAMESPACE/NAME",
+        help="with --newest, make --owner-uid the owner of the prefix if its owner had this namespace and name",
+    )
     add_termination_log_option(command)
     return command
 

@@ -1,4 +1,4 @@
-"""The call that creates a new cluster from the template of a restore. Pure."""
+"""The cluster that a restore creates from its template, and the restore that a new cluster creates. Pure."""
 
 from __future__ import annotations
 
@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from common.control.plan import Call
+from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
-from common.workload.manifests import to_unstructured
+from common.workload.manifests import owner_reference, to_unstructured
 
 CREATED_BY_RESTORE = "triad.dev/restore-uid"
 """The annotation that holds the UID of the restore that created a cluster."""
@@ -20,6 +21,19 @@ class CreateCluster(Call, frozen=True):
     name: str
     manifest: str
     """Encoded as JSON."""
+
+
+def initial_restore_name(cluster: ObjectMeta) -> str:
+    """Return the name of the restore resource that fills a new cluster. A recreated cluster gets a new one."""
+    return f"{cluster.name}-{cluster.uid[:8]}"
+
+
+def initial_restore_manifest(kind: Resource, cluster_kind: Resource, cluster: ObjectMeta, spec: Any) -> str:
+    """Return the restore resource that fills a new cluster, which owns it, as JSON."""
+    owners = [owner_reference(cluster_kind, cluster)]
+    metadata = {"name": initial_restore_name(cluster), "namespace": cluster.namespace, "ownerReferences": owners}
+    manifest = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata, "spec": spec}
+    return json.dumps(manifest, sort_keys=True)
 
 
 def create_cluster_call(

@@ -43,8 +43,10 @@ class EtcdSteps:
         """Create the cluster and its bucket, and start the client."""
         s3 = S3Server(self._cluster, "kube-system")
         s3.start()
-        self._say(f"  kubectl apply -f {EXAMPLE.relative_to(ROOT)}")
-        self._cluster.apply_file(EXAMPLE, self.etcd.namespace)
+        self._say(f"  Applying {EXAMPLE.relative_to(ROOT)}")
+        for manifest in manifests_of(EXAMPLE):
+            manifest.get("spec", {}).pop("restoreFrom", None)  # a repeated demo must not start from the last one's data
+            self._cluster.apply(manifest, self.etcd.namespace)
         took = self._settle(
             {self.title: self.etcd.state, "S3 server": s3.state, "continuous backup": self.etcd.streamed}
         )

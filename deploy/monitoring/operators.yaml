@@ -68,6 +68,14 @@ spec:
           annotations:
             summary: "Reconciliation of {{ $labels.namespace }}/{{ $labels.name }} has been paused for a day"
             description: The operator does not repair a paused cluster. Set spec.paused to false to resume.
+        # Critical, because clients write to the empty cluster, and a restore discards those writes.
+        - alert: EarlierBackupsIgnored
+          expr: triad_earlier_backups_ignored == 1
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.namespace }}/{{ $labels.name }} started empty, but the data of an earlier cluster exists"
+            description: Its EarlierBackupsIgnored condition says how to restore that data or to keep the empty cluster.
         - alert: SnapshotOld
           expr: triad_snapshot_age_seconds > 2 * 86400
           for: 10m

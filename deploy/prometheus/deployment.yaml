@@ -75,6 +75,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses]
     verbs: [create]
+  # A Prometheus with an optional restore creates the restore.
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusrestores]
+    verbs: [create]
   # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
   - apiGroups: [monitoring.coreos.com]
     resources:

@@ -7,7 +7,15 @@ from typing import Annotated
 from msgspec import Meta, Struct, field
 
 from common.resources.fields import Label, ObjectName, Timestamp, doc, matching
-from common.snapshot.api import CronSchedule, Destination, ScheduleName, ScheduleWithDrill, SnapshotTime
+from common.snapshot.api import (
+    CronSchedule,
+    Destination,
+    OptionalRestore,
+    ScheduleName,
+    ScheduleWithDrill,
+    SnapshotTime,
+    reject_source_with_optional,
+)
 
 IndexPattern = Annotated[str, Meta(min_length=1, max_length=255)]
 Indices = Annotated[
@@ -77,3 +85,8 @@ class RestoreFrom(RestoreSource, rename="camel", frozen=True, kw_only=True):
     indices: Indices = []
     include_global_state: IncludeGlobalState = False
     feature_states: FeatureStates = []
+    optional: OptionalRestore = False
+
+    def __post_init__(self) -> None:
+        if self.optional:
+            reject_source_with_optional(self, allowed=("indices", "include_global_state", "feature_states"))

@@ -235,7 +235,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=10,
+    revision=11,
     accepted_spec="status",
     live_status=("phase", "health", "nodes", "ready", "nodeSets", "pendingNodes"),
     spec_rules=(

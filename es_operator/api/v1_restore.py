@@ -80,7 +80,7 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
-    revision=5,
+    revision=6,
     one_shot=OneShot(overwrites=lambda resource: resource.spec.cluster_name),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",
     readiness=Readiness(),

@@ -10,12 +10,14 @@ from msgspec.structs import replace
 from common.cli.preview.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
 from common.control.plan import Reason, Refused
+from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from es_operator.api import v1_restore
 from es_operator.cli.forecast_observe import Start, observe_edit
 from es_operator.cli.forecast_projection import Projection
 from es_operator.cli.forecast_restore import closed_indices, predict_restore
 from es_operator.cli.forecast_templates import S3_ACCESS
 from es_operator.observe.cache import find_cluster
+from es_operator.rules.restore import await_backup_search
 
 
 async def forecast(edit: Edit) -> Forecast:
@@ -44,6 +46,9 @@ async def _restarts_for_destination(edit: Edit) -> tuple[Restart, ...]:
 def predict(start: Start) -> Forecast:
     """Return the effects of reconciling an observed cluster until nothing is left to do."""
     observed = start.observed
+    if await_backup_search(observed) is not None and observed.hub.snapshots:
+        effects = predict(replace(start, observed=replace(observed, hub=replace(observed.hub, restore_from=None))))
+        return replace(effects, notes=(*effects.notes, OPTIONAL_RESTORE_NOTE))
     try:
         effects = Projection(replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False)))).run()
     except Refused as refused:

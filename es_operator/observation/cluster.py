@@ -10,6 +10,7 @@ from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.snapshot.observation import ObservedDrills
+from common.snapshot.search import BackupSearch
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import (
     OLDEST_OPENSEARCH,
@@ -27,11 +28,6 @@ from es_operator.observation.s3 import S3Observation
 from es_operator.observation.state import ClusterRecord, KeystoreState
 from es_operator.observation.tls import NO_TLS, TlsObservation
 from es_operator.observation.workloads import Pod, Pvc, Workload
-
-
-def initial_restore_name(cluster: ObjectMeta) -> str:
-    """Return the name of the ElasticsearchRestore for spec.restoreFrom. A recreated cluster gets a new one."""
-    return f"{cluster.name}-{cluster.uid[:8]}"
 
 
 class Observation(Struct, frozen=True, kw_only=True, dict=True):
@@ -74,6 +70,9 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     s3: S3Observation = S3Observation()
     initial_restore_phase: str = ""
     """The phase of the ElasticsearchRestore for spec.restoreFrom; empty if there is none."""
+    was_restored: bool = False
+    """Whether an ElasticsearchRestore into this cluster has succeeded."""
+    backup_search: BackupSearch = BackupSearch()
     reported_version: Version | None = None
     """The newest version in the status."""
 

@@ -13,6 +13,7 @@ from common.kube import objects as kube
 from common.kube import resource as kinds
 from common.resources.kind import CustomResource
 from common.snapshot.observe import observe_snapshot_jobs
+from common.snapshot.restore import initial_restore_name
 from common.workload.manifests import has_previous_owner
 from common.workload.names import APPLICATION as APPLICATION_LABEL
 from common.workload.pvc import observe_pvc
@@ -25,10 +26,11 @@ from es_operator.objects.keystore import KEYS_GENERATION_ANNOTATION
 from es_operator.objects.secrets import has_wrong_owner
 from es_operator.objects.workloads import VERSION_ANNOTATION
 from es_operator.observation import state
-from es_operator.observation.cluster import Observation, initial_restore_name
+from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import CSI_DRIVER, AuxiliaryObject, Environment, zone_of
 from es_operator.observation.layout import Layout
 from es_operator.observation.workloads import Pvc
+from es_operator.observe.backup_search import observe_backup_search, was_restored
 from es_operator.observe.defaults import effective_spec
 from es_operator.observe.jobs import SNAPSHOT_JOBS, observe_drills
 from es_operator.observe.legacy import observe_legacy_options
@@ -89,6 +91,8 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         drills=observe_drills(key, resource, world),
         now=world.now,
         initial_restore_phase=_initial_restore_phase(resource.metadata, world) if hub.restore_from else "",
+        was_restored=was_restored(resource.metadata, world),
+        backup_search=observe_backup_search(key, resource, hub, world),
         reported_version=max(
             parse_versions(str(resource.status.get(name, "")) for name in ("version", "newestVersion")), default=None
         ),

@@ -2,24 +2,26 @@
 
 from __future__ import annotations
 
-import json
-
 import msgspec
 
-from common.control.plan import Apply, Refused, Step
+from common.control.plan import Apply, Plan, Refused, Step
 from common.snapshot.arguments import default_destination, without_empty
-from common.snapshot.restore import without_nulls
+from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.snapshot.rules import delete_obsolete_drills, schedules_with_drills
-from common.workload.manifests import owner_reference, to_unstructured
+from common.snapshot.search import Application, Origin, await_search
+from common.workload.manifests import to_unstructured
 from es_operator.api.snapshots import NO_FEATURE_STATES, RestoreFrom
 from es_operator.api.v1_restore import KIND
 from es_operator.api.versions import parse_version
 from es_operator.objects.backup import cron_job_prefix
 from es_operator.objects.restore import drill_cron_job
 from es_operator.observation.calls import AskForRestore
-from es_operator.observation.cluster import Observation, initial_restore_name
+from es_operator.observation.cluster import Observation
 from es_operator.observation.upgrade import Release
 from es_operator.rules.backup import usable_schedules
+
+ELASTICSEARCH = Application(package="es_operator", reference="es", takes_over_prefix=False)
+"""Two clusters that write to one repository corrupt it, so only the user can say that its owner is gone."""
 
 
 def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
@@ -28,26 +30,51 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     It is never created once any trace of the cluster exists, because it would overwrite newer data. It must therefore
     be the first step. Raises Refused if the source is unknown, since the cluster would otherwise stay empty.
     """
-    requested = observed.hub.restore_from
-    exists = observed.workloads or observed.claims or observed.record is not None or observed.cluster_uuid
-    if requested is None or exists:
+    requested, found = observed.hub.restore_from, observed.backup_search.newest
+    if requested is None or _exists(observed):
         return ()
     _require_support(observed, requested)
+    if requested.optional:
+        if found is None:
+            return ()
+        destination = msgspec.structs.replace(found.location.destination, prefix=found.backup.prefix)
+        requested = msgspec.structs.replace(requested, optional=False, destination=destination, key=found.backup.name)
     source = without_nulls(to_unstructured(_resolve_source(observed, requested)))
+    del source["optional"]
     contents = without_empty({field: source.pop(field) for field in ("indices", "includeGlobalState", "featureStates")})
-    name = initial_restore_name(observed.meta)
-    manifest = {
-        "apiVersion": KIND.resource.api_version,
-        "kind": KIND.resource.kind,
-        "metadata": {
-            "name": name,
-            "namespace": observed.key.namespace,
-            "ownerReferences": [owner_reference(observed.resource, observed.meta)],
-        },
-        "spec": {"clusterName": observed.key.name, "source": source, **contents},
-    }
-    call = AskForRestore(name, json.dumps(manifest, sort_keys=True))
+    name, spec = initial_restore_name(observed.meta), {"clusterName": observed.key.name, "source": source, **contents}
+    call = AskForRestore(name, initial_restore_manifest(KIND.resource, observed.resource, observed.meta, spec))
     return (Step(call, f"Creating ElasticsearchRestore {name} for spec.restoreFrom"),)
+
+
+def _exists(observed: Observation) -> bool:
+    return bool(observed.workloads or observed.claims or observed.record is not None or observed.cluster_uuid)
+
+
+def await_backup_search(observed: Observation) -> Plan | None:
+    """Create nothing for an optional restore until it is known whether there is a backup."""
+    requested = observed.hub.restore_from
+    if requested is None or not requested.optional or _exists(observed):
+        return None
+    _require_support(observed, requested)
+    return await_search(observed.backup_search) if observed.backup_search.results is None else None
+
+
+def awaits_optional_restore(observed: Observation) -> bool:
+    """Whether the cluster is still empty, although an optional restore has found a backup or may find one."""
+    return data_origin(observed) == "optional" and not observed.backup_search.found_nothing
+
+
+def data_origin(observed: Observation) -> Origin:
+    """Return where the cluster's data comes from."""
+    requested = observed.hub.restore_from
+    if observed.hub.paused:
+        return "undecided"
+    if observed.was_restored:
+        return "data"
+    if requested is None or (_exists(observed) and not observed.initial_restore_phase):
+        return "empty"
+    return "optional" if requested.optional else "undecided"
 
 
 def _require_support(observed: Observation, requested: RestoreFrom) -> None:

@@ -11,9 +11,10 @@ from common.control.condition import timestamp
 from common.control.outcome import format_names, wait
 from common.control.plan import Call, Condition, Plan, Reason
 from common.control.pvc_protection import terminating_pvcs_condition
+from common.snapshot.restore import initial_restore_name
 from common.snapshot.rules import drill_condition, drill_status, snapshot_status
 from es_operator.api import enterprises_v1
-from es_operator.observation.cluster import Observation, initial_restore_name
+from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules import remediation

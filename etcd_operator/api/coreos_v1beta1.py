@@ -27,7 +27,15 @@ from etcd_operator.api.coreos import (
 from etcd_operator.api.coreos_v1beta2 import DEFAULT_VERSION
 from etcd_operator.api.hub import Hub
 from etcd_operator.api.readiness import CLUSTER_READINESS
-from etcd_operator.api.v1 import DEFAULT_REPOSITORY, EtcdClusterSpec, EtcdOptions, RestoreFrom, Size, Storage, Version
+from etcd_operator.api.v1 import (
+    DEFAULT_REPOSITORY,
+    EtcdClusterSpec,
+    EtcdOptions,
+    InitialRestore,
+    Size,
+    Storage,
+    Version,
+)
 from etcd_operator.api.v1_stream import EtcdSchedule
 
 StorageType = Literal["PersistentVolume", "S3", "ABS"]
@@ -224,7 +232,7 @@ def _job_settings(pod: PodPolicy | None) -> JobSettings:
     return JobSettings(pod_template={"metadata": {"labels": labels}, "spec": given})
 
 
-def _restore(resource: CustomResource, spec: ClusterSpec) -> tuple[RestoreFrom | None, str]:
+def _restore(resource: CustomResource, spec: ClusterSpec) -> tuple[InitialRestore | None, str]:
     """Return the snapshot source for the restore policy, or the field that is ignored."""
     policy, backup = spec.restore, spec.backup
     if policy is None or policy.backup_cluster_name is None:
@@ -234,7 +242,7 @@ def _restore(resource: CustomResource, spec: ClusterSpec) -> tuple[RestoreFrom |
         storage_type = policy.storage_type or "PersistentVolume"
         return None, f"spec.restore ({storage_type} is not supported; use S3 and set spec.backup.s3)"
     prefix = _prefix(s3, resource, policy.backup_cluster_name)
-    return RestoreFrom(destination=Destination(bucket=s3.s3_bucket, prefix=prefix, secret_name=s3.aws_secret)), ""
+    return InitialRestore(destination=Destination(bucket=s3.s3_bucket, prefix=prefix, secret_name=s3.aws_secret)), ""
 
 
 def _prefix(s3: S3Source, resource: CustomResource, cluster: str) -> str:

@@ -32,8 +32,10 @@ from common.snapshot.api import (
     Destination,
     DrillStatus,
     LastSnapshotTime,
+    OptionalRestore,
     ScheduleName,
     SnapshotTime,
+    reject_source_with_optional,
 )
 from common.snapshot.job_settings import JobSettings
 from etcd_operator.api.readiness import CLUSTER_READINESS
@@ -246,6 +248,17 @@ class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
         return bool(self.to_revision or self.to_time or self.to_latest)
 
 
+class InitialRestore(RestoreFrom, rename="camel", frozen=True, kw_only=True):
+    """Selects the data of a new cluster."""
+
+    optional: OptionalRestore = False
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        if self.optional:
+            reject_source_with_optional(self, allowed=("bump_revision", "to_latest"))
+
+
 class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     """Desired state of the etcd cluster."""
 
@@ -269,7 +282,9 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     snapshots: Annotated[
         list[EtcdSchedule], doc("Schedules of snapshots to S3."), keyed("name"), Meta(max_length=16)
     ] = []
-    restore_from: Annotated[RestoreFrom | None, doc("Snapshot to create the cluster from. Ignored afterwards.")] = None
+    restore_from: Annotated[InitialRestore | None, doc("Snapshot to create the cluster from. Ignored afterwards.")] = (
+        None
+    )
     recovery: Recovery = Recovery()
     maintenance: Maintenance = Maintenance()
     jobs: JobSettings = JobSettings()
@@ -327,7 +342,7 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=6,
+    revision=7,
     accepted_spec="status",
     live_status=("phase", "size", "readyMembers", "members", "alarms"),
     readiness=CLUSTER_READINESS,

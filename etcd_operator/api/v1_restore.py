@@ -64,7 +64,7 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
-    revision=6,
+    revision=7,
     one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
     readiness=Readiness(),

@@ -15,6 +15,7 @@ from common.control.plan import Reason
 from common.kube.resource import POD
 from common.resources.kind import CustomResource
 from common.snapshot.api import Retention
+from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -144,7 +145,9 @@ def _missing_snapshot(observed: Observation, world: World) -> Reason | None:
 
 def _creation_notes(observed: Observation) -> Iterator[str]:
     if awaits_restore(observed):
-        yield "The members start from a snapshot, once a Job has selected and verified it."
+        optional = observed.spec.restore_from is not None and observed.spec.restore_from.optional
+        required = "The members start from a snapshot, once a Job has selected and verified it."
+        yield OPTIONAL_RESTORE_NOTE if optional else required
     if observed.stateful_set is None and observed.claims and not observed.pods:
         names = ", ".join(pvc.name for pvc in observed.claims)
         yield f"The members start on the data in the retained PVCs {names}, which spec.version must be able to read."

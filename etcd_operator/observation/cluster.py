@@ -12,6 +12,7 @@ from common.control.condition import epoch
 from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
+from common.snapshot.search import BackupSearch
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, MinorVersion, Version, parse_version
 from etcd_operator.observation.auth import NO_AUTH, AuthObservation
@@ -97,6 +98,7 @@ class Observation(Struct, frozen=True, kw_only=True):
     import_state: ImportState | None = None
     """None unless the cluster began with a live import. While that is active, `members` has the source's too."""
     source: SourceObservation = SourceObservation()
+    backup_search: BackupSearch = BackupSearch()
 
     @property
     def created_at(self) -> float:

@@ -39,6 +39,7 @@ from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+from etcd_operator.observe.backup_search import observe_backup_search
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source
 from etcd_operator.observe.resources import effective_spec, find_cluster
@@ -162,7 +163,8 @@ async def _build_observation(
     )
     growth = await allows_expansion(pvcs, hub.spec.storage, lookup)
     before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
-    observed = msgspec.structs.replace(observed, expandable=growth, has_predecessor=before)
+    search = observe_backup_search(key, resource, observed.spec, world)
+    observed = msgspec.structs.replace(observed, expandable=growth, has_predecessor=before, backup_search=search)
     ages = {p.metadata.name: world.now - epoch(p.metadata.creation_timestamp) for p in objects.pods}
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
     progress = current_import_state(hub.spec, resource.metadata, record, is_new=observed.is_new)

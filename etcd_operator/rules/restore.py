@@ -14,6 +14,7 @@ from common.control.plan import Action, Apply, Plan, Reason, Step
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
 from common.snapshot.manifest import Owner
+from common.snapshot.search import await_search
 from common.workload.manifests import owner_reference
 from etcd_operator.objects.cluster import auth_config_map, members_config_map
 from etcd_operator.objects.names import peer_url
@@ -74,8 +75,13 @@ def _restore_new_cluster(observed: Observation) -> Plan:
     """Select the snapshot of a new cluster. No member starts before that."""
     requested = observed.spec.restore_from
     assert requested is not None  # noqa: S101 - checked by awaits_restore
-    prefix = f"{observed.key.namespace}/{observed.key.name}"
-    source = resolve_source(requested, prefix, observed.spec.snapshots, observed.restores.taken)
+    prefix, selection = f"{observed.key.namespace}/{observed.key.name}", requested
+    if requested.optional:
+        if (found := observed.backup_search.newest) is None:
+            return await_search(observed.backup_search)
+        destination, streamed = found.location.destination, bool(found.backup.timeline)
+        selection = msgspec.structs.replace(requested, optional=False, destination=destination, to_latest=streamed)
+    source = resolve_source(selection, prefix, observed.spec.snapshots, observed.restores.taken)
     if not isinstance(source, str) and _writes_to(observed, source):
         owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
         source = msgspec.structs.replace(source, successor=owner)

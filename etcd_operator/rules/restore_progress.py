@@ -25,8 +25,10 @@ def awaits_restore(observed: Observation) -> bool:
 
     It has no pods yet, so a PVC that appears meanwhile was imported or created manually, and may hold newer data.
     """
-    not_started = observed.is_new or observed.recovery_state.awaits
-    return observed.spec.restore_from is not None and not observed.claims and not_started
+    requested, not_started = observed.spec.restore_from, observed.is_new or observed.recovery_state.awaits
+    if requested is None or (requested.optional and observed.backup_search.found_nothing):
+        return False
+    return not observed.claims and not_started
 
 
 def quorum_is_back(observed: Observation) -> bool:
@@ -62,7 +64,7 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
     """Return the recovery state updated from this observation. Only rules start or finish a restore or rebuild."""
     state = observed.recovery_state
     if observed.is_new:
-        return RecoveryState(awaits=observed.spec.restore_from is not None)
+        return RecoveryState(awaits=awaits_restore(observed))
     return msgspec.structs.replace(
         state,
         awaits=awaits_restore(observed),

@@ -9,6 +9,7 @@ from common.control.condition import timestamp
 from common.control.plan import Condition, Plan
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.snapshot.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
+from common.snapshot.search import SEARCH_FAILED
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT
@@ -32,6 +33,7 @@ _FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})
 _BLOCKED_REASONS = frozenset(
     {
         "RestoreFailed",
+        SEARCH_FAILED,
         "RebuildFailed",
         "TidyingFailed",
         "UpgradeRefused",
@@ -216,7 +218,7 @@ def _ignored_restore_from(observed: Observation) -> str:
     requested, known = observed.spec.restore_from, observed.recovery_state
     if requested is None or not observed.has_quorum or known.in_progress or len(known.finished) >= MAX_HISTORY:
         return ""
-    if known.is_finished(restore_from_id(observed.meta.uid, requested)):
+    if requested.optional or known.is_finished(restore_from_id(observed.meta.uid, requested)):
         return ""
     field = "spec.restore" if observed.key.kind == coreos_v1beta1.KIND.key else "spec.restoreFrom"
     return f"{field} (it applies only to a new cluster, and this one had data; use an EtcdRestore instead)"

@@ -124,11 +124,14 @@
     VolumeNotEmpty: The target volume already contains data. | Restore under another name, or delete the PVC.
     OtherShards: The snapshots have another number of shards. | Set `spec.template.shards` to that number.
     NotBlocks: The object is not an archive of Prometheus blocks. | Check the key.
+    RestoreFailed: The PrometheusRestore for the annotation `triad.dev/restore-from` failed, so no pod starts. | Read its
+      status, fix the cause and delete it. The operator creates it again.
 - title: Prometheus steps
   column: Step
   entries:
     ReadReferences: Reads the Secret and ConfigMap keys that the configuration refers to.
     CreateConfiguration: Creates an empty configuration Secret for you to manage.
+    CreateRestore: Creates the PrometheusRestore that a new Prometheus starts from.
     TellVerdicts: Reports on monitors and rules whether they were accepted or skipped.
     RefreshPods: Updates pods so that the kubelet refreshes their mounted files at once.
     CreateClaim: Creates a PVC for a restore.

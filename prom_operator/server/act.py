@@ -21,6 +21,7 @@ from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
 from common.kube.objects import Object
 from common.kube.resource import CONFIG_MAP, PVC, SECRET, STATEFUL_SET, Resource
 from common.workload.pvc_expansion import expand_pvc
+from prom_operator.api import v1_restore
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
 from prom_operator.server import names
@@ -47,6 +48,9 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.CreateConfiguration(secret=secret):
             with suppress(Conflict):
                 await client.create(secret)
+        case calls.CreateRestore(manifest=manifest):
+            with suppress(Conflict):
+                await client.create(msgspec.json.decode(manifest), v1_restore.KIND.resource)
         case calls.TellVerdicts(verdicts=states):
             await asyncio.gather(*(write_binding(key, ref, state, client, cache, world.now) for ref, state in states))
         case calls.DropKeys(kind=kind, name=name, uid=uid, keys=keys):

@@ -18,11 +18,11 @@ from common.cli.errors import CommandError
 from common.kube.errors import ApiError, Forbidden
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import CORE_EVENT, JOB, POD
-from common.snapshot.arguments import bucket_options, format_args, s3_mounts, without_empty
-from common.snapshot.jobs import JobTemplate, build_job, job_name
+from common.snapshot.jobs import build_job, job_name
 from common.snapshot.listing import PROGRAM, Listing, from_log
 from common.snapshot.observe import JOB_NAME, pod_start_error, read_result
 from common.snapshot.result import BaseResult
+from common.snapshot.search import Location, listing_template
 from common.snapshot.target import RecoveryTarget
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.job_defaults import JobDefaults
@@ -85,20 +85,8 @@ def listing_job(
     The Job itself has none of them, and the operators ignore pods whose Job they do not see.
     """
     to, pod = place.destination, subject.feature.job_pod(subject, place, defaults.assigned_uids)
-    options = {**bucket_options(to), "path-style": to.path_style, "prefix": subject.feature.prefix(subject, to)}
-    template = JobTemplate(
-        program=PROGRAM,
-        namespace=subject.namespace,
-        labels=pod.labels,
-        owner={},
-        image=defaults.image,
-        arguments=[subject.application.package, PROGRAM, *format_args(without_empty(options | query))],
-        secrets=s3_mounts(to),
-        longest=timeout,
-        pod_template=pod.inherited,
-        settings=pod.settings,
-        location=to,
-    )
+    at = Location(place.schedule, to, subject.feature.prefix(subject, to), pod.labels, pod.inherited, pod.settings)
+    template = listing_template(at, subject.application.package, subject.namespace, defaults.image, query, timeout)
     job = defaults.registry.manifest(build_job(name, template))
     job["metadata"] = {"name": name, "namespace": subject.namespace, "labels": {MANAGED_BY: MANAGER}}
     limits = {

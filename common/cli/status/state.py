@@ -22,7 +22,9 @@ _AT_REST = frozenset({"Settled", "Running"})
 """The reasons of Progressing=False with nothing left to do."""
 _DERIVED = frozenset({"Ready", "Reconciling", "Stalled"})
 _STATE_TYPES = frozenset({"Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", *_DERIVED})
-_BAD_WHEN_TRUE = frozenset({"AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost"})
+_BAD_WHEN_TRUE = frozenset(
+    {"AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored"}
+)
 
 
 class Finding(NamedTuple):
@@ -116,7 +118,7 @@ def _finding(condition: dict[str, Any]) -> Finding:
 
 
 def _is_warning(condition: Finding) -> bool:
-    if condition.type == "RulesSkipped":
+    if condition.type == "RulesSkipped" or condition.reason == "BackupSearchFailed":
         return True
     return condition.status == ("True" if condition.type in _BAD_WHEN_TRUE else "False")
 

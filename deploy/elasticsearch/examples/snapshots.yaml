@@ -18,6 +18,9 @@ spec:
     - name: all
       count: 3
       resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}
+  # If this cluster is lost and applied again, it starts from its newest backup.
+  restoreFrom:
+    optional: true
   snapshots:
     - name: often
       schedule: "*/10 * * * *"

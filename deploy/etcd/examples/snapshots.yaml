@@ -24,6 +24,9 @@ spec:
     requests:
       cpu: 50m
       memory: 64Mi
+  # If this cluster is lost and applied again, it starts from its newest backup.
+  restoreFrom:
+    optional: true
   snapshots:
     - name: often
       schedule: "*/10 * * * *"

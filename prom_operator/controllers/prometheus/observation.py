@@ -6,6 +6,9 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import Any
 
+from msgspec import Struct
+
+from common.snapshot.search import BackupSearch
 from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
@@ -22,6 +25,16 @@ from prom_operator.server.observation.rule_fields import with_omitted_fields
 from prom_operator.server.observation.workload import Workload
 
 MAX_SHARDS = 1000  # each shard is a StatefulSet that every reconcile renders
+
+
+class InitialRestore(Struct, frozen=True, kw_only=True):
+    """The PrometheusRestore that fills the volumes of a new Prometheus."""
+
+    phase: str = ""
+    """Empty if there is none."""
+    message: str = ""
+    other_pvcs: bool = False
+    """Whether the Prometheus has PVCs that no such restore created."""
 
 
 class Observation(Workload, frozen=True, kw_only=True, dict=True):
@@ -45,6 +58,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """The configuration Secret exists."""
     pods_have_zones: bool = False
     """Kubernetes labels pods with their zone. Observed only if targets are sharded by zone."""
+    backup_search: BackupSearch = BackupSearch()
+    initial_restore: InitialRestore = InitialRestore()
 
     @property
     def selected(self) -> tuple[Selected, ...]:

@@ -18,6 +18,7 @@ from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.prometheus.observation import Observation
+from prom_operator.controllers.prometheus.observe_backups import observe_backup_search, observe_initial_restore
 from prom_operator.server.names import BY_KIND, PrometheusNames
 from prom_operator.server.observation.defaults import prometheus_defaults
 from prom_operator.server.observation.selectors import is_config_unmanaged
@@ -51,6 +52,8 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         configured=_has_config_secret(key, names, world),
         sidecars=any(_has_sidecar(item) for _, item in effective_resources(key.kind, world) if _is_sibling(key, item)),
         pods_have_zones=await pods_have_zones(spec, world),
+        backup_search=observe_backup_search(key, resource, world),
+        initial_restore=observe_initial_restore(key, resource.metadata, world),
     )
     if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
         observed = replace(observed, ignored_fields=omitted)

@@ -58,7 +58,7 @@ def _permanent_failure(observed: RestoreObservation) -> Reason | None:
     name, template = observed.spec.prometheus_name, observed.template
     if (too_long := name_too_long(observed.key)) is not None:
         return too_long
-    if observed.created_by is not None:
+    if observed.created_by is not None and not observed.initial:
         return Reason("PrometheusExists", f"Prometheus {name} already exists; set spec.prometheusName to a new name")
     if isinstance(template, str):
         return Reason("InvalidTemplate", template.replace("spec", "spec.template", 1))
@@ -89,6 +89,8 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
     pending = [run for run in runs.values() if not run.ended]
     if pending:
         return _in_progress(observed, _waiting_for(pending))
+    if observed.initial:
+        return _finished(observed)
     name = observed.spec.prometheus_name
     meta = observed.meta
     call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, _server_spec(observed), observed.assignment)

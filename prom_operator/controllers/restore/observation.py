@@ -38,6 +38,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     spec: PrometheusRestoreSpec
     created_by: str | None = None
     """The UID of the restore that created the target Prometheus; empty if none did, None if it does not exist."""
+    initial: bool = False
+    """Whether the target Prometheus created this restore and waits for it. Its spec is then the template."""
     template: PrometheusSpec | str = ""
     """The decoded template, or the validation error."""
     location: SnapshotLocation | str = ""

@@ -30,6 +30,9 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     name, namespace = spec.prometheus_name, key.namespace
     found = world.custom[PROMETHEUS.key].get(namespace, name)
     decoded = decode(PROMETHEUS, {"metadata": {"name": name, "namespace": namespace}, "spec": spec.template})
+    owner, initial = resource.metadata.controller, False
+    if found is not None and owner is not None and owner.uid == found.metadata.uid:
+        decoded, initial = found, True
     location = resolve_location(spec, namespace, world)
     replicas = _replicas(name, decoded.spec, world) if decoded.spec is not None else ()
     return RestoreObservation(
@@ -39,6 +42,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         status=resource.status,
         now=world.now,
         created_by=None if found is None else found.metadata.annotations.get(CREATED_BY_RESTORE, ""),
+        initial=initial,
         template=decoded.problem.message if decoded.problem is not None else decoded.spec,
         location=location,
         secret_missing=isinstance(location, SnapshotLocation)

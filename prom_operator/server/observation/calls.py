@@ -98,3 +98,10 @@ class ResumeRollout(Call, frozen=True):
     resource_version: str
     partition: int | None
     """None if the update strategy no longer has a partition."""
+
+
+class CreateRestore(Call, frozen=True):
+    """Create the PrometheusRestore that fills the volumes of a new Prometheus, unless it exists."""
+
+    manifest: str
+    """Encoded as JSON."""

@@ -34,6 +34,10 @@ class Application(ABC):
         """Deploy, read the credentials, and finish one snapshot and one restore."""
 
     @abstractmethod
+    def log_in(self):
+        """Wait until the application is healthy, read its credentials, and connect."""
+
+    @abstractmethod
     def settle(self):
         """Wait until the operator reports the application as healthy."""
 

@@ -21,7 +21,7 @@ COLLECTED_WITHIN_SECONDS = 45
 def survive_recreation(application):
     """After each operation, all data, the credentials, the finished one-shot resources and the schedule are intact."""
     application.prepare()
-    _await_scheduled_snapshot(application, since=0)
+    await_scheduled_snapshot(application, since=0)
     volumes = backup.bound_volumes(application.cluster, application.namespace)
     assert volumes
     writers = []
@@ -38,7 +38,7 @@ def survive_recreation(application):
             missing = sorted(set(one.record.acknowledged) - application.stored(one.name))
             assert not missing, f"{writer.name} lost {len(missing)} writes of {one.name}, starting at {missing[0]}"
         assert backup.bound_volumes(application.cluster, application.namespace).items() >= volumes.items()
-        _await_scheduled_snapshot(application, since=recovered)
+        await_scheduled_snapshot(application, since=recovered)
         for (kind, name), before in application.finished.items():
             after = application.await_success(kind, name)
             assert after["completionTime"] == before["completionTime"], f"{kind} {name} ran again: {after}"
@@ -112,7 +112,7 @@ def _await_writes(writer):
     eventually(lambda: State(len(record.acknowledged) >= goal, record.last_failure), WRITES_WITHIN_SECONDS, what)
 
 
-def _await_scheduled_snapshot(application, since):
+def await_scheduled_snapshot(application, since):
     def taken():
         status = application.schedule_status()
         scheduled = [one for one in status.get("snapshots", ()) if SCHEDULE_NAME in one["key"]]

@@ -24,14 +24,17 @@ class ElasticsearchApplication(Application):
             "snapshots": [{"name": SCHEDULE_NAME, "schedule": SCHEDULE, "destination": self.bucket.destination()}],
         }
 
-    def prepare(self):
-        self.apply_original()
+    def log_in(self):
         self.settle()
         self.login = self.search.login()
         assert self.login is not None
         self.connect()
         template = {"index_patterns": [f"{PREFIX}-*"], "template": {"settings": {"number_of_replicas": 0}}}
         self.rest.ask("PUT", f"/_index_template/{PREFIX}", template, timeout=60)
+
+    def prepare(self):
+        self.apply_original()
+        self.log_in()
         self.rest.ask("PUT", f"/{PREFIX}-first/_doc/0", {"number": 0}, timeout=60)
         self.run_once("ElasticsearchSnapshot", "one", {"clusterName": self.name})
         restore = {

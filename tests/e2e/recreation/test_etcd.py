@@ -38,8 +38,7 @@ class EtcdApplication(Application):
             "snapshots": [{"name": SCHEDULE_NAME, "schedule": SCHEDULE, "destination": self.bucket.destination()}],
         }
 
-    def prepare(self):
-        self.apply_original()
+    def log_in(self):
         self.settle()
         ca = read_secret(self.etcd, "db-ca")
         # No etcd user has this name, so only the password grants access.
@@ -48,6 +47,10 @@ class EtcdApplication(Application):
         self.credentials = grpc.ssl_channel_credentials(ca["tls.crt"], client.key, client.certificate)
         self.password = read_secret(self.etcd, "db-root")["password"].decode()
         eventually(self.logs_in, 60, "a login as root")
+
+    def prepare(self):
+        self.apply_original()
+        self.log_in()
         self.run_once("EtcdSnapshot", "one", {"clusterName": self.name})
         # In place: if it ran again, all later writes would be gone.
         self.run_once("EtcdRestore", "back", {"clusterName": self.name, "source": {"snapshotName": "one"}})

@@ -42,8 +42,7 @@ class PrometheusApplication(Application):
         account(self.cluster, self.namespace)
         self.create_certificate()
         self.apply_original()
-        self.settle()
-        self.connect()
+        self.log_in()
         self.write("first", 0)
         snapshot = {"prometheusName": self.name, "destination": self.bucket.destination()}
         self.run_once("PrometheusSnapshot", "one", snapshot)
@@ -51,6 +50,10 @@ class PrometheusApplication(Application):
         template = {"replicas": 0, "storage": STORAGE}
         restore = {"prometheusName": "again", "source": {"snapshotName": "one"}, "template": template}
         self.run_once("PrometheusRestore", "back", restore)
+
+    def log_in(self):
+        self.settle()
+        self.connect()
 
     def create_certificate(self):
         ca = generate_ca("test", time.time())

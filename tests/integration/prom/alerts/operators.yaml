@@ -126,3 +126,16 @@ tests:
             exp_annotations:
               summary: The last successful snapshot of a/b is 3d 0h 0m 0s old
               description: Snapshots are failing or are not scheduled. Check the conditions of the resource.
+  - name: an empty cluster beside earlier backups fires at once
+    interval: 1m
+    input_series:
+      - series: triad_earlier_backups_ignored{kind="EtcdCluster.data.triad.dev", namespace="a", name="b"}
+        values: 1x5
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: EarlierBackupsIgnored
+        exp_alerts:
+          - exp_labels: {severity: critical, kind: EtcdCluster.data.triad.dev, namespace: a, name: b}
+            exp_annotations:
+              summary: a/b started empty, but the data of an earlier cluster exists
+              description: Its EarlierBackupsIgnored condition says how to restore that data or to keep the empty cluster.

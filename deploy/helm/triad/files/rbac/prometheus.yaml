@@ -57,6 +57,9 @@ namespaced:
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses]
     verbs: [create]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusrestores]
+    verbs: [create]
   - apiGroups: [monitoring.coreos.com]
     resources:
       - prometheuses/finalizers

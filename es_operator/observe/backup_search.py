@@ -1,0 +1,42 @@
+"""Observes the search for the backups of an earlier cluster."""
+
+from __future__ import annotations
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import ObjectMeta
+from common.resources.kind import CustomResource
+from common.snapshot.arguments import key_prefix
+from common.snapshot.search import BackupSearch, Location
+from common.snapshot.search_observe import observe_search
+from common.workload import names
+from es_operator.api import v1, v1_restore
+from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template
+from es_operator.objects.names import OPERATOR
+
+
+def observe_backup_search(
+    key: Key, resource: CustomResource, hub: v1.ElasticsearchClusterSpec, world: World
+) -> BackupSearch:
+    """The prefix without a UID covers the repositories of earlier clusters. The legacy kind has no such prefix."""
+    if key.kind != v1.KIND.key:
+        return BackupSearch()
+    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    pod = job_pod_template(hub) if hub.snapshots else {}
+    locations = (
+        Location(s.name, s.destination, key_prefix(s.destination, key.namespace, key.name), labels, pod, hub.jobs)
+        for s in hub.snapshots
+    )
+    return observe_search(key, resource, world, locations)
+
+
+def was_restored(cluster: ObjectMeta, world: World) -> bool:
+    """Whether a restore into this cluster, and not into an earlier one of its name, has succeeded."""
+    restores = world.custom[v1_restore.KIND.key].of(cluster.namespace) if v1_restore.KIND.key in world.custom else []
+    return any(
+        restore.spec is not None
+        and restore.spec.cluster_name == cluster.name
+        and restore.status.get("phase") == "Succeeded"
+        and restore.status.get("completionTime", "") >= cluster.creation_timestamp
+        for restore in restores
+    )

@@ -17,7 +17,7 @@ from common.control.plan import (
     remediation_steps,
 )
 from common.snapshot.rules import snapshot_events, snapshot_metrics
-from common.snapshot.search import with_search
+from common.snapshot.search import IGNORED_METRIC, with_search
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
 from es_operator.objects.services import disruption_budgets, services
 from es_operator.objects.storage import storage_classes
@@ -42,6 +42,7 @@ from es_operator.rules import (
     upgrade,
     validation,
 )
+from es_operator.rules.conditions import unmigrated_eck_data
 from es_operator.rules.drain import drain
 
 INDEPENDENT_RULES = (
@@ -187,6 +188,7 @@ def _secret_owner_steps(observed: Observation) -> tuple[Step, ...]:
 
 
 def _with_status(observed: Observation, plan: Plan) -> Plan:
+    ignored_data = {IGNORED_METRIC: 1.0} if unmigrated_eck_data(observed) is not None else {}
     return Plan(
         steps=plan.steps,
         conditions=tuple(status.cluster_conditions(observed, plan)),
@@ -195,5 +197,5 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         reasons=plan.reasons,
         requeue_after=plan.requeue_after,
         events=snapshot_events(observed.snapshots, backup.describe_snapshot),
-        metrics=snapshot_metrics(observed.snapshots),
+        metrics={**snapshot_metrics(observed.snapshots), **ignored_data},
     )

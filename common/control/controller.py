@@ -215,6 +215,8 @@ class Controller:
         now = live.metadata
         if (now.uid, now.generation, now.deletion_timestamp) != (meta.uid, meta.generation, meta.deletion_timestamp):
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
+        if why := self._operator.why_unmanaged(live, self._world):
+            raise Conflict(409, "Changed", why)
 
     def _evict(self, resource: CustomResource) -> None:
         """Remove a deleted resource from the cache, unless another one of the same name has replaced it.

@@ -43,7 +43,7 @@ _CLUSTER_METRIC_HELP = {
     "snapshot_last_success_timestamp_seconds": "Unix time of the last successful snapshot.",
     "snapshot_age_seconds": "Age of the last successful snapshot in seconds.",
     "snapshot_size_bytes": "Size of the last successful snapshot in bytes.",
-    "earlier_backups_ignored": "1 if a cluster started empty although an earlier one left backups.",
+    "earlier_backups_ignored": "1 if a cluster started empty although an earlier one left backups or ECK's PVCs.",
 }
 _AGE_OF = {"snapshot_age_seconds": "snapshot_last_success_timestamp_seconds"}
 """Ages change without a reconcile, so they are computed from these timestamps at scrape time."""

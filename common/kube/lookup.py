@@ -36,13 +36,17 @@ class Lookup:
 
     async def any(self, resource: Resource, label_selector: str) -> bool:
         """Whether any object matches the label selector. Raises LookupForbidden."""
-        return (
-            await self._cached((resource, None, label_selector), lambda: self._is_any(resource, label_selector)) is True
-        )
+        return bool(await self.names(resource, None, label_selector))
 
-    async def _is_any(self, resource: Resource, label_selector: str) -> bool:
-        found, _ = await self._client.list_(resource, None, Object, label_selector, only_metadata=True)
-        return bool(found)
+    async def names(self, resource: Resource, namespace: str | None, label_selector: str) -> tuple[str, ...]:
+        """Return the names of the objects that match the label selector. Raises LookupForbidden."""
+
+        async def fetch() -> tuple[str, ...]:
+            found, _ = await self._client.list_(resource, namespace, Object, label_selector, only_metadata=True)
+            return tuple(item.metadata.name for item in found)
+
+        response: tuple[str, ...] = await self._cached((resource, namespace, label_selector), fetch)
+        return response
 
     async def get(self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
         """Return the object, or None if it does not exist. Raises LookupForbidden."""

@@ -68,6 +68,11 @@ async def write_owned(client: Client, manifest: Manifest, field_manager: str, li
         live = found.metadata
         if live.controller is not None and not _has_same_owner(manifest, live):
             raise _name_taken(kind, live)  # the watches would have reported a leftover of this operator
+    elif not _may_write(manifest, live):  # the cache may be stale, or hold only the object's identity
+        found = await _read(client, manifest)
+        if found is None or found.metadata.uid != live.uid:
+            raise Conflict(409, "Changed", f"{kind} {meta['name']} was deleted or replaced")
+        live = found.metadata
     require_owned(manifest, live)
     desired = _with_metadata(manifest, uid=live.uid)
     if PREEXISTING in live.annotations:

@@ -29,6 +29,7 @@ from common.snapshot.result import BaseResult
 from common.workload import names
 
 CONDITION = "EarlierBackupsIgnored"
+IGNORED_METRIC = "earlier_backups_ignored"
 DISMISS_ANNOTATION = "triad.dev/ignore-earlier-backups"
 APPLICATION = "backup-search"
 """The label of the Jobs. Their pods have the labels of a snapshot Job's, so that the same NetworkPolicies apply."""
@@ -172,7 +173,7 @@ def _with_condition(plan: Plan, condition: Condition | None) -> Plan:
     others = tuple(c for c in plan.conditions if c.type != CONDITION)
     if condition is None:
         return msgspec.structs.replace(plan, conditions=others)
-    metric = {"earlier_backups_ignored": 1.0} if condition.status == "True" else {}
+    metric = {IGNORED_METRIC: 1.0} if condition.status == "True" else {}
     return msgspec.structs.replace(plan, conditions=(*others, condition), metrics={**plan.metrics, **metric})
 
 

@@ -75,7 +75,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.name }} started empty, but the data of an earlier cluster exists"
-            description: Its EarlierBackupsIgnored condition says how to restore that data or to keep the empty cluster.
+            description: Its conditions say how to restore that data or to keep the empty cluster.
         - alert: SnapshotOld
           expr: triad_snapshot_age_seconds > 2 * 86400
           for: 10m

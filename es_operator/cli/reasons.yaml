@@ -16,6 +16,7 @@
     StorageAsAsked: Reports that the requested StorageClass is not in use, or cannot be checked.
     VolumesAsAsked: Set to `False` when a volume cannot be expanded to the requested size.
     VolumesInUse: Set to `False` when an unused PVC may hold data that the cluster lacks.
+    EckDataMigrated: Set to `False` when a new cluster started empty next to the PVCs of an ECK cluster of the same name.
     DisksHaveRoom: Set to `False` when disks are nearly full.
     MemoryLimited: Set to `False` when a node set has neither a memory limit nor a heap size.
     MemoryMapped: Set to `False` when memory mapping is disabled.
@@ -99,6 +100,8 @@
       spec again.
     NodeSetMissing: The PVC of a removed node set may hold data that the cluster lacks. | Add the node set to the spec
       again.
+    EckVolumesExist: The cluster started empty, and the PVCs of an ECK cluster of the same name exist. | Restore a snapshot
+      of that cluster, or set the annotation `triad.dev/ignore-earlier-backups=true`.
     DrainImpossible: The remaining nodes cannot take the shards, or an index is closed. | Follow the message. Add
       capacity, lower the replica count, or revert the scale-down.
     DrainStuck: Elasticsearch cannot move the remaining shards off a node. | Fix the allocation rule that the message

@@ -10,6 +10,7 @@ from common.workload.registry import Registry
 from es_operator.api.versions import Version
 
 CSI_DRIVER = Resource("storage.k8s.io", "v1", "CSIDriver", "csidrivers", namespaced=False)
+ECK_CONDITION = "EckDataMigrated"
 ZONE_LABELS = ("topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone")
 
 
@@ -39,6 +40,8 @@ class Environment(Struct, frozen=True, kw_only=True):
     """A StatefulSet through which the legacy operator still runs this cluster."""
     has_retained_volumes: bool = False
     """Whether PVCs were retained from an earlier cluster with the same name."""
+    eck_pvcs: tuple[str, ...] = ()
+    """The PVCs of an ECK cluster with the same name. Read only while the cluster forms, or reports them."""
 
 
 class AuxiliaryObject(Struct, frozen=True):

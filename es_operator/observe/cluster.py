@@ -30,6 +30,7 @@ from es_operator.observation.workloads import Pod
 from es_operator.observe.auth import observe_auth as users_of
 from es_operator.observe.auth import read_credentials, with_security_index
 from es_operator.observe.cache import observe_cached
+from es_operator.observe.eck import with_eck_pvcs
 from es_operator.observe.elasticsearch import observe_elasticsearch
 from es_operator.observe.metrics import HEALTH_METRICS
 from es_operator.observe.s3 import with_s3
@@ -44,7 +45,7 @@ from es_operator.rules.tls_mode import effective_tls_config
 async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
     """Observe one cluster."""
     observed = await with_cluster_state(await observe_security(key, resource, world), world)
-    return await with_volume_expansion(observed, world)
+    return await with_volume_expansion(await with_eck_pvcs(observed, resource, world), world)
 
 
 async def observe_s3_keys_blocker(key: Key, resource: CustomResource, world: World) -> Reason | None:

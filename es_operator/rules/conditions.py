@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from common.control.condition import timestamp
 from common.control.outcome import format_names
 from common.control.plan import Condition
+from common.snapshot.search import DISMISS_ANNOTATION
 from es_operator.api import v1
 from es_operator.api.enterprises_v1 import DEFAULT_IMAGE
 from es_operator.api.privileges import unknown_privileges
@@ -14,6 +15,7 @@ from es_operator.api.security_plugin import unknown_action_groups
 from es_operator.api.versions import oldest_tested, product_name
 from es_operator.objects.memory import is_memory_bounded
 from es_operator.observation.cluster import Observation
+from es_operator.observation.environment import ECK_CONDITION
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.rules.bootstrap import initial_masters
 from es_operator.rules.storage import pvcs_at_max_size, unexpandable_pvc
@@ -33,6 +35,7 @@ def advisory_conditions(observed: Observation) -> Iterator[Condition]:
         startup_failure,
         rejected_node,
         unused_volumes,
+        unmigrated_eck_data,
         blocked_upgrade,
         too_few_masters,
         unavailable_zones,
@@ -90,6 +93,19 @@ def unused_volumes(observed: Observation) -> Condition | None:
             message = f"{pvc.node} is not in the spec, but PVC {pvc.name} may hold data that the cluster lacks"
             return Condition("VolumesInUse", "False", "NodeSetMissing", f"{message}. {RESTORE_NODE_SET_ADVICE}")
     return None
+
+
+def unmigrated_eck_data(observed: Observation) -> Condition | None:
+    """Report a cluster that started empty next to the PVCs of an ECK cluster, which its user may expect it to use."""
+    restored = observed.was_restored or observed.initial_restore_phase
+    if not observed.around.eck_pvcs or restored or observed.meta.annotations.get(DISMISS_ANNOTATION) == "true":
+        return None
+    message = (
+        f"The cluster does not use the data of the ECK cluster {observed.key.name}, which is in PVC "
+        f"{format_names(observed.around.eck_pvcs)}. Take a snapshot of that cluster, and restore it with an "
+        f"ElasticsearchRestore. To keep this cluster as it is, set the annotation {DISMISS_ANNOTATION}=true."
+    )
+    return Condition(ECK_CONDITION, "False", "EckVolumesExist", message)
 
 
 def blocked_upgrade(observed: Observation) -> Condition | None:

@@ -17,10 +17,9 @@ from common.snapshot.arguments import key_prefix, without_empty
 from common.workload import names as common_names
 from common.workload.assigned_uids import without_fixed_ids
 from prom_operator.api import v1, v1_snapshot
-from prom_operator.controllers.snapshot import objects
+from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.snapshot.analyze import blocker
 from prom_operator.controllers.snapshot.observation import SnapshotObservation
-from prom_operator.controllers.snapshot.replica import Replica, volume_blocker
 from prom_operator.server import names
 
 CLUSTER_KINDS = (v1.KIND,)
@@ -50,7 +49,7 @@ def prefix(subject: Subject, destination: Destination) -> str:
 def job_pod(subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
     """Return what a snapshot Job inherits from the first replica, without its volume."""
     labels = common_names.labels(
-        names.OPERATOR, objects.APPLICATION, SNAPSHOT_KIND.key, place.resource_name[:63] or subject.name
+        names.OPERATOR, names.SNAPSHOT_APPLICATION, SNAPSHOT_KIND.key, place.resource_name[:63] or subject.name
     )
     if subject.resource is None:
         return JobPod(labels, without_fixed_ids({}) if assigned_uids else {}, place.jobs)

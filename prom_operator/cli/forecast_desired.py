@@ -15,7 +15,7 @@ from prom_operator.controllers.alertmanager.objects import manifests as alertman
 from prom_operator.controllers.alertmanager.rules.apply import apply as apply_alertmanager
 from prom_operator.controllers.prometheus.objects import files as prometheus_files
 from prom_operator.controllers.prometheus.objects import manifests as prometheus
-from prom_operator.controllers.prometheus.rules import apply as apply_prometheus
+from prom_operator.controllers.prometheus.rules.apply import apply as apply_prometheus
 from prom_operator.controllers.thanos_ruler.objects import files as ruler_files
 from prom_operator.controllers.thanos_ruler.objects import manifests as ruler
 from prom_operator.controllers.thanos_ruler.rules import apply as apply_ruler

@@ -10,6 +10,8 @@ from common.workload.names import labels
 from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 
 OPERATOR = "prometheus-operator"
+SNAPSHOT_APPLICATION = "prometheus-snapshot"
+"""A separate application label keeps the pods of snapshot Jobs out of the Service and the replica count."""
 SHARD = "operator.prometheus.io/shard"
 NAME = "operator.prometheus.io/name"
 MODE = "operator.prometheus.io/mode"

@@ -104,6 +104,7 @@ RELEASE = (
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus"),
     _e2e("cli-commands", "cli", "backups connect doctor ready status"),
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
+    _e2e("lost-namespace", "recreation", "lost_namespace"),
     _nodes("nodes", "cluster etcd prometheus"),
     _nodes("es-nodes", "elasticsearch"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),

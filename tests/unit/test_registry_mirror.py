@@ -51,7 +51,12 @@ def pod_specs(value):
             {"restoreFrom": {"destination": {"bucket": "abc"}}},
             {"coreos/etcd"},
         ),
-        (ES, "deploy/elasticsearch/examples/snapshots.yaml", {"plugins": ["analysis-icu"]}, {ELASTICSEARCH}),
+        (
+            ES,
+            "deploy/elasticsearch/examples/snapshots.yaml",
+            {"plugins": ["analysis-icu"], "restoreFrom": None},
+            {ELASTICSEARCH},
+        ),
         (ES, "tests/golden/es/data.triad.dev/v1/opensearch.yaml", {}, {"opensearchproject/opensearch"}),
         (
             ES,

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from common.control.plan import Plan
 from common.snapshot.search import with_search
-from prom_operator.controllers.prometheus import rules
-from prom_operator.controllers.prometheus.initial_restore import PROMETHEUS, await_initial_restore, data_origin
 from prom_operator.controllers.prometheus.observation import Observation
+from prom_operator.controllers.prometheus.rules.apply import apply, prometheus_status, refuse_invalid
+from prom_operator.controllers.prometheus.rules.initial_restore import PROMETHEUS, await_initial_restore, data_origin
 from prom_operator.server.analyze import analyze_workload
 
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one Prometheus or PrometheusAgent."""
-    plan = analyze_workload(observed, rules.refuse_invalid, _apply, rules.prometheus_status)
+    plan = analyze_workload(observed, refuse_invalid, _apply, prometheus_status)
     return with_search(plan, observed.backup_search, PROMETHEUS, data_origin(observed))
 
 
 def _apply(observed: Observation) -> Plan:
-    return await_initial_restore(observed) or rules.apply(observed)
+    return await_initial_restore(observed) or apply(observed)

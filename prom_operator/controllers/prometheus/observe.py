@@ -8,18 +8,24 @@ from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.objects import Object
+from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import PVC, SECRET, Resource
 from common.resources.kind import CustomResource
+from common.snapshot.arguments import key_prefix
+from common.snapshot.restore import CREATED_BY_RESTORE, initial_restore_name
+from common.snapshot.search import BackupSearch, Location
+from common.snapshot.search_observe import observe_search
+from common.workload import names as common_names
+from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.api.agent import PrometheusAgentSpec, as_server
 from prom_operator.api.v1 import CommonSpec, PrometheusSpec
 from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
-from prom_operator.controllers.prometheus.observation import Observation
-from prom_operator.controllers.prometheus.observe_backups import observe_backup_search, observe_initial_restore
-from prom_operator.server.names import BY_KIND, PrometheusNames
+from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
+from prom_operator.controllers.prometheus.observation import InitialRestore, Observation
+from prom_operator.server.names import BY_KIND, OPERATOR, SNAPSHOT_APPLICATION, PrometheusNames
 from prom_operator.server.observation.defaults import prometheus_defaults
 from prom_operator.server.observation.selectors import is_config_unmanaged
 from prom_operator.server.observe import selection, workload
@@ -52,8 +58,8 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         configured=_has_config_secret(key, names, world),
         sidecars=any(_has_sidecar(item) for _, item in effective_resources(key.kind, world) if _is_sibling(key, item)),
         pods_have_zones=await pods_have_zones(spec, world),
-        backup_search=observe_backup_search(key, resource, world),
-        initial_restore=observe_initial_restore(key, resource.metadata, world),
+        backup_search=_observe_backup_search(key, resource, world),
+        initial_restore=_observe_initial_restore(key, resource.metadata, world),
     )
     if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
         observed = replace(observed, ignored_fields=omitted)
@@ -95,3 +101,36 @@ def stateful_objects(key: Key, world: World) -> Iterator[tuple[Resource, Object]
         secret = world.store(SECRET).get(key.namespace, BY_KIND[key.kind].config_secret(key.name))
         if secret is not None:
             yield SECRET, secret
+
+
+def _observe_backup_search(key: Key, resource: CustomResource, world: World) -> BackupSearch:
+    """The schedules of a Prometheus are the PrometheusSnapshots that name it."""
+    if key.kind != v1.KIND.key:
+        return BackupSearch()
+    return observe_search(key, resource, world, _locations(key, resource.spec, world))
+
+
+def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Location]:
+    for snapshot in world.custom[v1_snapshot.KIND.key].of(key.namespace):
+        name, schedule = snapshot.metadata.name, snapshot.spec
+        if schedule is None or schedule.schedule is None or schedule.prometheus_name != key.name:
+            continue
+        if volume_blocker(key.name, spec) is None:
+            labels = common_names.labels(OPERATOR, SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, name[:63])
+            prefix = key_prefix(schedule.destination, key.namespace, key.name)
+            pod = Replica(key.name, spec, assigned_uids=world.assigns_uids).pod_template
+            yield Location(name, schedule.destination, prefix, labels, pod, schedule.jobs)
+
+
+def _observe_initial_restore(key: Key, meta: ObjectMeta, world: World) -> InitialRestore:
+    """The PVCs of an earlier attempt to restore this Prometheus do not count as existing data."""
+    restore = world.custom[v1_restore.KIND.key].get(key.namespace, initial_restore_name(meta))
+    pvcs = (pvc.metadata for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp is None)
+    return InitialRestore(
+        phase="" if restore is None else restore.status.get("phase", "Pending"),
+        message="" if restore is None else restore.status.get("message", ""),
+        other_pvcs=any(
+            CREATED_BY_RESTORE not in pvc.annotations or pvc.creation_timestamp < meta.creation_timestamp
+            for pvc in pvcs
+        ),
+    )

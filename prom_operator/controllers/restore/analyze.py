@@ -19,6 +19,7 @@ from common.snapshot.restore import create_cluster_call
 from common.workload.names import MAX_NAME_LENGTH
 from prom_operator.api.v1 import PROMETHEUS
 from prom_operator.config.version import parse
+from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.restore.objects import restore_pvc, restore_task
 from prom_operator.controllers.restore.observation import (
     MAX_VOLUMES,
@@ -27,7 +28,6 @@ from prom_operator.controllers.restore.observation import (
     RestoreRun,
     SnapshotLocation,
 )
-from prom_operator.controllers.snapshot.replica import volume_blocker
 from prom_operator.server import names
 
 POLL_SECONDS = 3.0

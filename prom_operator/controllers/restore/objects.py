@@ -12,10 +12,10 @@ from common.workload import names as common_names
 from common.workload.manifests import owner_reference
 from prom_operator.api.v1_restore import KIND, PrometheusRestoreSpec
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
+from prom_operator.controllers.prometheus.objects.replica import Replica
 from prom_operator.controllers.prometheus.objects.topology import node_selector
 from prom_operator.controllers.restore.observation import SnapshotLocation
 from prom_operator.controllers.snapshot.objects import DEADLINE_SECONDS
-from prom_operator.controllers.snapshot.replica import Replica
 from prom_operator.server import names
 
 APPLICATION = "prometheus-restore"

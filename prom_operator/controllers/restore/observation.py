@@ -12,7 +12,7 @@ from common.snapshot.api import Destination
 from common.snapshot.observation import ObservedJob, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
-from prom_operator.controllers.snapshot.replica import Replica
+from prom_operator.controllers.prometheus.objects.replica import Replica
 from prom_operator.server.observation.job_results import RestoreResult
 
 MAX_VOLUMES = 1000

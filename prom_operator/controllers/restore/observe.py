@@ -16,10 +16,10 @@ from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
+from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.restore.objects import APPLICATION
 from prom_operator.controllers.restore.observation import MAX_VOLUMES, RestoreObservation, SnapshotLocation
 from prom_operator.controllers.snapshot.observe import secret_missing
-from prom_operator.controllers.snapshot.replica import Replica, volume_blocker
 from prom_operator.server.observation.job_results import RestoreResult
 from prom_operator.settings import CONTROLLER_ID, Settings, settings_of
 

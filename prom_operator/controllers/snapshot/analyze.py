@@ -29,9 +29,9 @@ from common.snapshot.rules import (
 )
 from common.snapshot.schedule import schedule_error
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
+from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.snapshot.objects import snapshot_task
 from prom_operator.controllers.snapshot.observation import SnapshotObservation, SnapshotRun, SnapshotSource
-from prom_operator.controllers.snapshot.replica import volume_blocker
 
 POSSIBLE, SUCCEEDED = "Possible", "Succeeded"
 POLL_SECONDS = 3.0  # pod events reconcile only the Prometheus, so readiness is polled

@@ -14,8 +14,6 @@ from prom_operator.controllers.snapshot.observation import SnapshotSource
 from prom_operator.server import names
 from prom_operator.server.objects.pod import route_prefix
 
-APPLICATION = "prometheus-snapshot"
-"""A separate application label keeps these pods out of the Service and the replica count."""
 DEADLINE_SECONDS = 21600.0
 """Enough to upload a terabyte at 50 MB/s."""
 
@@ -23,7 +21,7 @@ DEADLINE_SECONDS = 21600.0
 def snapshot_task(source: SnapshotSource, owner: ObjectMeta, spec: PrometheusSnapshotSpec) -> JobTemplate:
     """Return the template of the snapshot Job for one shard."""
     replica, secrets = source.replica, s3_mounts(spec.destination)
-    labels = common_names.labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
+    labels = common_names.labels(names.OPERATOR, names.SNAPSHOT_APPLICATION, KIND.key, owner.name)
     labels |= {ON_DEMAND_LABEL: owner.name} if spec.schedule is None else {SCHEDULE_LABEL: shard_name(replica.shard)}
     return JobTemplate(
         program="snapshot",

@@ -8,7 +8,7 @@ from common.kube.objects import ObjectMeta
 from common.snapshot.observation import ObservedRun, ObservedSnapshots, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
-from prom_operator.controllers.snapshot.replica import Replica
+from prom_operator.controllers.prometheus.objects.replica import Replica
 
 SnapshotRun = ObservedRun[SnapshotInfo]
 

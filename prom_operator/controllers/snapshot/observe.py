@@ -17,10 +17,10 @@ from common.snapshot.observe import SnapshotJobFormat, job_image, observe_snapsh
 from common.snapshot.result import decode_result
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
-from prom_operator.controllers.snapshot.objects import APPLICATION
+from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.snapshot.observation import SnapshotObservation, SnapshotSource
-from prom_operator.controllers.snapshot.replica import Replica, volume_blocker
 from prom_operator.server import names
+from prom_operator.server.names import SNAPSHOT_APPLICATION
 from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary
 from prom_operator.server.observe.views import find_referenced
 from prom_operator.server.observe.workload import omits_ids
@@ -98,4 +98,4 @@ def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None
     return snapshot_outcome(result, to_status)
 
 
-RESULT_FORMAT = SnapshotJobFormat(APPLICATION, SnapshotInfo, _parse_message)
+RESULT_FORMAT = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotInfo, _parse_message)

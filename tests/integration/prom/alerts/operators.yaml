@@ -138,4 +138,4 @@ tests:
           - exp_labels: {severity: critical, kind: EtcdCluster.data.triad.dev, namespace: a, name: b}
             exp_annotations:
               summary: a/b started empty, but the data of an earlier cluster exists
-              description: Its EarlierBackupsIgnored condition says how to restore that data or to keep the empty cluster.
+              description: Its conditions say how to restore that data or to keep the empty cluster.

@@ -13,8 +13,8 @@ from common.snapshot.restore import initial_restore_manifest, initial_restore_na
 from common.snapshot.search import Application, Origin, await_search
 from common.workload.manifests import to_unstructured
 from prom_operator.api import v1, v1_restore
+from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.prometheus.observation import Observation
-from prom_operator.controllers.snapshot.replica import volume_blocker
 from prom_operator.server.observation.calls import CreateRestore
 
 ANNOTATION, OPTIONAL = "triad.dev/restore-from", "optional"

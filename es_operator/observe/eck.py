@@ -1,0 +1,23 @@
+"""Finds the PVCs of an ECK cluster that has the same name as a new cluster."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.control.operator import World
+from common.kube.resource import PVC
+from common.resources.kind import CustomResource
+from es_operator.observation.cluster import Observation
+from es_operator.observation.environment import ECK_CONDITION
+
+CLUSTER_LABEL = "elasticsearch.k8s.elastic.co/cluster-name"
+
+
+async def with_eck_pvcs(observed: Observation, resource: CustomResource, world: World) -> Observation:
+    """Add those PVCs. The request neither delays the first StatefulSet, nor recurs for a cluster that found none."""
+    forming = bool(observed.workloads) and not observed.reported_uuid
+    reported = any(found.get("type") == ECK_CONDITION for found in resource.status.get("conditions") or ())
+    if world.lookup is None or not (forming or reported):
+        return observed
+    pvcs = await world.lookup.names(PVC, observed.key.namespace, f"{CLUSTER_LABEL}={observed.key.name}")
+    return replace(observed, around=replace(observed.around, eck_pvcs=pvcs)) if pvcs else observed

@@ -16,9 +16,12 @@ from common.control.plan import Reason, Refused
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, STATEFUL_SET
 from common.resources.kind import CustomResource
+from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired
 from prom_operator.cli.forecast_notes import configuration_notes, shortened_retention, storage_notes
 from prom_operator.cli.forecast_pods import Running, predict_pods
+from prom_operator.controllers.prometheus.observation import Observation
+from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
 from prom_operator.operator import operator as new_operator
 from prom_operator.server.names import RULER, SERVER
 from prom_operator.server.observation.workload import Workload
@@ -62,6 +65,8 @@ async def forecast(edit: Edit) -> Forecast:
     result = predict_pods(running, before, after)
     notes, losses = [*result.notes, *storage_notes(before, after)], list(result.data_loss)
     notes += configuration_notes(before, after, restarts=bool(result.restarts))
+    if isinstance(observed, Observation) and data_origin(observed) == "optional":
+        notes.append(OPTIONAL_RESTORE_NOTE)
     if before is not None and (running.pods or running.pvcs):
         losses += shortened_retention(before.observed, observed)
     return replace(

@@ -17,4 +17,4 @@ def analyze(observed: Observation) -> Plan:
 
 
 def _apply(observed: Observation) -> Plan:
-    return await_initial_restore(observed) or apply(observed)
+    return await_initial_restore(observed, apply(observed))

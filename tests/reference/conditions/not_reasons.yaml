@@ -1,6 +1,6 @@
 # CamelCase strings in the source that are neither a condition type, a reason nor a step.
 # The kinds and enum values of the CRDs need no entry.
-condition statuses and event fields: ["True", "False", Unknown, Normal, Warning, Act, Configure]
+condition statuses and event fields: ["True", "False", Unknown, Normal, Warning, Acquire, Act, Configure]
 status values: [Follower, Leader, Learner, Unreachable, Forcing, OneAtATime, Restart, Upgrade, Reason]
 names of rules that can be skipped: [MigrationChecks, PreUpgradeSnapshot]
 internal API errors: [Changed, Gone, Unauthorized, Unmet]
@@ -13,7 +13,8 @@ stages of an etcd import and TLS switch: [
   Aborted, Aborting, Checking, Completed, Promoting, Removing, Advertising, Issuing, Preparing,
 ]
 why a streamer takes a snapshot or ends a timeline: [
-  AuthChanged, LongReplay, NoBase, TakingSnapshot, ClusterReplaced, Compacted, Diverged, StreamDamaged,
+  AuthChanged, LongReplay, NoBase, TakingSnapshot, ClusterReplaced, Compacted, Diverged, FellBehind,
+  MessageTooLarge, StreamDamaged,
 ]
 cert-manager: [Issuer]
 schemas and HTTP: [Items, Length, Properties, ClusterDomain, DNSTimeoutInSecond, Accept, Bearer, OAuth]

@@ -67,6 +67,11 @@ def test_golden_manifest_plans_a_complete_cluster(path: Path, capsys: pytest.Cap
     if resource["spec"].get("paused"):
         assert objects(plan) == []
         return
+    if resource["spec"].get("restoreFrom", {}).get("optional"):
+        assert [o["kind"] for o in objects(plan)] == ["Job"], (
+            "only the search for a backup precedes an optional restore"
+        )
+        return
     kinds = Counter(o["kind"] for o in objects(plan))
     assert objects(plan)[0]["kind"] == "ConfigMap", "the initial masters are recorded before any pod can start"
     assert (kinds["ConfigMap"], kinds["PodDisruptionBudget"]) == (1, 1)

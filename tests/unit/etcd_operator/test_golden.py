@@ -45,7 +45,8 @@ def test_golden_manifest_plans_the_whole_cluster(path: Path, capsys: pytest.Capt
     objects = [s["object"] for s in plan["steps"] if s["action"] == "apply"]
     assert "PRIVATE KEY" not in yaml.dump(plan)
     restored = "restore" in resource["spec"]
-    jobs = ["Job"] * restored + ["CronJob"] * scheduled(resource["spec"])
+    searches = resource["spec"].get("restoreFrom") == {"optional": True}
+    jobs = ["Job"] * restored + ["CronJob"] * scheduled(resource["spec"]) + ["Job"] * searches
     assert [o["kind"] for o in objects] == ([] if resource["spec"].get("paused") else COMPLETE + jobs)
     for manifest in objects:
         assert manifest["metadata"]["labels"]["app.kubernetes.io/instance"] == resource["metadata"]["name"]
@@ -55,7 +56,7 @@ def test_golden_manifest_plans_the_whole_cluster(path: Path, capsys: pytest.Capt
     for manifest in objects:
         if manifest["kind"] == "StatefulSet":
             # Nothing starts until the snapshot to restore from has been selected.
-            assert manifest["spec"]["replicas"] == (0 if restored else resource["spec"].get("size", 3))
+            assert manifest["spec"]["replicas"] == (0 if restored or searches else resource["spec"].get("size", 3))
 
 
 @pytest.mark.parametrize("path", HOSTILE, ids=lambda p: p.stem)

@@ -39,6 +39,9 @@ def test_golden(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert result.err == ""
     plan = yaml.safe_load(result.out)
     kinds = {step["object"]["kind"] for step in plan["steps"]}
+    if "triad.dev/restore-from" in path.read_text():
+        assert kinds == {"Job", "CronJob"}, "no server starts before the search for a backup"
+        return
     assert {"StatefulSet", "Service"} <= kinds and kinds & {"Secret", "ConfigMap"}
     complete = next(c for c in plan["status"]["conditions"] if c["type"] == "ConfigurationComplete")
     assert complete["status"] == "True", complete["message"]

@@ -35,16 +35,17 @@ def _is_new(observed: Observation) -> bool:
     return not (running or observed.initial_restore.other_pvcs or observed.backup_search.concluded)
 
 
-def await_initial_restore(observed: Observation) -> Plan | None:
-    """Create no StatefulSet until the volumes are restored, or the schedules are known to have no backup."""
+def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
+    """Hold back the desired plan until the volumes are restored, or the schedules are known to have no backup."""
     if data_origin(observed) != "optional":
-        return None
+        return desired
     _refuse_invalid(observed)
     plan = _next_step(observed)
     if plan is None:
-        return None
+        return desired
     reason = plan.reasons[0]
-    return replace(plan, conditions=(Condition("Reconciled", "Unknown", reason.code, reason.message),))
+    checks = (condition for condition in desired.conditions if condition.type != "Reconciled")
+    return replace(plan, conditions=(Condition("Reconciled", "Unknown", reason.code, reason.message), *checks))
 
 
 def _refuse_invalid(observed: Observation) -> None:

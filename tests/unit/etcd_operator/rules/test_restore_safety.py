@@ -126,7 +126,7 @@ def test_members_start_again_while_a_majority_cannot_stop_and_the_restore_follow
     stopping = under_way(cluster("abc", known=False, replicas=0), "Stopping", stopped=True, safety=active.safety)
     plan = analyze(only_stuck(stopping, "db-1", "db-2"))
     assert written_by(plan).restoring is None
-    assert "db-1 and db-2 cannot stop" in plan.reasons[0].message
+    assert "db-1, db-2 cannot stop" in plan.reasons[0].message
     postponed = replace(stopping, record=replace(stopping.record, recovery=written_by(plan)))
     waiting = only_stuck(postponed, "db-1", "db-2")
     assert (applied(waiting, "StatefulSet")["spec"]["replicas"], confirmations(analyze(waiting))) == (3, [])

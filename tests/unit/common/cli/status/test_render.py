@@ -49,7 +49,7 @@ def test_since_claims_only_what_the_condition_and_its_events_show(reported, endi
     assert list(map(plain, why_lines(data, NOW)))[2:] == [
         "Blocked by VolumeFull",
         f"  Since:     Degraded became True 3h ago ({CREATED}){ending}",
-        "  Meaning:   The volume of a member is full.",
+        "  Meaning:   A member exits because its volume is full. Its data is kept.",
         "  Remedy:    Raise `spec.storage.size`.",
     ]
 

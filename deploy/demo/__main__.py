@@ -19,6 +19,7 @@ from deploy.demo.script import Demo, Step
 from deploy.demo.short import ShortDemo
 from deploy.demo.tour import TIMEOUT_SECONDS
 from deploy.install.cluster import Cluster
+from deploy.install.images import compiling
 from deploy.install.kubeconfig import kubeconfig
 from deploy.local import settings
 
@@ -39,13 +40,14 @@ def main() -> int:
     else:
         demo = ShortDemo(cluster, console, options.timeout)
     install = Step("Install the three operators", "available", demo.install)
-    for number, step in enumerate(chain([install], demo.steps()), start=2):
-        _print_heading(console, f"{number}. {step.title}")
-        try:
-            took = step.run()
-        except AssertionError as problem:
-            return _report_failure(demo, str(problem))
-        rows += [(name, step.result, seconds) for name, seconds in took.items() if step.result]
+    with compiling(cluster.kubeconfig, "config-reloader"):
+        for number, step in enumerate(chain([install], demo.steps()), start=2):
+            _print_heading(console, f"{number}. {step.title}")
+            try:
+                took = step.run()
+            except AssertionError as problem:
+                return _report_failure(demo, str(problem))
+            rows += [(name, step.result, seconds) for name, seconds in took.items() if step.result]
     _print_summary(console, rows, time.monotonic() - started)
     _print_hints(demo)
     return 0

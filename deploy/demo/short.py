@@ -10,10 +10,11 @@ from typing import Any
 from deploy.demo.command import Triad
 from deploy.demo.s3 import S3Server
 from deploy.demo.script import Demo, Step
-from deploy.demo.tour import EtcdTour, Tour, tours
+from deploy.demo.tour import EtcdTour, PrometheusTour, Tour, tours
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
+from deploy.local import conda, settings
 
 NAMESPACE = "triad-demo"
 LABELS = {"app.kubernetes.io/managed-by": "triad-demo"}
@@ -46,6 +47,10 @@ class ShortDemo(Demo):
     def _triad(self) -> Triad:
         return Triad(self.cluster.kubeconfig, NAMESPACE, self.say)
 
+    @property
+    def _is_local(self) -> bool:
+        return settings.instance_of(self.cluster.kubeconfig) is not None
+
     def _namespace(self) -> dict[str, float]:
         find = partial(self.cluster.get, "v1", "Namespace", None, NAMESPACE)
         if existing := find():
@@ -57,6 +62,8 @@ class ShortDemo(Demo):
         return {}
 
     def _create(self, tour: Tour[Any]) -> None:
+        if isinstance(tour, PrometheusTour) and self._is_local:
+            self.say(f"  The local cluster runs Debian's Prometheus, so spec.version is v{tour.use_prebuilt_image()}")
         make_images(self.cluster.kubeconfig, *tour.images)
         self.say(f"  kubectl -n {NAMESPACE} apply -f {tour.file.relative_to(ROOT)}")
         tour.create()
@@ -69,7 +76,7 @@ class ShortDemo(Demo):
 
     def _snapshot(self, tour: Tour[Any]) -> None:
         s3 = S3Server(self.cluster, NAMESPACE)
-        s3.start()
+        s3.start(minio=self._is_local and conda.client() is not None)
         self._settle({"S3 server": s3.state})
         self._triad("backup", tour.application.name, *s3.flags)
         self._triad("backups", tour.application.name)

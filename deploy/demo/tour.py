@@ -17,6 +17,7 @@ from deploy.demo import on_demand
 from deploy.demo.applications import Application, Elasticsearch, Etcd, Prometheus
 from deploy.install.cluster import Cluster, manifests_of
 from deploy.install.waiting import State, eventually
+from deploy.local.images.programs import DEBIAN_PROMETHEUS
 
 MANIFESTS = Path(__file__).parent / "manifests"
 SNAPSHOT = "first"
@@ -147,11 +148,17 @@ class PrometheusTour(Tour[Prometheus]):
     """Its data is the first samples that it scrapes. The copy scrapes nothing."""
 
     application_type = Prometheus
-    images = ("prometheus", "config-reloader")
+    images: tuple[str, ...] = ("prometheus", "config-reloader")
     kind_prefix = "Prometheus"
     name_field = "prometheusName"
     template_fields = ("version", "storage", "resources")
     _recorded: frozenset[tuple[str, float]] = frozenset()
+
+    def use_prebuilt_image(self) -> str:
+        """Select the version that the local cluster need not compile, and return it."""
+        self.images = (f"prometheus-{DEBIAN_PROMETHEUS}", "config-reloader")
+        self._manifest["spec"]["version"] = f"v{DEBIAN_PROMETHEUS}"
+        return DEBIAN_PROMETHEUS
 
     def write(self) -> None:
         """Wait for successful scrapes, and record their times."""

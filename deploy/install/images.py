@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import os
+import signal
 import subprocess
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from deploy.install.kubeconfig import ROOT
@@ -22,6 +25,21 @@ def make_images(kubeconfig: str, *names: str) -> None:
             check=True,
             stdout=subprocess.DEVNULL,
         )
+
+
+@contextmanager
+def compiling(kubeconfig: str, *names: str) -> Iterator[None]:
+    """Compile the programs of these images in the background. If that fails, `make_images` repeats and reports it."""
+    if settings.instance_of(kubeconfig) is None:
+        yield
+        return
+    command = ["nice", sys.executable, "-m", "deploy.local", "build", *names]
+    with subprocess.Popen(command, cwd=ROOT, stderr=subprocess.DEVNULL, process_group=0) as build:
+        try:
+            yield
+        finally:
+            if build.poll() is None:
+                os.killpg(build.pid, signal.SIGTERM)
 
 
 def with_image(manifest: Any) -> Any:

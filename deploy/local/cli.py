@@ -76,7 +76,8 @@ def _parser() -> argparse.ArgumentParser:
     commands.add_parser("down", help="stop the cluster and delete its state").add_argument("--all", action="store_true")
     commands.add_parser("status", help="list the components of all clusters and their logs")
     commands.add_parser("check", help="test a temporary cluster and verify that teardown leaves nothing behind")
-    commands.add_parser("build", help="build the binaries for clusters and tests that are not cached yet")
+    build = commands.add_parser("build", help="build the binaries for clusters and tests that are not cached yet")
+    build.add_argument("names", nargs="*", metavar="IMAGE", help="build only the programs of these images")
     images = commands.add_parser("images", help="build images and load them into the cluster if it is running")
     images.add_argument(
         "names",
@@ -107,7 +108,7 @@ def _run(options: argparse.Namespace) -> int:
         case "check":
             check()
         case "build":
-            build_all(EVERYDAY)
+            build_all(catalogue.builds(catalogue.named(options.names)) if options.names else EVERYDAY)
         case "images":
             print("\n".join(make_images(options.names or catalogue.chosen())))
         case "node":

@@ -12,6 +12,7 @@ from typing import TypeVar
 T = TypeVar("T")
 
 PRIOR_SECONDS = 60.0  # weight of the expected pace against the measured one
+OVERDUE_FACTOR = 1.2  # an overdue step is expected to take this much longer than it has so far
 INITIAL_DELAY_SECONDS = 1.0  # cached steps finish sooner and print nothing
 TICK_SECONDS = 15.0  # interval without a terminal, as in CI logs
 LIVE_TICK_SECONDS = 1.0
@@ -46,12 +47,12 @@ class Schedule:
 
     def step_seconds(self, elapsed: float = 0.0) -> float:
         """Estimate the total duration of the current step, which has run for `elapsed` seconds."""
-        return self.expected[len(self.spent)][1] * self.pace(elapsed)
+        return max(self.expected[len(self.spent)][1] * self.pace(elapsed), elapsed * OVERDUE_FACTOR)
 
     def remaining_seconds(self, elapsed: float) -> float:
         """Estimate the time until the last step finishes."""
         later = sum(seconds for _, seconds in self.expected[len(self.spent) + 1 :]) * self.pace(elapsed)
-        return max(self.step_seconds(elapsed) - elapsed, 0) + later
+        return self.step_seconds(elapsed) - elapsed + later
 
     def line(self, elapsed: float) -> str:
         """Format the progress line."""

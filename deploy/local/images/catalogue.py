@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from ..builds import Build, build_all
 from ..progress import Schedule
 from ..shell import Trouble
-from . import elasticsearch, old_etcd, opensearch, operators, programs
+from . import elasticsearch, old_etcd, opensearch, operators, prebuilt, programs
 from .oci import Image
 from .recipe import Recipe
 
@@ -16,6 +16,7 @@ RECIPES = {
     recipe.name: recipe
     for recipe in (
         *programs.RECIPES,
+        *prebuilt.RECIPES,
         *old_etcd.RECIPES,
         *operators.RECIPES,
         *elasticsearch.RECIPES,

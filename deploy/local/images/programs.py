@@ -28,6 +28,7 @@ BUSYBOX = "docker.io/library/busybox:1.36"
 COREDNS = "localhost/coredns:local"  # no version: the prebuilt program and the source build differ
 S3 = "ghcr.io/versity/versitygw:v1.8.0"
 CERT_MANAGER = f"localhost/cert-manager:v{CERT_MANAGER_VERSION}"  # upstream has one image for each program
+DEBIAN_PROMETHEUS = "2.53.3"
 NOBODY = "65534"
 PROMETHEUS_CONFIG = b"global:\n  scrape_interval: 15s\nscrape_configs: []\n"
 ALERTMANAGER_CONFIG = b"route:\n  receiver: nobody\nreceivers:\n  - name: nobody\n"
@@ -75,28 +76,33 @@ def etcd(version: str) -> Callable[[], Image]:
     return make
 
 
-def prometheus(module: str, version: str) -> Callable[[], Image]:
-    """Return a recipe with a shell and promtool, like the upstream image."""
+def prometheus(module: str, version: str) -> Image:
+    """Build the Prometheus image with a shell and promtool, like the upstream image."""
+    places = {"bin/prometheus": "prometheus", "bin/promtool": "promtool"}
+    return prometheus_image(version, busybox_layer(), _programs(BUILDS[module], places, prometheus_entries()))
 
-    def make() -> Image:
-        others = (
-            Entry("etc/prometheus"),
-            Entry("etc/prometheus/prometheus.yml", PROMETHEUS_CONFIG, mode=0o644),
-            Entry("prometheus", uid=65534, gid=65534),
-        )
-        places = {"bin/prometheus": "prometheus", "bin/promtool": "promtool"}
-        return Image(
-            (f"quay.io/prometheus/prometheus:v{version}",),
-            (busybox_layer(), _programs(BUILDS[module], places, others)),
-            entrypoint=("/bin/prometheus",),
-            command=("--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"),
-            user=NOBODY,
-            folder="/prometheus",
-            ports=("9090/tcp",),
-            volumes=("/prometheus",),
-        )
 
-    return make
+def prometheus_entries() -> tuple[Entry, ...]:
+    """Return the default configuration and the data directory."""
+    return (
+        Entry("etc/prometheus"),
+        Entry("etc/prometheus/prometheus.yml", PROMETHEUS_CONFIG, mode=0o644),
+        Entry("prometheus", uid=65534, gid=65534),
+    )
+
+
+def prometheus_image(version: str, *layers: Layer) -> Image:
+    """Return an image of these layers with the settings of the upstream image."""
+    return Image(
+        (f"quay.io/prometheus/prometheus:v{version}",),
+        layers,
+        entrypoint=("/bin/prometheus",),
+        command=("--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"),
+        user=NOBODY,
+        folder="/prometheus",
+        ports=("9090/tcp",),
+        volumes=("/prometheus",),
+    )
 
 
 def alertmanager(module: str, version: str) -> Image:
@@ -179,7 +185,10 @@ def cert_manager() -> Image:
     return Image((CERT_MANAGER,), layers, entrypoint=("/cert-manager",), user=NOBODY)
 
 
-PROMETHEUSES = {"prometheus": PROMETHEUS_VERSION, **{f"prometheus-{v}": v for v in OLDER_PROMETHEUSES}}
+PROMETHEUSES = {
+    "prometheus": PROMETHEUS_VERSION,
+    **{f"prometheus-{version}": version for version in OLDER_PROMETHEUSES if version != DEBIAN_PROMETHEUS},
+}
 ALERTMANAGERS = {"alertmanager": ALERTMANAGER_VERSION, f"alertmanager-{OLDER_ALERTMANAGER}": OLDER_ALERTMANAGER}
 RELOADERS = {
     "config-reloader": PROMETHEUS_OPERATOR_VERSION,
@@ -192,7 +201,7 @@ RECIPES = (
     Recipe("busybox", busybox),
     Recipe("coredns", coredns, (BUILDS["coredns"],)),
     *(Recipe(f"etcd-{version}", etcd(version), (BUILDS[f"etcd-{version}"],)) for version in ETCD_VERSIONS),
-    *(Recipe(name, prometheus(name, version), (BUILDS[name],)) for name, version in PROMETHEUSES.items()),
+    *(Recipe(name, partial(prometheus, name, version), (BUILDS[name],)) for name, version in PROMETHEUSES.items()),
     *(Recipe(name, partial(alertmanager, name, version), (BUILDS[name],)) for name, version in ALERTMANAGERS.items()),
     Recipe("thanos", thanos, (BUILDS["thanos"],)),
     Recipe("node-exporter", node_exporter, (BUILDS["node-exporter"],)),

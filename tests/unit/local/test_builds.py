@@ -114,7 +114,11 @@ def test_remaining_time_includes_current_and_later_steps() -> None:
 def test_overdue_step_raises_later_estimates() -> None:
     schedule = Schedule([("a", 100), ("b", 50), ("c", 10)])
     assert schedule.remaining_seconds(1000) > 60 * 5
-    assert schedule.remaining_seconds(1000) < 60 * 10
+    assert schedule.remaining_seconds(1000) < 60 * 15
+
+
+def test_overdue_last_step_is_not_reported_as_done() -> None:
+    assert Schedule([("a", 100)]).line(400) == "[1/1] a: 7 min of about 8 min; all done in about 80 s"
 
 
 def test_estimates_scale_with_measured_pace() -> None:

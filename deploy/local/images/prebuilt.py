@@ -1,0 +1,43 @@
+"""Images of prebuilt programs, which spare the default demo minutes of compiling."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from .. import debian, tools
+from ..shell import Trouble, run
+from .base import account_entries, static_layer
+from .oci import Entry, Image, folder_entries
+from .programs import DEBIAN_PROMETHEUS, prometheus_entries, prometheus_image
+from .recipe import Recipe, cached_layer
+
+DEBIAN_RELEASE = "trixie"  # the Prometheus of bookworm lacks Kubernetes service discovery
+MINIO = "localhost/minio:local"
+
+
+def prometheus() -> Image:
+    """Build an image with Debian's Prometheus, the libraries that it links to, and a shell."""
+
+    def entries(scratch: Path) -> Iterator[Entry]:
+        root = debian.unpack(("prometheus", "promtool"), scratch, DEBIAN_RELEASE)
+        reported = run(["chroot", root, "/bin/prometheus", "--version"]).splitlines()[0]
+        if DEBIAN_PROMETHEUS not in reported:
+            raise Trouble(f"Expected Prometheus {DEBIAN_PROMETHEUS} in Debian {DEBIAN_RELEASE}, but found: {reported}")
+        yield from folder_entries(root, "")
+        yield from account_entries()
+        yield from prometheus_entries()
+        yield Entry("usr/bin/busybox", debian.installed_program("busybox"))
+        missing = (name for name in debian.busybox_commands() if not (root / "usr/bin" / name).exists())
+        yield from (Entry(f"usr/bin/{name}", link="busybox") for name in missing)
+
+    return prometheus_image(DEBIAN_PROMETHEUS, cached_layer("debian-prometheus", (DEBIAN_PROMETHEUS,), entries))
+
+
+def minio() -> Image:
+    """Build an image with conda-forge's MinIO."""
+    layer = cached_layer("minio", (tools.PACKAGES["minio"],), lambda _: [Entry("minio", tools.tool("minio"))])
+    return Image((MINIO,), (static_layer(), layer), entrypoint=("/minio",))
+
+
+RECIPES = (Recipe(f"prometheus-{DEBIAN_PROMETHEUS}", prometheus, seconds=30), Recipe("minio", minio, seconds=10))

@@ -30,12 +30,13 @@ def incompatibility(function, released):
     target = function.__init__ if inspect.isclass(function) else function
     table = ALIASES["parameters"].get(getattr(target, "__module__", None), {})
     renamed = table.get(target.__qualname__, {})
+    fields = ALIASES["members"].get(function.__module__, {}).get(function.__name__, {})
     now = parameters(function)
     by_name = {each.strip("*="): (index, each) for index, each in enumerate(now)}
     for position, old in enumerate(released):
         name = old.strip("*=")
-        if name in by_name and name in ALIASES["members"].get(function.__module__, {}).get(function.__name__, {}):
-            name = ALIASES["members"][function.__module__][function.__name__][name]
+        if name in by_name and name in fields and f"{fields[name]}=" not in released:
+            name = fields[name]
         index, new = by_name.pop(renamed.get(name, name), (None, None))
         if new is None:
             return f"lost {name}"

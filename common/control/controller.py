@@ -82,9 +82,6 @@ class Controller:
                 async with asyncio.timeout(RECONCILE_TIMEOUT_SECONDS):
                     result = await self._reconcile(key)
             self.queue.reset_backoff(key)
-        except asyncio.CancelledError:
-            self.queue.add(key)  # on exit, kopf also cancels tasks that it did not start
-            raise
         except Conflict as conflict:
             result = "requeue"
             backoff = self.queue.add_rate_limited(key)

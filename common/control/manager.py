@@ -124,7 +124,6 @@ class _Manager:
             instrumentation.synced()
             log.info("Caches are filled", extra={"operator": self._operator.name, "namespaces": self._namespaces})
             self._start(self._source.resync_forever(self._client, self._namespaces), "resync")
-            # Start before kopf, which on exit cancels every task that was created after it started.
             self._reconciles = self._start(self._work(), "controller")
             if election is None:
                 self._is_leader.set()

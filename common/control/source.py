@@ -137,8 +137,7 @@ async def run_kopf(
 ) -> None:
     """Run kopf until `stop` is set (signals set it too), kopf fails, or `restart` returns.
 
-    `shut_down` runs during kopf's cleanup. Otherwise kopf waits five seconds for the other tasks of the process, which
-    delays the release of the Lease.
+    `shut_down` runs during kopf's cleanup, so that kopf's own exit does not delay the release of the Lease.
     """
     with _hide_packages(*_EXCLUDED_PACKAGES):
         kopf = importlib.import_module("kopf")
@@ -165,7 +164,6 @@ async def run_kopf(
     for kind in kinds:
         _subscribe(kopf, registry, kind, source)
     everywhere = None in namespaces
-    others = asyncio.all_tasks()
     try:
         tasks = await kopf.spawn_tasks(
             registry=registry,
@@ -181,11 +179,23 @@ async def run_kopf(
             tasks = [*tasks, asyncio.create_task(restart())]
         reaper = asyncio.create_task(_cancel_orphans(tasks))
         try:
-            await kopf.run_tasks(tasks, ignored=others | {reaper})
+            await kopf.run_tasks(tasks, ignored=_TasksOfOthers())
         finally:
             reaper.cancel()
     finally:
         await session.close()
+
+
+def _is_kopf_task(task: asyncio.Task[Any]) -> bool:
+    frame = getattr(task.get_coro(), "cr_frame", None)
+    return frame is not None and frame.f_globals["__name__"].startswith("kopf.")
+
+
+class _TasksOfOthers:
+    """The tasks that kopf must leave alone. On exit, it cancels every other task of the process."""
+
+    def __contains__(self, task: asyncio.Task[Any]) -> bool:
+        return not _is_kopf_task(task)
 
 
 async def _cancel_orphans(roots: Sequence[asyncio.Task[Any]]) -> None:
@@ -196,10 +206,8 @@ async def _cancel_orphans(roots: Sequence[asyncio.Task[Any]]) -> None:
     """
     await asyncio.wait(roots)
     while True:
-        for task in asyncio.all_tasks():
-            frame = getattr(task.get_coro(), "cr_frame", None)
-            if frame is not None and frame.f_globals["__name__"].startswith("kopf."):
-                task.cancel()
+        for task in filter(_is_kopf_task, asyncio.all_tasks()):
+            task.cancel()
         await asyncio.sleep(CANCEL_INTERVAL_SECONDS)
 
 

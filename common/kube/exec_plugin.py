@@ -58,8 +58,7 @@ class ExecPlugin:
             if self._running is None or self._running.done():
                 self._running = asyncio.create_task(self._run(), name="exec plugin")
             running = self._running
-            # Cancellation must not propagate in either direction: a caller's timeout would abort a login, and kopf
-            # cancels unrelated tasks when it exits.
+            # Cancellation must not propagate: a caller's timeout would abort a login that others wait for.
             await asyncio.wait([running])
             if not running.cancelled():
                 return running.result()

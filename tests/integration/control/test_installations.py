@@ -49,8 +49,8 @@ class Team:
         return official.AppsV1Api(self.api).read_namespaced_stateful_set("db", self.namespace).metadata.generation
 
     def notes(self, reason):
-        events = official.EventsV1Api(self.api).list_namespaced_event(self.namespace).items
-        return [event.note for event in events if event.reason == reason]
+        events = official.CoreV1Api(self.api).list_namespaced_event(self.namespace).items
+        return [event.message for event in events if event.reason == reason]
 
 
 @pytest.fixture

@@ -69,6 +69,19 @@ async def test_the_leader_keeps_reconciling_after_kopf_fails(caplog: pytest.LogC
         await until(lambda: reconciled)
 
 
+async def test_background_work_survives_when_kopf_fails(caplog: pytest.LogCaptureFixture) -> None:
+    api, children = Discoverable(), list[asyncio.Task[Any]]()
+
+    async def background(*_: Any) -> None:
+        async with asyncio.TaskGroup() as tasks:
+            children.append(tasks.create_task(asyncio.Event().wait()))
+
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), background=background)):
+        await until(lambda: children)
+        await break_kopf(api, caplog)
+        assert not children[0].done()
+
+
 async def test_sigterm_releases_the_lease_while_kopf_is_down(
     caplog: pytest.LogCaptureFixture,
 ) -> None:

@@ -10,6 +10,7 @@ import msgspec
 
 from common.control.condition import timestamp
 from common.snapshot.catalog import HOLD_SUFFIX, index_objects
+from common.snapshot.entrypoint import request_from
 from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, Listing, StoredSnapshot, newest_first, select
 from common.snapshot.manifest import MANIFEST_SUFFIX
@@ -66,7 +67,10 @@ def _with_continuous_backup(bucket: Bucket, options: argparse.Namespace, listing
         windows = [window for timeline in timelines for window in timeline.windows]
         return Listing(snapshots=listing.snapshots, windows=tuple(reversed(windows)))
     key, point = preview_point(bucket, options.prefix, target)
-    return Listing(snapshots=tuple(s for s in listing.snapshots if s.key == key), target=point)
+    snapshots: Sequence[StoredSnapshot] = listing.snapshots
+    if all(snapshot.key != key for snapshot in snapshots):  # it was written after the listing
+        snapshots = read_snapshots(bucket, request_from(ListRequest, options))
+    return Listing(snapshots=tuple(s for s in snapshots if s.key == key), target=point)
 
 
 def main(arguments: Sequence[str]) -> int:

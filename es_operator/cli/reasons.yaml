@@ -224,7 +224,7 @@
     RenewStatefulSet: Deletes a StatefulSet in order to recreate it. Its pods keep running.
     DeleteDrainedClaim: Deletes the PVC of a node that was drained and removed.
     KeepClaim: Removes the mark that allows a PVC to be deleted.
-    KeepVolumes: Resets the `whenScaled` PVC retention policy that release 0.1.0 left on a StatefulSet.
+    KeepVolumes: Resets the `whenScaled` PVC retention policy of a StatefulSet, so that a scale-down deletes no PVC.
     RecordOnClaims: Copies the cluster record to the PVCs, which outlive its ConfigMap.
     WriteUsers: Writes users, roles and password hashes to the Secret of the file realm.
     LoadUsers: Writes users and roles to the security index of OpenSearch, and has the nodes load them.

@@ -9,7 +9,7 @@ from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, PREEXISTING, Manifest
 from common.kube.errors import Conflict, Invalid, NameTaken
 from common.kube.objects import Object, ObjectMeta
-from common.kube.resource import resource_of
+from common.kube.resource import Resource, resource_of
 
 _MANAGED_BY, _INSTANCE, _KIND = "app.kubernetes.io/managed-by", "app.kubernetes.io/instance", "triad.dev/kind"
 
@@ -32,14 +32,18 @@ _NO_OBJECT_VERSION = "1"
 """etcd starts at revision 1, so no stored object has this resourceVersion."""
 
 
-async def create_only(client: Client, manifest: Manifest, field_manager: str) -> bytes:
+async def create_only(
+    client: Client, manifest: Manifest, field_manager: str, resource: Resource | None = None
+) -> bytes:
     """Create an object with a server-side apply. Raises Conflict if it exists.
 
     The API server compares the resourceVersion only with that of an existing object. A POST would be atomic too, but
     it records its fields under another manager, so that no later apply could remove them.
     Source: kubernetes/apiserver, Store.Update.
     """
-    return await client.apply(_with_metadata(manifest, resourceVersion=_NO_OBJECT_VERSION), field_manager)
+    return await client.apply(
+        _with_metadata(manifest, resourceVersion=_NO_OBJECT_VERSION), field_manager, resource=resource
+    )
 
 
 async def create_owned(client: Client, manifest: Manifest) -> bytes:

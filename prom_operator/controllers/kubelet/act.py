@@ -159,7 +159,7 @@ class _Controller:
         elif write.live is not None:
             stored = await client.merge_patch(resource, namespace, meta["name"], write.body)
         elif "name" in meta:  # RBAC can restrict a creation to one name only if it is an apply
-            stored = await create_only(client, write.body, OPERATOR)
+            stored = await create_only(client, write.body, OPERATOR, resource)
         else:
             stored = await client.create(write.body, resource)
         log.info("Updated the kubelet Service", extra={"kind": resource.kind, "service": self._settings.name})

@@ -162,7 +162,8 @@ def test_operator_that_cannot_fill_its_caches_is_not_ready(release, stack):
 
 def test_endpoints_stay_while_nodes_cannot_be_listed(release, stack):
     subset = {"addresses": [{"ip": "192.0.2.99"}], "ports": [{"name": "https-metrics", "port": 10250}]}
-    existing = {"apiVersion": "v1", "kind": "Endpoints", "metadata": {"name": "kubelet"}, "subsets": [subset]}
+    metadata = {"name": "kubelet", "labels": {"app.kubernetes.io/managed-by": "prometheus-operator"}}
+    existing = {"apiVersion": "v1", "kind": "Endpoints", "metadata": metadata, "subsets": [subset]}
     release.cluster.apply(existing, stack.system)
     role = release.cluster.get(RBAC, "ClusterRole", None, f"prom-operator-kubelet-{release.namespace}")
     stack.revoke("list", "nodes")

@@ -114,5 +114,5 @@ async def test_missing_crds_are_named_with_the_remedy(release, monkeypatch):
         build_crd([dataclasses.replace(KIND, resource=Resource(group, "v1", "Ghost", "ghosts"))]) for group in groups
     ]
     async with Client(load_client_config(release.kubeconfig_of("etcd-operator"))) as client:
-        with pytest.raises(RegistrationError, match=r"ghosts.data.triad.dev, ghosts.absent.triad.dev.*kubectl apply"):
+        with pytest.raises(RegistrationError, match=r"ghosts.data.triad.dev, ghosts.absent.triad.dev.*kubectl create"):
             await register(client, crds, "etcd-operator")

@@ -1,11 +1,13 @@
 """A new cluster next to the PVCs of an ECK cluster with the same name."""
 
+from kubernetes import client as official
+
 from tests.support.waiting import eventually
 
 LABEL = "elasticsearch.k8s.elastic.co/cluster-name"
 
 
-def test_eck_volumes_are_reported_and_left_alone(clusters):
+def test_eck_volumes_are_reported_and_left_alone(api, clusters):
     name = "elasticsearch-data-c-es-default-0"
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     pvc = {"metadata": {"name": name, "labels": {LABEL: "c"}}, "spec": spec}
@@ -19,6 +21,7 @@ def test_eck_volumes_are_reported_and_left_alone(clusters):
     assert (live.labels, live.owner_references, live.deletion_timestamp) == ({LABEL: "c"}, None, None)
     assert "es-operator" not in {entry.manager for entry in live.managed_fields}
 
-    unlabel = {"metadata": {"labels": {LABEL: None}}}
-    clusters.core.patch_namespaced_persistent_volume_claim(name, clusters.namespace, unlabel)
-    eventually(lambda: not clusters.condition("c", "EckDataMigrated"), None, 90)
+    dismiss = {"metadata": {"annotations": {"triad.dev/ignore-earlier-backups": "true"}}}
+    resource = ("data.triad.dev", "v1", clusters.namespace, "elasticsearchclusters", "c")
+    official.CustomObjectsApi(api).patch_namespaced_custom_object(*resource, dismiss)
+    eventually(lambda: not clusters.condition("c", "EckDataMigrated"))

@@ -26,7 +26,8 @@ def test_mistyped_initial_class_and_size_are_corrected_by_an_edit(etcds: Etcds) 
         60,
     )
     after = etcds.complete("typo")
-    assert after["ConfigMap/typo-members"]["data"] == before["ConfigMap/typo-members"]["data"]
+    quota = {"default-quota": str(243 << 20)}
+    assert after["ConfigMap/typo-members"]["data"] == before["ConfigMap/typo-members"]["data"] | quota
     assert after["StatefulSet/typo"]["spec"]["replicas"] == 3
     pods = eventually(lambda: len(p := etcds.cluster.pods(etcds.namespace, "etcd_cluster=typo")) == 3 and p)
     uid = after["StatefulSet/typo"]["metadata"]["uid"]

@@ -102,10 +102,7 @@ rules:
     verbs: [get, list, watch, create, patch, delete]  # delete: only for that plugin, to change owners
   # Run scheduled and on-demand snapshots, and restores.
   - apiGroups: [batch]
-    resources: [jobs]
-    verbs: [get, list, watch, create, patch]
-  - apiGroups: [batch]
-    resources: [cronjobs]
+    resources: [jobs, cronjobs]
     verbs: [get, list, watch, create, patch, delete]
   # Annotate pods so that the kubelet refreshes their configuration immediately.
   - apiGroups: [""]

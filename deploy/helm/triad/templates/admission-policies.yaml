@@ -19,10 +19,10 @@
           {{- end }}
         ].filter(field, field != '')
   validations:
-    # Only an operator writes a status. It copies these fields from a schedule to the restore of a new cluster.
+    # Whoever creates Jobs runs any pod too. An operator copies these fields from a schedule to the restore of a new cluster.
     - expression: |-
         size(variables.fields) == 0 ||
-        authorizer.requestResource.subresource('status').check('patch').allowed() ||
+        authorizer.group('batch').resource('jobs').namespace(request.namespace).check('create').allowed() ||
         authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed()
       reason: Forbidden
       messageExpression: >-

@@ -136,7 +136,7 @@ def _throughput() -> dict[str, float]:
 
 
 def _peak_memory_mb(database_mb: int) -> int:
-    """The streamer takes a full snapshot, follows writes, and catches up with as much data again as etcd holds."""
+    """The streamer takes a full snapshot, follows writes, and recovers from a backlog as large as the database."""
     keys = database_mb * 10
     with servers() as running:
         running.etcd.fill(keys)

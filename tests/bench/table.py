@@ -40,6 +40,7 @@ UNRELATED = (
     "etcd_alone_mb", "etcd_ratio", "elasticsearch_alone_mb", "elasticsearch_ratio", "prometheus_alone_mb",
     "prometheus_ratio",
 )  # fmt: skip
+CATCH_UP = ("alone_p99_ms", "recovering_p99_ms", "ratio", "recovering_max_ms", "recovery_s", "etcd_growth_mb")
 ASKED = ("requests_per_minute", "largest_kb")
 
 
@@ -66,6 +67,7 @@ ROWS = {
     "prometheus-rules": Row("## Many PrometheusRules", "**triad: Prometheus**", RULES),
     "prometheus-one": Row("## Prometheus", "**triad: one server with 1,000 monitors**", MONITORS),
     "prometheus-loaded": Row("## Prometheus reload latency", "**triad: Prometheus**", ("p50_s", "max_s")),
+    "etcd-catch-up": Row("## etcd catch-up", "**triad: etcd**", CATCH_UP),
     "etcd-ready": Row("## etcd startup", "**triad: etcd**", READY),
     "etcd-upgrade": Row("## etcd under load", "**upgrade 3.5.35 to 3.6.16**", CLIENTS),
     "etcd-resize": Row("## etcd under load", "**resize 3 to 5 to 3**", CLIENTS),

@@ -120,7 +120,7 @@ BUILDS = {
         Build("etcd-3.5.21", 20),
         Build("etcd-3.5.35", 20),
         Build("etcd-3.6.8", 35),
-        Build("etcd-3.6.16", 35),
+        Build("etcd-3.6.16", 130),
         Build("etcd-3.7.3", 35),
         Build("coredns", 85, prebuilt=("coredns=1.8.4",)),
         _stamped("prometheus", 300, PROMETHEUS_VERSION),

@@ -18,13 +18,15 @@ from tests.bench.writers import KEYS, VALUE_BYTES, Writers
 
 REVISIONS_BEHIND = 100_000
 WRITES_PER_SECOND = 200
+IN_MEMORY = "/dev/shm"
+"""For the bucket. On etcd's disk, an upload would delay the syncs of the WAL, which a real bucket does not."""
 WINDOW_SECONDS = 10.0
 """The shortest measurement. It lasts longer if the recovery does."""
 
 
 def measure() -> dict[str, Any]:
     """Compare the recovery with the same load before and after it, without a streamer."""
-    with servers() as running:
+    with servers(IN_MEMORY) as running:
         running.start_streamer()
         running.streamer.stop()
         with Writers(running.etcd.url) as writers:
@@ -49,6 +51,7 @@ def measure() -> dict[str, Any]:
 
 def _latencies_ms(running: Servers, action: Callable[[], None]) -> tuple[list[float], float]:
     """Return the latencies of writes during an action, and its duration. A slow write delays no other."""
+    os.sync()  # otherwise the writeback of the previous phase delays this one
     latencies: list[float] = []
     calls: list[Any] = []
     done = threading.Event()

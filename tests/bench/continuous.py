@@ -34,8 +34,8 @@ IDLE_SECONDS = 65  # two surveys of the bucket
 class Servers:
     """One etcd member that syncs to disk, an S3 server, and a streamer with its default options."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder, self.etcd, self.s3 = folder, Etcd(folder), S3(folder)
+    def __init__(self, folder: Path, s3_folder: Path) -> None:
+        self.folder, self.etcd, self.s3 = folder, Etcd(folder), S3(s3_folder)
         self.streamer = Streamer(folder, self.etcd.url, self.s3)
 
     def revision(self) -> int:
@@ -79,9 +79,9 @@ class Servers:
 
 
 @contextmanager
-def servers() -> Iterator[Servers]:
-    with TemporaryDirectory() as folder, ExitStack() as stack:
-        started = Servers(Path(folder))
+def servers(s3_parent: str | None = None) -> Iterator[Servers]:
+    with TemporaryDirectory() as folder, TemporaryDirectory(dir=s3_parent) as s3_folder, ExitStack() as stack:
+        started = Servers(Path(folder), Path(s3_folder))
         for process in (started.s3, started.etcd, started.streamer):
             stack.callback(process.stop)
         started.s3.start()

@@ -2,6 +2,7 @@
 
 import pytest
 
+from common.kube.compare import PREEXISTING
 from deploy.install.waiting import State
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, replace_image, wait
@@ -70,7 +71,12 @@ def test_the_objects_of_the_release_keep_their_owners(upgraded):
     for name in upgraded.applications:
         upgraded.await_reconcile(name)
     assert upgraded.old_owners
-    assert not upgraded.old_owners - upgraded.owners()
+    # Generated credentials lose their owner on purpose, so that they are retained with the PVCs.
+    for released, _, _ in upgraded.old_owners - upgraded.owners():
+        kind, _, name = released.partition("/")
+        assert kind == "Secret", released
+        metadata = upgraded.cluster.get("v1", kind, upgraded.namespace, name)["metadata"]
+        assert PREEXISTING not in metadata.get("annotations", {}), released
 
 
 @pytest.mark.parametrize("name", [*APPLICATIONS, "ephemeral-etcd", "alertmanager"])

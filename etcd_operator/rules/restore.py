@@ -202,7 +202,7 @@ def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
 
 
 def _postpone(observed: Observation, active: ActiveRestore) -> Plan:
-    """Start the members again on their data, which is unchanged. The restore begins anew when enough pods can stop.
+    """Start the members again on their data, which is unchanged. The restore restarts when enough pods can stop.
 
     A dead node shows only when its pod fails to terminate, and releasing that pod may need manual action.
     """

@@ -62,7 +62,7 @@ def is_rejected(resource: CustomResource, rejection: Rejection | None) -> bool:
         return False
     if resource.problem is not None or (rejection is not None and rejection.concerns(resource)):
         return True
-    accepted = _condition(resource, "Accepted")
+    accepted = resource.condition("Accepted")
     return accepted.get("status") == "False" and accepted.get("observedGeneration") == resource.metadata.generation
 
 
@@ -104,7 +104,7 @@ def stored_spec(resource: CustomResource) -> str:
     """Return the encoded last accepted spec, or "" if there is none or the operator did not write the annotation."""
     if resource.kind.accepted_spec == "annotation":
         encoded = resource.metadata.annotations.get(ANNOTATION, "")
-        return encoded if encoded and _condition(resource, CONDITION).get("message") == _digest(encoded) else ""
+        return encoded if encoded and resource.condition(CONDITION).get("message") == _digest(encoded) else ""
     return str(resource.status.get(FIELD) or "") if resource.kind.accepted_spec else ""
 
 
@@ -135,14 +135,10 @@ def carry_over_record(resource: CustomResource, status: dict[str, Any]) -> dict[
     """Copy the accepted spec, or its digest, from the previous status into a new one."""
     if FIELD in resource.status:
         return {**status, FIELD: resource.status[FIELD]}
-    if condition := _condition(resource, CONDITION):
+    if condition := resource.condition(CONDITION):
         others = [c for c in status.get("conditions") or [] if c.get("type") != CONDITION]
         return {**status, "conditions": [*others, condition]}
     return status
-
-
-def _condition(resource: CustomResource, type_: str) -> dict[str, Any]:
-    return next((c for c in resource.status.get("conditions") or () if c.get("type") == type_), {})
 
 
 def _digest(encoded: str) -> str:

@@ -131,6 +131,10 @@ class CustomResource(Object, kw_only=True):
         """The resource converted to the hub version."""
         return self.kind.to_hub(self)
 
+    def condition(self, type_: str) -> dict[str, Any]:
+        """Return the condition of this type from the status, or an empty dict."""
+        return next((c for c in self.status.get("conditions") or () if c.get("type") == type_), {})
+
 
 def no_conversion(resource: CustomResource) -> Any:
     """Return the resource unchanged."""

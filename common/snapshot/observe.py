@@ -201,12 +201,7 @@ def _reported_snapshots(resource: CustomResource, job_format: SnapshotJobFormat[
 
 
 def _reported_failures(resource: CustomResource) -> frozenset[str]:
-    messages = (
-        str(c.get("message", ""))
-        for c in resource.status.get("conditions") or ()
-        if c.get("type") == SNAPSHOTS_CONDITION
-    )
-    return frozenset(word for message in messages for word in re.split(r"[\s,;:()]+", message))
+    return frozenset(re.findall(r"[^\s,;:()]+", str(resource.condition(SNAPSHOTS_CONDITION).get("message", ""))))
 
 
 JOB_NAME = "batch.kubernetes.io/job-name"

@@ -58,10 +58,8 @@ def _has_earlier_objects(key: Key, resource: CustomResource, world: World) -> bo
 
 
 def _reported(resource: CustomResource) -> Condition | None:
-    for found in resource.status.get("conditions") or ():
-        if found.get("type") == CONDITION:
-            return Condition(CONDITION, found["status"], found.get("reason", ""), found.get("message", ""))
-    return None
+    found = resource.condition(CONDITION)
+    return Condition(CONDITION, found["status"], found.get("reason", ""), found.get("message", "")) if found else None
 
 
 def _observe_job(job: Job, location: Location | None, world: World) -> SearchJob:

@@ -93,9 +93,9 @@ async def _observe_before(edit: Edit) -> Observation | None:
 
 
 def _is_reconciled(resource: CustomResource) -> bool:
-    accepted = (c for c in resource.status.get("conditions") or () if c.get("type") == "Accepted")
-    current = (c["status"] == "True" and c.get("observedGeneration") == resource.metadata.generation for c in accepted)
-    return any(current) and not accepted_spec.is_paused(resource)
+    accepted = resource.condition("Accepted")
+    current = accepted.get("status") == "True" and accepted.get("observedGeneration") == resource.metadata.generation
+    return current and not accepted_spec.is_paused(resource)
 
 
 async def _with_secure_settings(observed: Observation, before: Observation | None, world: World) -> Observation:

@@ -55,9 +55,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         version=parse_version(hub.version),
         reported_uuid=str(resource.status.get("clusterUUID") or ""),
         reported_nodes=resource.status.get("nodes") or 0,
-        reported_degraded=any(
-            (c.get("type"), c.get("status")) == ("Degraded", "True") for c in resource.status.get("conditions") or ()
-        ),
+        reported_degraded=resource.condition("Degraded").get("status") == "True",
         record=_parse_record(world.store(kinds.CONFIG_MAP).get(key.namespace, layout.config_map)),
         workloads=tuple(workloads),
         pods=tuple(map(parse_pod, node_pods(key, world))),

@@ -16,8 +16,7 @@ CLUSTER_LABEL = "elasticsearch.k8s.elastic.co/cluster-name"
 async def with_eck_pvcs(observed: Observation, resource: CustomResource, world: World) -> Observation:
     """Add those PVCs. The request neither delays the first StatefulSet, nor recurs for a cluster that found none."""
     forming = bool(observed.workloads) and not observed.reported_uuid
-    reported = any(found.get("type") == ECK_CONDITION for found in resource.status.get("conditions") or ())
-    if world.lookup is None or not (forming or reported):
+    if world.lookup is None or not (forming or resource.condition(ECK_CONDITION)):
         return observed
     pvcs = await world.lookup.names(PVC, observed.key.namespace, f"{CLUSTER_LABEL}={observed.key.name}")
     return replace(observed, around=replace(observed.around, eck_pvcs=pvcs)) if pvcs else observed

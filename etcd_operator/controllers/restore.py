@@ -284,9 +284,7 @@ def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: C
         return f"Cluster {key.name} is paused; unset its spec.paused to start the restore"
     if record.importing is not None and record.importing.active:
         return f"Cluster {key.name} is importing another; this restore would overwrite it once that has completed"
-    conditions = {condition.get("type"): condition for condition in cluster.status.get("conditions") or ()}
-    accepted = conditions.get("Accepted", {})
-    progressing = conditions.get("Progressing", {})
+    accepted, progressing = cluster.condition("Accepted"), cluster.condition("Progressing")
     continues = cluster.submitted is not None and progressing.get("reason") != accepted.get("reason")
     # A running cluster can be restored although a user's object has the name of its Service or disruption budget.
     lacks_object = accepted.get("reason") == name_taken.REASON and accepted_spec.stored_spec(cluster)

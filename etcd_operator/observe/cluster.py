@@ -136,7 +136,7 @@ async def _build_observation(
         rival=_conflicting_cluster(key, resource.metadata, world),
         now=world.now,
         unsettled_since=_unsettled_since(resource.status),
-        was_short_of_members=_was_short_of_members(resource.status),
+        was_short_of_members=resource.condition("Degraded").get("status") == "True",
         stateful_set=stateful_set,
         record=record,
         pods=pods,
@@ -209,10 +209,6 @@ def _unsettled_since(status: dict[str, Any]) -> float:
     """Return when Progressing or Degraded became True in the previous status, or 0 if neither is."""
     busy = [c for c in status.get("conditions") or () if c.get("type") in ("Progressing", "Degraded")]
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
-
-
-def _was_short_of_members(status: dict[str, Any]) -> bool:
-    return any(c.get("type") == "Degraded" and c.get("status") == "True" for c in status.get("conditions") or ())
 
 
 def _is_pre_restore_cluster(restoring: ActiveRestore | None, cluster_id: int) -> bool:

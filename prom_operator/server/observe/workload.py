@@ -56,17 +56,14 @@ def current_conditions(resource: CustomResource) -> Iterator[Condition]:
 
 def is_reconciled(resource: CustomResource) -> bool:
     """Whether the status reports the current generation as reconciled. A paused resource never counts."""
-    generation = resource.metadata.generation
-    return not resource.status.get("paused") and any(
-        (c.get("type"), c.get("status"), c.get("observedGeneration")) == ("Reconciled", "True", generation)
-        for c in resource.status.get("conditions") or ()
-    )
+    reconciled = resource.condition("Reconciled")
+    current = reconciled.get("observedGeneration") == resource.metadata.generation
+    return current and reconciled.get("status") == "True" and not resource.status.get("paused")
 
 
 def has_status_of_0_1_0(resource: CustomResource) -> bool:
     """Whether 0.1.0 was the last to apply the spec. Later releases record a spec when they apply it."""
-    types = {item.get("type") for item in resource.status.get("conditions") or ()}
-    return "ConfigurationComplete" in types and accepted_spec.CONDITION not in types
+    return bool(resource.condition("ConfigurationComplete")) and not resource.condition(accepted_spec.CONDITION)
 
 
 def observe_workload(

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
 
 from common.control import inventory
 from common.control.condition import epoch
@@ -12,6 +13,9 @@ from common.control.plan import Condition
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
+from common.snapshot.api import SnapshotSchedule
+from common.snapshot.arguments import key_prefix
+from common.snapshot.job_settings import JobSettings
 from common.snapshot.observe import job_image, job_start_error, termination_result
 from common.snapshot.restore import CREATED_BY_RESTORE
 from common.snapshot.result import decode_result
@@ -45,6 +49,19 @@ def observe_search(key: Key, resource: CustomResource, world: World, locations: 
         recent=young and not world.offline,
         inherits_data=CREATED_BY_RESTORE in meta.annotations or _has_earlier_objects(key, resource, world),
     )
+
+
+def schedule_locations(
+    key: Key,
+    schedules: Iterable[SnapshotSchedule],
+    pod_labels: Mapping[str, str],
+    pod_template: Mapping[str, Any],
+    settings: JobSettings,
+) -> Iterator[Location]:
+    """Yield the locations of the schedules in a cluster's own spec."""
+    for schedule in schedules:
+        prefix = key_prefix(schedule.destination, key.namespace, key.name)
+        yield Location(schedule.name, schedule.destination, prefix, pod_labels, pod_template, settings)
 
 
 def _has_earlier_objects(key: Key, resource: CustomResource, world: World) -> bool:

@@ -6,9 +6,8 @@ from common.control.key import Key
 from common.control.operator import World
 from common.kube.objects import ObjectMeta
 from common.resources.kind import CustomResource
-from common.snapshot.arguments import key_prefix
-from common.snapshot.search import BackupSearch, Location
-from common.snapshot.search_observe import observe_search
+from common.snapshot.search import BackupSearch
+from common.snapshot.search_observe import observe_search, schedule_locations
 from common.workload import names
 from es_operator.api import v1, v1_restore
 from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template
@@ -23,11 +22,7 @@ def observe_backup_search(
         return BackupSearch()
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = job_pod_template(hub) if hub.snapshots else {}
-    locations = (
-        Location(s.name, s.destination, key_prefix(s.destination, key.namespace, key.name), labels, pod, hub.jobs)
-        for s in hub.snapshots
-    )
-    return observe_search(key, resource, world, locations)
+    return observe_search(key, resource, world, schedule_locations(key, hub.snapshots, labels, pod, hub.jobs))
 
 
 def was_restored(cluster: ObjectMeta, world: World) -> bool:

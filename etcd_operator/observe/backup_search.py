@@ -5,10 +5,9 @@ from __future__ import annotations
 from common.control.key import Key
 from common.control.operator import World
 from common.resources.kind import CustomResource
-from common.snapshot.arguments import key_prefix
 from common.snapshot.job_pods import with_container_user
-from common.snapshot.search import BackupSearch, Location
-from common.snapshot.search_observe import observe_search
+from common.snapshot.search import BackupSearch
+from common.snapshot.search_observe import observe_search, schedule_locations
 from common.workload import names
 from etcd_operator.api import v1
 from etcd_operator.objects.backup import SNAPSHOT_APPLICATION
@@ -21,8 +20,4 @@ def observe_backup_search(key: Key, resource: CustomResource, spec: v1.EtcdClust
         return BackupSearch()
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = with_container_user(spec.pod_template, CONTAINER)
-    locations = (
-        Location(s.name, s.destination, key_prefix(s.destination, key.namespace, key.name), labels, pod, spec.jobs)
-        for s in spec.snapshots
-    )
-    return observe_search(key, resource, world, locations)
+    return observe_search(key, resource, world, schedule_locations(key, spec.snapshots, labels, pod, spec.jobs))

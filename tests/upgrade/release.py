@@ -14,14 +14,21 @@ class Release:
     images: tuple[str, ...]
     """The local cluster's names of its default images."""
     continuous_backup: bool
+    retains_credentials: bool
+    """Whether generated credentials have no owner, so that they are retained with the PVCs."""
 
 
 # The Makefile's FROM lists them too.
 RELEASES = {
     "41a4e2e": Release(
-        "v3.5.0", ("prometheus-3.5.0", "alertmanager-0.28.1", "config-reloader-0.85.0"), continuous_backup=False
+        "v3.5.0",
+        ("prometheus-3.5.0", "alertmanager-0.28.1", "config-reloader-0.85.0"),
+        continuous_backup=False,
+        retains_credentials=False,
     ),
-    "76570d8": Release("v3.14.0", ("prometheus", "alertmanager", "config-reloader"), continuous_backup=True),
+    "76570d8": Release(
+        "v3.14.0", ("prometheus", "alertmanager", "config-reloader"), continuous_backup=True, retains_credentials=True
+    ),
 }
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from common.kube.compare import PREEXISTING
 from deploy.install.waiting import State
+from etcd_operator.objects.secrets import credential_secrets
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, replace_image, wait
 
@@ -71,12 +71,13 @@ def test_the_objects_of_the_release_keep_their_owners(upgraded):
     for name in upgraded.applications:
         upgraded.await_reconcile(name)
     assert upgraded.old_owners
-    # Generated credentials lose their owner on purpose, so that they are retained with the PVCs.
-    for released, _, _ in upgraded.old_owners - upgraded.owners():
-        kind, _, name = released.partition("/")
-        assert kind == "Secret", released
-        metadata = upgraded.cluster.get("v1", kind, upgraded.namespace, name)["metadata"]
-        assert PREEXISTING not in metadata.get("annotations", {}), released
+    released = {name for name, _, _ in upgraded.old_owners - upgraded.owners()}
+    if not upgraded.release.retains_credentials:
+        etcd, elasticsearch = (upgraded.applications[name].name for name in ("etcd", "elasticsearch"))
+        suffixes = ("ca", "transport-tls", "http-tls", "users", "operator-user", "elastic-user")
+        credentials = (*credential_secrets(etcd), *(f"{elasticsearch}-es-{suffix}" for suffix in suffixes))
+        released -= {f"Secret/{name}" for name in credentials}
+    assert sorted(released) == []
 
 
 @pytest.mark.parametrize("name", [*APPLICATIONS, "ephemeral-etcd", "alertmanager"])

@@ -196,7 +196,7 @@ def _compare(options: argparse.Namespace) -> RestoreResult:
     selected = read_drill_selection(options.folder)
     if selected.replay is not None:
         return verify_replayed_data(LocalEtcd(), selected, options.folder)
-    return RestoreResult(chosen=selected, revision=verify_restored_data(LocalEtcd(), selected))
+    return verify_restored_data(LocalEtcd(), selected)
 
 
 def _check(options: argparse.Namespace) -> RestoreResult:

@@ -15,8 +15,9 @@ from msgspec import Struct
 from common.snapshot.failure import Failure
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
-from etcd_operator.observation.restore_result import DRILL_DIFFERS, ETCD_UNREACHABLE, SelectedSnapshot
+from etcd_operator.observation.restore_result import DRILL_DIFFERS, ETCD_UNREACHABLE, RestoreResult, SelectedSnapshot
 
+NO_CREDENTIALS = "Only the revision was compared: authentication is enabled, and a drill has no credentials"
 STARTUP_TIMEOUT_SECONDS = 600.0
 """Allows for loading a large database or replaying a long log."""
 READ_TIMEOUT_SECONDS = 30.0
@@ -165,16 +166,15 @@ def verify_revision(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> int:
     return expected
 
 
-def verify_restored_data(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> int:
-    """Return the restored revision. Raises Failure if the revision or the KV hash differs from the manifest.
-
-    If either hash is unavailable, only the revision and etcd's own checksum are verified.
-    """
+def verify_restored_data(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> RestoreResult:
+    """Raise Failure if the revision or the KV hash differs from the manifest. The result names a skipped comparison."""
     revision = verify_revision(local_etcd, selected)
-    if selected.hash_kv:
-        found, since = local_etcd.hash_at(selected.revision) or (selected.hash_kv, selected.compact_revision)
-        if (found, since) != (selected.hash_kv, selected.compact_revision):
-            actual = f"{found} (compact revision {since})"
-            expected = f"{selected.hash_kv} (compact revision {selected.compact_revision})"
-            raise Failure(DRILL_DIFFERS, f"{selected.key}: the restored data has KV hash {actual}, expected {expected}")
-    return revision
+    hashed = local_etcd.hash_at(selected.revision) if selected.hash_kv else None
+    if hashed is None:
+        message = NO_CREDENTIALS if selected.hash_kv else "Only the revision was compared: the snapshot has no KV hash"
+        return RestoreResult(chosen=selected, revision=revision, message=message)
+    if hashed != (selected.hash_kv, selected.compact_revision):
+        actual = f"{hashed[0]} (compact revision {hashed[1]})"
+        expected = f"{selected.hash_kv} (compact revision {selected.compact_revision})"
+        raise Failure(DRILL_DIFFERS, f"{selected.key}: the restored data has KV hash {actual}, expected {expected}")
+    return RestoreResult(chosen=selected, revision=revision)

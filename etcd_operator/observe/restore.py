@@ -230,6 +230,7 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
 def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
     """Return the result of a finished drill."""
     selected = run.outcome.chosen
+    replayed = f"Restored {describe_selection(selected)}" if selected is not None and selected.replay else ""
     return ObservedDrill(
         name=run.name,
         ended=run.ended_at,
@@ -237,7 +238,7 @@ def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
         key=selected.key if selected is not None else "",
         reason=run.outcome.reason,
         message=run.why,
-        note=f"Restored {describe_selection(selected)}" if selected is not None and selected.replay is not None else "",
+        note=". ".join(filter(None, (replayed, run.outcome.message))),
     )
 
 

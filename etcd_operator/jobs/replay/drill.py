@@ -13,7 +13,7 @@ from etcd_operator.jobs.replay.choose import ContinuousBackup
 from etcd_operator.jobs.replay.database import KeyspaceDigest, replay_stream
 from etcd_operator.jobs.replay.target import Target
 from etcd_operator.jobs.restore_select import DRILL_SNAPSHOT_FILE, SnapshotQuery, download_selected
-from etcd_operator.jobs.restore_verify import LocalEtcd, verify_revision
+from etcd_operator.jobs.restore_verify import NO_CREDENTIALS, LocalEtcd, verify_revision
 from etcd_operator.observation.restore_result import DRILL_DIFFERS, RestoreResult, SelectedSnapshot
 
 DIGEST_FILE = "keyspace.json"
@@ -35,8 +35,7 @@ def verify_replayed_data(local_etcd: LocalEtcd, selected: SelectedSnapshot, fold
     revision = verify_revision(local_etcd, selected)
     found = KeyspaceDigest()
     if not local_etcd.read_keys(revision, found.add):
-        message = "Only the revision was compared: authentication is enabled, and a drill has no credentials"
-        return RestoreResult(chosen=selected, revision=revision, message=message)
+        return RestoreResult(chosen=selected, revision=revision, message=NO_CREDENTIALS)
     expected = msgspec.json.decode((folder / DIGEST_FILE).read_bytes(), type=KeyspaceDigest)
     if found != expected:
         problem = (

@@ -220,7 +220,9 @@ def test_etcd_with_authentication_is_checked_without_credentials(etcd: Etcd) -> 
     beside = LocalEtcd(etcd.port, timeout=3.0)
     assert verify_single_member(beside, member) == 4
     chosen = SelectedSnapshot(bucket="b", key="k", size=1, sha256="", revision=4, hash_kv=1)
-    assert verify_restored_data(beside, chosen) == 4
+    verified = verify_restored_data(beside, chosen)
+    assert verified.revision == 4
+    assert "authentication is enabled" in verified.message
     with pytest.raises(Failure):
         verify_restored_data(beside, msgspec.structs.replace(chosen, revision=5))
 
@@ -235,4 +237,6 @@ def test_drill_accepts_a_later_revision_only_after_a_lease_has_expired(tmp_path:
             verify_restored_data(beside, chosen)
         restored = RandomHistory(client, seed=0).expire_lease() - 1
         eventually(beside.has_revoked_leases)
-        assert verify_restored_data(beside, msgspec.structs.replace(chosen, revision=restored)) == restored
+        verified = verify_restored_data(beside, msgspec.structs.replace(chosen, revision=restored))
+        assert verified.revision == restored
+        assert "no KV hash" in verified.message

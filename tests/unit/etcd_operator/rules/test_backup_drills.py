@@ -82,3 +82,9 @@ def test_invalid_drill_schedule_is_reported_and_not_applied() -> None:
     observed = drilled(drill="whenever")
     assert condition(observed) == ("Unknown", "InvalidSchedule")
     assert "db-drill-snapshot-h" not in str(analyze(observed).steps)
+
+
+def test_the_status_says_what_a_successful_drill_did_not_compare() -> None:
+    outcome = RestoreResult(chosen=CHOSEN, revision=41, message="Only the revision was compared")
+    status = analyze(drilled(run(100.0, succeeded=True, outcome=outcome))).status["drill"]
+    assert (status["succeeded"], status["message"]) == (True, outcome.message)

@@ -76,7 +76,8 @@ def test_api_server_accepts_the_objects_of_a_schedule_and_a_restore(resources: D
     )  # fmt: skip
     source = {"snapshotName": "nightly"}
     resources.create("PrometheusRestore", "r", prometheusName="q", source=source, template={**SERVER, "shards": 2})
-    eventually(lambda: len(resources.jobs()) == 2, lambda: resources.status("PrometheusRestore", "r"), 60)
+    # The schedule also starts a search for earlier backups, whose Job has the name of the Prometheus.
+    eventually(lambda: sum(not job.startswith("p-search-") for job in resources.jobs()) == 2, resources.jobs, 60)
     claims = {c.metadata.name for c in space.core.list_namespaced_persistent_volume_claim(space.name).items}
     assert {"prometheus-q-db-prometheus-q-0", "prometheus-q-db-prometheus-q-shard-1-0"} <= claims
     assert space.stateful_set("prometheus-q") is None, "it must not start before its data is restored"

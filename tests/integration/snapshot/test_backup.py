@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import os
 import re
 import signal
 import subprocess
@@ -204,9 +205,10 @@ def test_a_killed_s3_server_leaves_nothing_that_looks_like_a_snapshot(snapshots:
     assert (result["reason"], result["exit"]) == ("EndpointUnreachable", 1)
     s3.start()
     assert [k for k in s3.files() if not k.endswith(".owner.json")] == []
-    longest = 10 * TIMEOUT_FACTOR
-    time.sleep(longest + 1)
-    good = snapshots.take(longest=longest)
+    assert s3.half_uploads()
+    for path in (s3.root / s3.bucket / ".sgwtmp").rglob("*"):  # the server reports this time as the upload's start
+        os.utime(path, (0, time.time() - 7200))
+    good = snapshots.take(longest=3600)
     assert good["exit"] == 0
     assert s3.half_uploads() == [], "a later run must abort the upload of a killed run"
 

@@ -6,7 +6,7 @@ import argparse
 import contextlib
 import logging
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from typing import Any
 
@@ -48,6 +48,10 @@ from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, en
 log = logging.getLogger(__name__)
 CONNECT_TIMEOUT_SECONDS = 30.0  # covers a leader election and a newly created Service
 HASH_TIMEOUT_SECONDS = 300.0
+THROTTLED_CORES = 0.4
+"""At full speed, a snapshot takes CPU from the member that sends it."""
+THROTTLED_BYTES_PER_SECOND = 12 << 20
+"""Limits the pauses, because the member cannot reuse free pages until the snapshot ends."""
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -123,8 +127,12 @@ def store_snapshot(
     *,
     part_bytes: int = PART_BYTES,
     tag: str = "",
+    low_impact: bool = False,
 ) -> Manifest:
-    """Upload a snapshot and its manifest. A hexadecimal `tag` makes the key unique. Raises Failure."""
+    """Upload a snapshot and its manifest. A hexadecimal `tag` makes the key unique. Raises Failure.
+
+    With `low_impact`, the transfer is throttled and the manifest has no KV hash.
+    """
     # Detect an unreadable bucket before putting load on etcd.
     existing = bucket.list_(listing_prefix(request.style, request.prefix))
     member = retry_failures(lambda: select_member(etcd.candidates()), timeout, (UNREACHABLE, NO_QUORUM))
@@ -137,14 +145,18 @@ def store_snapshot(
     name = f"{request.schedule}.{tag}" if tag else request.schedule
     key = snapshot_key(request.style, request.prefix, moment, member.revision, member.version, name)
     before = _existing_manifest(bucket, key, owner)
-    checked = _stream_to_bucket(etcd, member, bucket, key, request.longest, part_bytes)
+    log.info("Starting the snapshot", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
+    with etcd.maintenance(member.url) as stub:
+        blobs = _blobs(stub, member, request.longest)
+        checked = VerifiedStream(throttled(blobs) if low_impact else blobs)
+        upload(bucket, key, checked, part_bytes)
     finished = int(clock() * 1000) + 1
     if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
         changed = {"size": checked.size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
         write_manifest(bucket, msgspec.structs.replace(before, **changed))
     revision = read_revision(lambda first, length: bucket.read(key, first, length))
     verify_size(bucket, key, checked.size)
-    hash_kv, compacted = _kv_hash(etcd, member, revision)
+    hash_kv, compacted = (0, 0) if low_impact else _kv_hash(etcd, member, revision)
     manifest = Manifest(
         key=key,
         time=timestamp(moment),
@@ -202,14 +214,13 @@ def _existing_manifest(bucket: Bucket, key: str, owner: Owner) -> Manifest | Non
     return found if found.key == key else None
 
 
-def _stream_to_bucket(
-    etcd: SnapshotClient, member: Candidate, bucket: Bucket, key: str, timeout: float, part_bytes: int
-) -> VerifiedStream:
-    log.info("Starting the snapshot", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
-    with etcd.maintenance(member.url) as stub:
-        checked = VerifiedStream(_blobs(stub, member, timeout))
-        upload(bucket, key, checked, part_bytes)
-    return checked
+def throttled(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    """Pause between chunks while this process averages more than THROTTLED_CORES, so a slow bucket causes no pause."""
+    began, cpu_before = time.monotonic(), time.process_time()
+    for chunk in chunks:
+        yield chunk
+        ahead = (time.process_time() - cpu_before) / THROTTLED_CORES - (time.monotonic() - began)
+        time.sleep(max(0.0, min(ahead, len(chunk) / THROTTLED_BYTES_PER_SECOND)))
 
 
 def _blobs(stub: Any, member: Candidate, timeout: float) -> Iterator[bytes]:
@@ -227,7 +238,10 @@ def _blobs(stub: Any, member: Candidate, timeout: float) -> Iterator[bytes]:
 
 
 def _kv_hash(etcd: SnapshotClient, member: Candidate, revision: int) -> tuple[int, int]:
-    """Return the KV hash and compact revision for drills to compare, or zeros if the member cannot provide them."""
+    """Return the KV hash and compact revision for drills to compare, or zeros if the member cannot provide them.
+
+    The member applies no write while it reads its whole history for this. Source: etcd, mvcc store.hashByRev.
+    """
     try:
         with etcd.maintenance(member.url) as stub:
             response = stub.HashKV(rpc.HashKVRequest(revision=revision), timeout=HASH_TIMEOUT_SECONDS)

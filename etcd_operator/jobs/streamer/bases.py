@@ -122,13 +122,15 @@ class BaseKeeper:
         return self._backoffs[reason].is_due(time.monotonic())
 
     def take(self, reason: str) -> None:
-        """Take a full snapshot. Raises Failure."""
+        """Take a full snapshot. Nobody chose this moment, so it must not delay clients. Raises Failure."""
         log.info("Taking a full snapshot", extra={"reason": reason})
         request = msgspec.structs.replace(self._request, schedule=self._series, style="plain")
         try:
             etcd = snapshot_client(request, WINDOW_BYTES)
             tag = secrets.token_hex(3)  # two streamers may start in the same second, and must not write the same key
-            manifest = store_snapshot(request, etcd, self._store.bucket, part_bytes=PART_BYTES, tag=tag)
+            manifest = store_snapshot(
+                request, etcd, self._store.bucket, part_bytes=PART_BYTES, tag=tag, low_impact=True
+            )
         finally:
             self._backoffs[reason].record(time.monotonic())
         SNAPSHOTS.inc()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import signal
 import time
+import urllib.request
 
 import pytest
 from aetcd import rpc
@@ -51,6 +52,13 @@ def test_a_large_backlog_is_replaced_by_a_snapshot_and_reported_as_a_gap(rig: Ri
     ]
     streamer.wait_until_recoverable(rig.fill(3))
     rig.assert_stored(report.timeline, after)
+
+
+def test_the_streamers_snapshot_does_not_request_the_kv_hash_which_blocks_writes(rig: Rig) -> None:
+    rig.start_etcd()
+    rig.streamer().wait_until_recoverable(rig.fill(3))
+    with urllib.request.urlopen(f"{rig.etcd.url}/metrics", timeout=30) as response:
+        assert "etcd_mvcc_hash_rev_duration_seconds_count 0" in response.read().decode().splitlines()
 
 
 def test_a_backlog_of_several_passes_is_read_if_it_is_small(rig: Rig) -> None:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from common.kube.compare import PREEXISTING
 from deploy.install.waiting import State
 from etcd_operator.objects.secrets import credential_secrets
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
@@ -72,12 +73,16 @@ def test_the_objects_of_the_release_keep_their_owners(upgraded):
         upgraded.await_reconcile(name)
     assert upgraded.old_owners
     released = {name for name, _, _ in upgraded.old_owners - upgraded.owners()}
+    exempt = set()
     if not upgraded.release.retains_credentials:
         etcd, elasticsearch = (upgraded.applications[name].name for name in ("etcd", "elasticsearch"))
         suffixes = ("ca", "transport-tls", "http-tls", "users", "operator-user", "elastic-user")
         credentials = (*credential_secrets(etcd), *(f"{elasticsearch}-es-{suffix}" for suffix in suffixes))
-        released -= {f"Secret/{name}" for name in credentials}
-    assert sorted(released) == []
+        exempt = {f"Secret/{name}" for name in credentials}
+    assert sorted(released - exempt) == []
+    for secret in released:
+        metadata = upgraded.cluster.get("v1", "Secret", upgraded.namespace, secret.partition("/")[2])["metadata"]
+        assert PREEXISTING not in metadata.get("annotations", {}), secret
 
 
 @pytest.mark.parametrize("name", [*APPLICATIONS, "ephemeral-etcd", "alertmanager"])

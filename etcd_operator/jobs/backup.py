@@ -50,8 +50,8 @@ CONNECT_TIMEOUT_SECONDS = 30.0  # covers a leader election and a newly created S
 HASH_TIMEOUT_SECONDS = 300.0
 THROTTLED_CORES = 0.4
 """At full speed, a snapshot takes CPU from the member that sends it."""
-THROTTLED_BYTES_PER_SECOND = 12 << 20
-"""Limits the pauses, because the member cannot reuse free pages until the snapshot ends."""
+MAX_PAUSE_SECONDS_PER_BYTE = 1 / (12 << 20)
+"""The throttle must not stall a snapshot, because the member cannot reuse free pages until the snapshot ends."""
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -148,7 +148,7 @@ def store_snapshot(
     log.info("Starting the snapshot", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
     with etcd.maintenance(member.url) as stub:
         blobs = _blobs(stub, member, request.longest)
-        checked = VerifiedStream(throttled(blobs) if low_impact else blobs)
+        checked = VerifiedStream(_throttled(blobs) if low_impact else blobs)
         upload(bucket, key, checked, part_bytes)
     finished = int(clock() * 1000) + 1
     if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
@@ -214,13 +214,13 @@ def _existing_manifest(bucket: Bucket, key: str, owner: Owner) -> Manifest | Non
     return found if found.key == key else None
 
 
-def throttled(chunks: Iterable[bytes]) -> Iterator[bytes]:
+def _throttled(chunks: Iterable[bytes]) -> Iterator[bytes]:
     """Pause between chunks while this process averages more than THROTTLED_CORES, so a slow bucket causes no pause."""
     began, cpu_before = time.monotonic(), time.process_time()
     for chunk in chunks:
         yield chunk
         ahead = (time.process_time() - cpu_before) / THROTTLED_CORES - (time.monotonic() - began)
-        time.sleep(max(0.0, min(ahead, len(chunk) / THROTTLED_BYTES_PER_SECOND)))
+        time.sleep(max(0.0, min(ahead, len(chunk) * MAX_PAUSE_SECONDS_PER_BYTE)))
 
 
 def _blobs(stub: Any, member: Candidate, timeout: float) -> Iterator[bytes]:

@@ -17,7 +17,7 @@ from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
 from etcd_operator.observation.restore_result import DRILL_DIFFERS, ETCD_UNREACHABLE, RestoreResult, SelectedSnapshot
 
-NO_CREDENTIALS = "Only the revision was compared: authentication is enabled, and a drill has no credentials"
+NO_CREDENTIALS_MESSAGE = "Only the revision was compared: authentication is enabled, and a drill has no credentials"
 STARTUP_TIMEOUT_SECONDS = 600.0
 """Allows for loading a large database or replaying a long log."""
 READ_TIMEOUT_SECONDS = 30.0
@@ -171,7 +171,11 @@ def verify_restored_data(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> R
     revision = verify_revision(local_etcd, selected)
     hashed = local_etcd.hash_at(selected.revision) if selected.hash_kv else None
     if hashed is None:
-        message = NO_CREDENTIALS if selected.hash_kv else "Only the revision was compared: the snapshot has no KV hash"
+        message = (
+            NO_CREDENTIALS_MESSAGE
+            if selected.hash_kv
+            else "Only the revision was compared: the snapshot has no KV hash"
+        )
         return RestoreResult(chosen=selected, revision=revision, message=message)
     if hashed != (selected.hash_kv, selected.compact_revision):
         actual = f"{hashed[0]} (compact revision {hashed[1]})"

@@ -13,7 +13,7 @@ from etcd_operator.jobs.replay.choose import ContinuousBackup
 from etcd_operator.jobs.replay.database import KeyspaceDigest, replay_stream
 from etcd_operator.jobs.replay.target import Target
 from etcd_operator.jobs.restore_select import DRILL_SNAPSHOT_FILE, SnapshotQuery, download_selected
-from etcd_operator.jobs.restore_verify import NO_CREDENTIALS, LocalEtcd, verify_revision
+from etcd_operator.jobs.restore_verify import NO_CREDENTIALS_MESSAGE, LocalEtcd, verify_revision
 from etcd_operator.observation.restore_result import DRILL_DIFFERS, RestoreResult, SelectedSnapshot
 
 DIGEST_FILE = "keyspace.json"
@@ -35,7 +35,7 @@ def verify_replayed_data(local_etcd: LocalEtcd, selected: SelectedSnapshot, fold
     revision = verify_revision(local_etcd, selected)
     found = KeyspaceDigest()
     if not local_etcd.read_keys(revision, found.add):
-        return RestoreResult(chosen=selected, revision=revision, message=NO_CREDENTIALS)
+        return RestoreResult(chosen=selected, revision=revision, message=NO_CREDENTIALS_MESSAGE)
     expected = msgspec.json.decode((folder / DIGEST_FILE).read_bytes(), type=KeyspaceDigest)
     if found != expected:
         problem = (

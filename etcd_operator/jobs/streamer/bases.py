@@ -122,7 +122,7 @@ class BaseKeeper:
         return self._backoffs[reason].is_due(time.monotonic())
 
     def take(self, reason: str) -> None:
-        """Take a full snapshot. Nobody chose this moment, so it must not delay clients. Raises Failure."""
+        """Take a full snapshot. It is throttled, because it can start at peak load. Raises Failure."""
         log.info("Taking a full snapshot", extra={"reason": reason})
         request = msgspec.structs.replace(self._request, schedule=self._series, style="plain")
         try:

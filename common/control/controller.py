@@ -16,7 +16,7 @@ from common.control.bookkeeping import Bookkeeper, same_input
 from common.control.events import EventRecorder, record_conditions, record_plan_events, record_steps
 from common.control.executor import Executor, needed_steps, step_batches
 from common.control.key import Key
-from common.control.name_taken import with_taken_names
+from common.control.name_taken import unresolved_conflicts, with_taken_names
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Manifest, Plan, Step
 from common.control.planner import compute_plan
@@ -138,7 +138,8 @@ class Controller:
         elif any(isinstance(s.action, Apply) and self._applier.adopts(s.action.object) for s in steps):
             # During a deletion with --cascade=orphan, restoring the owner reference would get the object collected.
             await self._confirm(resource)
-        self._set_blocked(key, with_taken_names(plan, self._taken.pop(key, ())))
+        taken = self._taken.pop(key, ())
+        self._set_blocked(key, with_taken_names(plan, taken))
         if not plan.refused:
             metrics.CLUSTER_METRICS.update(key, plan.metrics)
         self._operator.instrumentation.planned(key, plan)
@@ -151,6 +152,10 @@ class Controller:
             self._record_denial(key, refused)
             # A quota can stay exhausted for months, and the backoff alone would then delay remediation too long.
             self.queue.add_after(key, REQUEUE_AFTER_DENIAL_SECONDS)
+            raise
+        except BaseException:
+            # Another failure, or a timeout, does not show that a name has become free.
+            self._taken.setdefault(key, unresolved_conflicts(taken, needed_steps(steps, self._applier)))
             raise
         finally:
             started = completed or bool(accepted_spec.stored_spec(resource))

@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 import msgspec
 
-from common.control.plan import Condition, Plan, Reason, with_rejection
+from common.control.plan import Apply, Condition, Plan, Reason, Step, with_rejection
 from common.kube.errors import NameTaken
 
 REASON = "NameTaken"
+
+
+def unresolved_conflicts(taken: Iterable[NameTaken], pending: Iterable[Step]) -> list[NameTaken]:
+    """Return the conflicts whose objects the `pending` steps have yet to apply."""
+    manifests = (step.action.object for step in pending if isinstance(step.action, Apply))
+    objects = {f"{manifest['kind']} {manifest['metadata']['name']}" for manifest in manifests}
+    return [error for error in taken if error.what in objects]
 
 
 def with_taken_names(plan: Plan, taken: Sequence[NameTaken], *, started: bool = True) -> Plan:

@@ -29,6 +29,8 @@ class NameTaken(ApiError):
     def __init__(self, what: str, owner: str) -> None:
         message = f"belongs to {owner};" if owner else "is not managed by this operator; delete it or"
         super().__init__(409, "NameTaken", f"{what} already exists and {message} choose another name")
+        self.what = what
+        """The object's kind and name, separated by a space."""
 
 
 class Invalid(ApiError):

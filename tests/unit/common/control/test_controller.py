@@ -6,6 +6,7 @@ import asyncio
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from copy import deepcopy
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -197,7 +198,7 @@ FOREIGN_SERVICE: dict[str, Any] = {"apiVersion": "v1", "kind": "Service", "metad
 
 async def reconcile_with_service_conflict(api: ApiServer, controller: Controller, world: World) -> None:
     world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
-    await api.put("services", dict(FOREIGN_SERVICE))
+    await api.put("services", deepcopy(FOREIGN_SERVICE))
     controller.queue.add(KEY)
     await until(lambda: [e for e in api.objects["events"].values() if e["reason"] == "NameTaken"])
     assert "spec" not in api.objects["services"]["a", "x"]
@@ -227,6 +228,48 @@ async def test_a_name_conflict_is_retried() -> None:
         await reconcile_with_service_conflict(api, controller, world)
         await until(lambda: not controller.queue._active)
         assert KEY in controller.queue._due
+
+
+def rejections(api: ApiServer) -> list[str]:
+    conditions = api.objects["boxes"]["a", "x"]["status"].get("conditions") or ()
+    return [c["reason"] for c in conditions if (c["type"], c["status"]) == ("Accepted", "False")]
+
+
+async def test_a_name_conflict_is_reported_until_its_object_is_written() -> None:
+    """A reconcile that fails for another reason does not show that the name is free."""
+
+    def unavailable(written: dict[str, Any]) -> None:
+        if written["kind"] == "ConfigMap":
+            raise web.HTTPServiceUnavailable
+
+    api = ApiServer()
+    await api.put("configmaps", config_map("x-contents", team="ours"))
+    async with running_controller(api) as (controller, world):
+        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**RECONCILED))))
+        controller.queue.add(KEY)
+        await until(lambda: rejections(api) == ["NameTaken"])
+        await api.remove("configmaps", "a", "x-contents")
+        api.mutate, tried = unavailable, len(api.requests)
+        await until(lambda: sum(m == "PATCH" and "configmaps" in path for m, path in api.requests[tried:]) > 2)
+        assert rejections(api) == ["NameTaken"]
+        api.mutate = lambda written: None
+        await until(lambda: not rejections(api))
+        assert config_maps(api) == ["x-contents"]
+
+
+async def test_a_failing_call_does_not_keep_a_resolved_name_conflict() -> None:
+    async def fail(*_: Any) -> None:
+        raise ConnectionRefusedError
+
+    api = ApiServer()
+    operator = replace(operator_with_service(Step(Ring(7), "Replacing a member")), act=fail)
+    async with running_controller(api, operator) as (controller, world):
+        world.store(SERVICE).decode = codec_for(RawObject).decode
+        await reconcile_with_service_conflict(api, controller, world)
+        await until(lambda: rejections(api) == ["NameTaken"])
+        await api.remove("services", "a", "x")
+        await until(lambda: not rejections(api))
+        assert api.objects["services"]["a", "x"]["spec"] == {"clusterIP": "None"}
 
 
 async def test_repeated_denials_do_not_delay_reconciles() -> None:

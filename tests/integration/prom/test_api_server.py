@@ -190,7 +190,7 @@ def test_larger_pvc_recreates_the_stateful_set(space: Space, start: Start) -> No
 def test_fewer_shards(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", {**SELECTING, "shards": 3})
-    eventually(lambda: space.stateful_set("prometheus-p-shard-2"))
+    eventually(lambda: all(space.stateful_set(f"prometheus-p{suffix}") for suffix in ("", "-shard-1", "-shard-2")))
     space.edit("Prometheus", "p", {"spec": {"shards": 1}})
     eventually(lambda: space.stateful_set("prometheus-p-shard-2") is None)
     eventually(lambda: space.stateful_set("prometheus-p-shard-1") is None)
@@ -201,7 +201,7 @@ def test_servers_share_one_service_and_have_no_finalizer(space: Space, start: St
     start(space)
     for i in range(5):
         space.create("Prometheus", f"p{i}", SELECTING)
-    eventually(lambda: all(space.configuration(f"p{i}") for i in range(5)))
+    eventually(lambda: all(space.configuration(f"p{i}") and space.stateful_set(f"prometheus-p{i}") for i in range(5)))
 
     def owners() -> list[str]:
         service = space.core.read_namespaced_service("prometheus-operated", space.name)

@@ -148,7 +148,7 @@ def store_snapshot(
     log.info("Starting the snapshot", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
     with etcd.maintenance(member.url) as stub:
         blobs = _blobs(stub, member, request.longest)
-        checked = VerifiedStream(_throttled(blobs) if low_impact else blobs)
+        checked = VerifiedStream(throttled(blobs) if low_impact else blobs)
         upload(bucket, key, checked, part_bytes)
     finished = int(clock() * 1000) + 1
     if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
@@ -214,7 +214,7 @@ def _existing_manifest(bucket: Bucket, key: str, owner: Owner) -> Manifest | Non
     return found if found.key == key else None
 
 
-def _throttled(chunks: Iterable[bytes]) -> Iterator[bytes]:
+def throttled(chunks: Iterable[bytes]) -> Iterator[bytes]:
     """Pause between chunks while this process averages more than THROTTLED_CORES, so a slow bucket causes no pause."""
     began, cpu_before = time.monotonic(), time.process_time()
     for chunk in chunks:

@@ -356,3 +356,36 @@ def test_sigterm_does_not_interrupt_the_start_of_the_stream() -> None:
     with pytest.raises(Terminated), raise_on_sigterm():
         next(program._blobs(SimpleNamespace(Snapshot=open_stream), member, 1))
     assert opened
+
+
+def throttled_transfer_seconds(monkeypatch, *, cpu_seconds_per_mib, bucket_seconds_per_mib=0.0):
+    """Return how long 120 MiB take on a simulated clock, which rejects a negative sleep as the real one does."""
+    clock = SimpleNamespace(wall=500.0, cpu=7.0)
+
+    def sleep(seconds):
+        assert seconds >= 0
+        clock.wall += seconds
+
+    simulated = SimpleNamespace(monotonic=lambda: clock.wall, process_time=lambda: clock.cpu, sleep=sleep)
+    monkeypatch.setattr(program, "time", simulated)
+    chunks = [bytes([number]) * (1 << 20) for number in range(120)]
+    for received, sent in zip(program.throttled(chunks), chunks, strict=True):
+        assert received == sent
+        clock.cpu += cpu_seconds_per_mib
+        clock.wall += cpu_seconds_per_mib + bucket_seconds_per_mib
+    return clock.wall - 500.0
+
+
+def test_a_throttled_snapshot_averages_less_than_half_a_core(monkeypatch):
+    seconds = throttled_transfer_seconds(monkeypatch, cpu_seconds_per_mib=0.01)
+    assert 120 * 0.01 / seconds == pytest.approx(0.4)
+
+
+def test_the_throttle_adds_no_pause_to_a_slow_bucket(monkeypatch):
+    seconds = throttled_transfer_seconds(monkeypatch, cpu_seconds_per_mib=0.01, bucket_seconds_per_mib=0.5)
+    assert seconds == pytest.approx(120 * 0.51)
+
+
+def test_the_throttle_limits_its_pauses_on_a_slow_cpu(monkeypatch):
+    seconds = throttled_transfer_seconds(monkeypatch, cpu_seconds_per_mib=1.0)
+    assert seconds - 120 * 1.0 == pytest.approx(10)

@@ -72,7 +72,7 @@ class Bookkeeper:
 
     async def before_steps(self, resource: CustomResource, plan: Plan) -> CustomResource:
         """Record what is about to take effect, so that no later fallback undoes it and no copy repeats it."""
-        if resource.status:  # a new resource gets them together with its first spec, which saves a request
+        if resource.status:  # a new resource gets them after the steps, so that they do not delay its objects
             resource = await self._annotate_all(resource, plan.annotations)
         if _replaces_accepted_spec(resource, plan):
             resource, status = await self._record_spec(resource, plan, resource.status)
@@ -88,6 +88,8 @@ class Bookkeeper:
         """Record the outcome first: a user who sees the status may export or delete the resource at once."""
         if resource.kind.accepted_spec and _accepts(plan):
             resource, status = await self._record_spec(resource, plan, status)
+        if not resource.status:
+            resource = await self._annotate_all(resource, plan.annotations)
         if resource.spec is not None and one_shot.is_final(resource.kind, status):
             resource = await self._record_result(resource, status)
         if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):

@@ -59,6 +59,16 @@ async def test_a_provisional_plan_does_not_replace_the_accepted_spec():
     assert live(api, VAULT)["status"].items() >= three.items()
 
 
+async def test_the_annotations_of_a_plan_are_written_before_the_first_status():
+    """After a restart, the first status may already report a running cluster."""
+    api = ApiServer()
+    operator = replace(OPERATOR, analyze=lambda _: Plan(annotations={"triad.dev/release": "1.2"}))
+    async with running_controller(api, operator) as (controller, world):
+        await submit(api, controller, world, VAULT, {}, {})
+        await until(lambda: "observedGeneration" in live(api, VAULT)["status"])
+    assert live(api, VAULT)["metadata"].get("annotations") == {"triad.dev/release": "1.2"}
+
+
 async def test_a_restore_is_marked_before_its_first_step():
     api, at_first_step = ApiServer(), []
 

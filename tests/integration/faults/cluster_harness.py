@@ -29,6 +29,7 @@ from common.kube.resource import (
     Resource,
 )
 from common.resources.kind import Kind
+from common.snapshot import search
 from common.snapshot.observe import JOB_NAME
 from tests.support.faults.harness import Harness, Outcome
 from tests.support.faults.rules import Rule
@@ -166,11 +167,16 @@ class ClusterHarness(ABC):
         status = seen.get("status") or {}
         if status.get("observedGeneration") != seen["metadata"]["generation"]:
             return "the latest generation has not been observed"
+        if any((c["type"], c["status"]) == (search.CONDITION, "Unknown") for c in status.get("conditions", ())):
+            return "the search for earlier backups has not finished"
         return self.pending_in_status(seen["spec"], status) or await self._pending_objects(self.pods_of(seen["spec"]))
 
     async def _pending_objects(self, size: int) -> str:
         client, namespace = self.harness.client, self.harness.namespace
-        pods = [p for p in (await client.list_(POD, namespace, FullObject))[0] if JOB_NAME not in p.metadata.labels]
+        pods, _ = await client.list_(POD, namespace, FullObject)
+        if any(p.metadata.labels.get(JOB_NAME, "").startswith(f"{NAME}-search-") for p in pods):
+            return "the search Job's pod has not been deleted"
+        pods = [p for p in pods if JOB_NAME not in p.metadata.labels]
         if len(pods) != size:
             return f"there are {len(pods)} pods"
         if unready := [p.metadata.name for p in pods if not _ready(p)]:

@@ -14,11 +14,13 @@ from pathlib import Path
 
 from . import conda, declared
 from .progress import Schedule, say
-from .settings import MODULES, cache_folder, locked
+from .settings import KUBERNETES_RELEASES, MODULES, cache_folder, locked
 from .shell import Trouble, run
 
 KUBERNETES_VERSION = "1.34.4"
 PREBUILT_KUBERNETES_VERSION = "1.34.3"
+OLDEST_KUBERNETES_VERSION = "1.30.3"
+NEWEST_KUBERNETES_VERSION = "1.37.3"
 PROMETHEUS_VERSION = "3.14.0"
 OLDER_PROMETHEUSES = ("2.42.0", "2.53.3", "2.55.1", "3.5.0")
 NEWEST_PROMETHEUS = "3.16.0"
@@ -56,7 +58,7 @@ class Build:
 
     @property
     def folder(self) -> Path:
-        """The directory with go.mod and go.sum."""
+        """The directory with go.mod and go.sum. A build that can only be downloaded has none."""
         return MODULES / self.module
 
     @property
@@ -68,7 +70,7 @@ class Build:
     @property
     def output(self) -> Path:
         """The directory of the built or downloaded programs."""
-        if self.prebuilt and (downloaded := conda.bin_folder(self.prebuilt)).is_dir():
+        if self.prebuilt and ((downloaded := conda.bin_folder(self.prebuilt)).is_dir() or not self.folder.is_dir()):
             return downloaded
         return cache_folder() / "build" / f"{self.module}-{self.key()}"
 
@@ -86,16 +88,16 @@ class Build:
         return self.output.is_dir()
 
 
-def _kubernetes() -> Build:
+def _kubernetes(module: str, seconds: float, version: str, prebuilt: str = "") -> Build:
     package = "k8s.io/component-base/version"
-    major, minor, _ = KUBERNETES_VERSION.split(".")
-    stamps = {"gitVersion": f"v{KUBERNETES_VERSION}", "gitMajor": major, "gitMinor": minor}
+    major, minor, _ = version.split(".")
+    stamps = {"gitVersion": f"v{version}", "gitMajor": major, "gitMinor": minor}
     return Build(
-        "kubernetes",
-        250,
+        module,
+        seconds,
         ".",
         stamps=tuple((f"{package}.{name}", value) for name, value in stamps.items()),
-        prebuilt=tuple(f"kubernetes-{part}={PREBUILT_KUBERNETES_VERSION}" for part in ("server", "node", "client")),
+        prebuilt=tuple(f"kubernetes-{part}={prebuilt}" for part in ("server", "node", "client") if prebuilt),
     )
 
 
@@ -115,7 +117,9 @@ def _alertmanager(module: str, version: str) -> Build:
 BUILDS = {
     build.module: build
     for build in (
-        _kubernetes(),
+        _kubernetes("kubernetes", 250, KUBERNETES_VERSION, PREBUILT_KUBERNETES_VERSION),
+        _kubernetes("kubernetes-1.30", 0, OLDEST_KUBERNETES_VERSION, OLDEST_KUBERNETES_VERSION),
+        _kubernetes("kubernetes-1.37", 600, NEWEST_KUBERNETES_VERSION),
         Build("pause", 3, "."),
         Build("etcd-3.5.21", 20),
         Build("etcd-3.5.35", 20),
@@ -145,6 +149,7 @@ BUILDS = {
 
 ON_REQUEST = (
     "prometheus-operator", "thanos", "node-exporter", "kube-state-metrics", "cert-manager",
+    "kubernetes-1.30", "kubernetes-1.37",
     *(f"{name}-{OLDER_PROMETHEUS_OPERATOR}" for name in ("prometheus-operator", "config-reloader")),
     *(f"alertmanager-{version}" for version in (OLDER_ALERTMANAGER, NEWEST_ALERTMANAGER)),
     *(f"prometheus-{version}" for version in (*OLDER_PROMETHEUSES, NEWEST_PROMETHEUS)),
@@ -183,14 +188,21 @@ def _download(build: Build) -> bool:
     try:
         conda.fetch(build.prebuilt)
     except Trouble as error:
+        if not build.folder.is_dir():
+            raise
         say(f"Building {build.module} from source, which takes minutes. {error}")
         return False
     return True
 
 
-def kubernetes_program(name: str) -> Path:
+def kubernetes_build(release: str) -> Build:
+    """Return the build of a Kubernetes release, such as `1.30`."""
+    return BUILDS["kubernetes" if release == KUBERNETES_RELEASES[0] else f"kubernetes-{release}"]
+
+
+def kubernetes_program(name: str, release: str = KUBERNETES_RELEASES[0]) -> Path:
     """Return a Kubernetes executable. The source build is a multi-call binary, so it is run through a symlink."""
-    folder = BUILDS["kubernetes"].output
+    folder = kubernetes_build(release).output
     return folder / name if (folder / name).exists() else folder / "kubernetes"
 
 

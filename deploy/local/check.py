@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from . import cgroups, kubectl, settings
+from . import cgroups, disks, kubectl, settings
 from .down import down
 from .images import programs
 from .progress import duration, say
@@ -68,7 +68,7 @@ def check() -> None:
 
 
 def machine_state() -> set[str]:
-    """List the machine's interfaces, addresses, routes, iptables rules, mounts, cgroups, files and processes."""
+    """List the machine's network settings, mounts, loop devices, cgroups, files and processes."""
     state = {f"link {line.split(': ')[1].split('@')[0]}" for line in run(["ip", "-o", "link"]).splitlines()}
     state |= {f"address {' '.join(line.split()[1:4])}" for line in run(["ip", "-o", "address"]).splitlines()}
     state |= {f"route {line.strip()}" for line in run(["ip", "route"]).splitlines()}
@@ -76,6 +76,7 @@ def machine_state() -> set[str]:
         rules = run([program]).splitlines() if shutil.which(program) else []
         state |= {f"{program} {COUNTERS.sub('', line)}" for line in rules if not line.startswith("#")}
     state |= {f"mount {line}" for line in Path("/proc/self/mounts").read_text().splitlines()}
+    state |= {f"loop device {name}" for name in disks.attached()}
     state |= {f"cgroup {path}" for path in cgroups.MOUNT.glob("*/*") if path.is_dir()}
     state |= {f"file {path}" for folder in WATCHED_FOLDERS for path in Path(folder).glob("*")}
     return state | {f"process {line}" for line in _processes()}
@@ -111,7 +112,7 @@ def _processes() -> list[str]:
 def _belongs_to_other_cluster(line: str, name: str) -> bool:
     """Return whether a line belongs to another cluster that was started during the check."""
     others = [instance for instance in settings.every() if instance.name != name]
-    marks = {mark for other in others for mark in (other.interface, other.cgroup, str(other.pods))}
+    marks = {mark for other in others for mark in (other.interface, other.cgroup, str(other.pods), str(other.folder))}
     return any(re.search(rf"{re.escape(mark)}(?![-\w])", line) for mark in marks)
 
 

@@ -26,7 +26,7 @@ def link_programs(instance: Instance) -> None:
     folder = instance.folder / "bin"
     folder.mkdir(exist_ok=True)
     for name in PROGRAMS:
-        link, built = folder / name, kubernetes_program(name)
+        link, built = folder / name, kubernetes_program(name, instance.kubernetes)
         if link.is_symlink() and link.readlink() == built:
             continue
         link.unlink(missing_ok=True)

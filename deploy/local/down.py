@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shutil
 
-from . import cgroups, network, node, settings
+from . import cgroups, disks, network, node, settings
 from .progress import say
 from .settings import Instance
 
@@ -28,5 +28,7 @@ def remove(instance: Instance) -> None:
     """
     cgroups.end(instance)
     network.remove(instance)
+    if instance.production:
+        disks.wait_until_detached(instance)
     shutil.rmtree(instance.folder)
     node.restore_kernel_settings()

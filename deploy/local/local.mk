@@ -4,7 +4,7 @@ PYTHON3 ?= python3
 
 .PHONY: cluster cluster-down cluster-status image programs
 
-cluster: ## Start a local cluster and print its kubeconfig path (CLUSTER, NODES, PARTS, IMAGES)
+cluster: ## Start a local cluster and print its kubeconfig path (CLUSTER, PROFILE, KUBERNETES, NODES, PARTS, IMAGES)
 	@$(PYTHON3) -m deploy.local up
 
 cluster-down: ## Stop the local cluster and delete its state

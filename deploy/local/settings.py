@@ -25,6 +25,8 @@ WORKER_NETWORKS = IPv4Network("10.248.0.0/13")
 MAX_WORKERS = 7  # a cluster has eight /24 networks: one for the links to its workers, and one for the pods of each
 ZONES = ("zone-a", "zone-b", "zone-c")
 REGION = "local"
+PROFILES = ("plain", "production")
+KUBERNETES_RELEASES = ("1.34", "1.30", "1.37")  # in both, the first is the default
 INSTANCES = 256  # the number of /24 pod networks and of /20 Service networks
 
 
@@ -47,6 +49,13 @@ class Instance:
     folder: Path
     multi_node: bool = False
     """Whether applications run on workers. The instance's own node then runs only the control plane and add-ons."""
+    profile: str = PROFILES[0]
+    kubernetes: str = KUBERNETES_RELEASES[0]
+
+    @property
+    def production(self) -> bool:
+        """Whether the cluster has the restrictions of a production cluster."""
+        return self.profile == "production"
 
     @property
     def cluster(self) -> Instance:
@@ -216,7 +225,25 @@ def find(name: str) -> Instance | None:
         record = json.loads((folder / "instance.json").read_text())
     except FileNotFoundError:
         return None
-    return Instance(name, record["number"], folder, record.get("multi_node", False))
+    return Instance(name, folder=folder, **record)
+
+
+def chosen(name: str) -> tuple[str, str]:
+    """The profile and Kubernetes release in $PROFILE and $KUBERNETES. An existing cluster keeps its own."""
+    found = find(name)
+    return (
+        _choice("PROFILE", PROFILES, found.profile if found else None),
+        _choice("KUBERNETES", KUBERNETES_RELEASES, found.kubernetes if found else None),
+    )
+
+
+def _choice(variable: str, known: tuple[str, ...], present: str | None) -> str:
+    value = os.environ.get(variable) or present or known[0]
+    if value not in known:
+        raise Trouble(f"{variable}={value}: use one of {', '.join(sorted(known))}")
+    if present not in (None, value):
+        raise Trouble(f"{variable}={value}: the cluster was created with {present}; run `make cluster-down` first")
+    return value
 
 
 def every() -> list[Instance]:
@@ -247,16 +274,16 @@ def lowest_free(taken: set[int], usable: Callable[[int], bool] = lambda number: 
     raise Trouble(f"this machine already has {INSTANCES} clusters; delete one with `make cluster-down CLUSTER=NAME`")
 
 
-def allocate(name: str, usable: Callable[[int], bool], *, multi_node: bool = False) -> Instance:
+def allocate(name: str, usable: Callable[[int], bool], *, multi_node: bool = False, **choices: str) -> Instance:
     """Find or create an instance. The lock prevents concurrent starts from taking the same number."""
     with locked("allocation"):
         if found := find(name):
             return found
         number = lowest_free({other.number for other in every()}, usable)
-        instance = Instance(name, number, state_root() / name, multi_node)
+        instance = Instance(name, number, state_root() / name, multi_node, **choices)
         instance.logs.mkdir(parents=True, exist_ok=True)
         record = {"number": number, "multi_node": True} if multi_node else {"number": number}
-        (instance.folder / "instance.json").write_text(json.dumps(record))
+        (instance.folder / "instance.json").write_text(json.dumps(record | choices))
         return instance
 
 

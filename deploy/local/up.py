@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from . import addons, cgroups, components, containerd, debian, machine, network, node, pki, settings, workers
-from .builds import BUILDS, STORE, build_all
+from . import addons, cgroups, components, containerd, debian, disks, machine, network, node, pki, settings, workers
+from .builds import BUILDS, STORE, build_all, kubernetes_build
 from .down import remove
 from .images import catalogue
 from .images.oci import Image
@@ -44,18 +44,22 @@ def up(parts: Sequence[str], nodes: int | None = None) -> Path:
     """Start the requested parts and return the kubeconfig path. Running components are not restarted."""
     if "node" not in parts and nodes not in (None, 1):
         raise Trouble(f"NODES={nodes} cannot be combined with PARTS=control-plane; unset one of them")
+    name = settings.instance_name()
+    profile, release = settings.chosen(name)
+    production = profile == "production"
+    if production and nodes not in (None, 1):
+        raise Trouble(f"NODES={nodes} cannot be combined with PROFILE=production; unset one of them")
     machine.check_supported(node="node" in parts)
     started = time.monotonic()
     recipes = catalogue.named([*catalogue.NODE, *catalogue.chosen()]) if "node" in parts else []
-    builds = [BUILDS["kubernetes"], BUILDS[STORE], *catalogue.builds(recipes)]
+    builds = [kubernetes_build(release), BUILDS[STORE], *catalogue.builds(recipes)]
     machine.check_disk(building=not all(build.built() for build in builds))
     build_all(dict.fromkeys(builds))
     if recipes:
-        debian.install(debian.NODE_PACKAGES)
+        debian.install(debian.NODE_PACKAGES | (disks.PACKAGES if production else {}))
     images = catalogue.make(recipes)
-    name = settings.instance_name()
     with settings.locked(name):
-        instance = _prepare(name, nodes)
+        instance = _prepare(name, nodes, profile, release)
         if recipes:
             _start_all(instance, _own_images(instance, images))
             if instance.multi_node:
@@ -86,13 +90,14 @@ def _own_images(instance: Instance, images: Sequence[Image]) -> list[Image]:
     return [image for image in images if not instance.multi_node or not addons.NEEDED.isdisjoint(image.references)]
 
 
-def _prepare(name: str, nodes: int | None) -> Instance:
+def _prepare(name: str, nodes: int | None, profile: str, release: str) -> Instance:
     """Allocate the instance and set up its namespaces, certificates and binaries, after cleaning up any crash."""
     previous = settings.find(name)
     if previous and not running(previous, "namespaces"):
         say(f"cluster {name}: removing stale state from an earlier run")
         remove(previous)
-    instance = settings.allocate(name, network.unused, multi_node=nodes not in (None, 1))
+    multi_node = nodes not in (None, 1)
+    instance = settings.allocate(name, network.unused, multi_node=multi_node, profile=profile, kubernetes=release)
     if nodes is not None:
         workers.check_count(instance, nodes)
     if not running(instance, "namespaces"):

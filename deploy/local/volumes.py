@@ -1,7 +1,8 @@
 """The provisioner of the local StorageClasses, which creates one directory per PVC as a `local` volume.
 
 The built-in hostPath provisioner creates directories that only root can write to, and cannot expand volumes. Kubernetes
-also applies fsGroup to `local` volumes but not to hostPath volumes.
+also applies fsGroup to `local` volumes but not to hostPath volumes. In the production profile, each directory is the
+mount point of a disk (disks.py).
 
 It runs as a separate process: `python3 -m deploy.local.volumes INSTANCE`.
 """
@@ -22,9 +23,10 @@ from typing import Any
 
 from common.kube.quantity import parse
 
-from . import settings
+from . import disks, settings
 from .node import REGION_LABEL
 from .settings import Host, Instance
+from .shell import Trouble
 
 PROVISIONER = "local.triad.dev/folder"
 CLAIMS = "/api/v1/persistentvolumeclaims"
@@ -40,7 +42,7 @@ NUDGE_SECONDS = 2.0
 Body = Mapping[str, Any]
 
 
-def volume_for(claim: Body, policy: str, folder: Path, node: str | None) -> Body | None:
+def volume_for(claim: Body, policy: str, folder: Path, node: str | None) -> dict[str, Any] | None:
     """Build the PV for a PVC, or return None if it is bound or not ours. Without a node, any worker can mount it."""
     meta, spec = claim["metadata"], claim["spec"]
     if meta.get("annotations", {}).get(STORAGE_PROVISIONER) != PROVISIONER or spec.get("volumeName"):
@@ -172,7 +174,12 @@ def provision(api: Api, instance: Instance, claim: Body) -> None:
         elif volume := volume_for(claim, storage_class.get("reclaimPolicy", "Delete"), *place):
             path = Path(volume["spec"]["local"]["path"])
             path.mkdir(parents=True, exist_ok=True)
-            path.chmod(0o777)  # for non-root pods without an fsGroup
+            if instance.production:
+                capacity = volume["spec"]["capacity"]
+                capacity["storage"] = disks.capacity(capacity["storage"])
+                disks.create(instance, path, capacity["storage"])
+            else:
+                path.chmod(0o777)  # for non-root pods without an fsGroup
             api.request("POST", VOLUMES, volume)
         return
     if claim.get("status", {}).get("phase") == "Bound" and NUDGED not in meta.get("annotations", {}):
@@ -180,9 +187,26 @@ def provision(api: Api, instance: Instance, claim: Body) -> None:
         timer.daemon = True
         timer.start()
     if requested := requested_expansion(claim):
-        capacity = {"capacity": {"storage": requested}}
-        api.request("PATCH", f"{VOLUMES}/{claim['spec']['volumeName']}", {"spec": capacity})
-        api.request("PATCH", f"{claim_path}/status", {"status": capacity})
+        expand(api, instance, claim_path, f"{VOLUMES}/{claim['spec']['volumeName']}", requested)
+
+
+def expand(api: Api, instance: Instance, claim_path: str, volume_path: str, requested: str) -> None:
+    """Grow a volume. A disk is reported as by a CSI resizer: kubelet completes the expansion once a pod mounts it."""
+    size = {"storage": requested}
+    if instance.production:
+        volume = api.request("GET", volume_path)["spec"]
+        if parse(volume["capacity"]["storage"]) >= parse(requested):
+            return
+        disks.grow(instance, Path(volume["local"]["path"]), requested)
+        pending = {
+            "conditions": [{"type": "FileSystemResizePending", "status": "True"}],
+            "allocatedResources": size,
+            "allocatedResourceStatuses": {"storage": "NodeResizePending"},
+        }
+        api.request("PATCH", f"{claim_path}/status", {"status": pending})
+    api.request("PATCH", volume_path, {"spec": {"capacity": size}})
+    if not instance.production:
+        api.request("PATCH", f"{claim_path}/status", {"status": {"capacity": size}})
 
 
 def nudge(api: Api, claim: Body) -> None:
@@ -198,6 +222,7 @@ def reclaim(api: Api, instance: Instance, volume: Body) -> None:
     """Delete a released PV and its directory."""
     if should_reclaim(volume):
         name = volume["metadata"]["name"]
+        disks.delete(instance, instance.folder / "volumes" / name)
         for folder in (instance.folder, *(worker.folder for worker in settings.workers(instance))):
             shutil.rmtree(folder / "volumes" / name, ignore_errors=True)
         api.request("DELETE", f"{VOLUMES}/{name}")
@@ -209,7 +234,7 @@ def watch_forever(api: Api, path: str, handle: Callable[[Body], None]) -> None:
         try:
             for item in api.list_and_watch(path):
                 handle(item)
-        except (OSError, http.client.HTTPException, ValueError, KeyError) as error:
+        except (OSError, http.client.HTTPException, ValueError, KeyError, Trouble) as error:
             print(f"{path}: {error!r}", file=sys.stderr, flush=True)
             time.sleep(RETRY_SECONDS)
 

@@ -19,7 +19,9 @@ from common.control.plan import (
     refused_plan,
     with_rejection,
 )
+from common.kube.resource import STATEFUL_SET
 from common.resources.kind import CustomResource, InvalidResource
+from common.workload.claim_templates import with_live_claim_templates
 from common.workload.registry import Registry
 
 
@@ -77,7 +79,8 @@ async def _observe_and_analyze(
     try:
         observed = await operator.observe(key, resource, world)
         await acquire_slot()
-        return legacy.complete(_with_registry(operator.analyze(observed), world.registry), resource)
+        plan = _with_registry(operator.analyze(observed), world.registry)
+        return legacy.complete(_with_claim_templates(plan, world), resource)
     except Refused as refused:
         return legacy.complete(refused_plan(refused.reason, refused.requeue_after), resource)
     except InvalidResource as invalid:
@@ -101,6 +104,22 @@ def _rewrite_images(action: Action, registry: Registry) -> Action:
     if isinstance(action, Delete) and action.successor is not None:
         return msgspec.structs.replace(action, successor=registry.manifest(action.successor))
     return action
+
+
+def _with_claim_templates(plan: Plan, world: World) -> Plan:
+    """Give each StatefulSet that the plan updates the volumeClaimTemplates that the API server has stored."""
+    steps, deleted = [], set()
+    for step in plan.steps:
+        match step.action:
+            case Delete(kind=STATEFUL_SET.kind, name=name):
+                deleted.add(name)
+            case Apply(object={"kind": STATEFUL_SET.kind, "metadata": meta}) as apply if meta["name"] not in deleted:
+                live = world.store(STATEFUL_SET).get(meta["namespace"], meta["name"])
+                action = msgspec.structs.replace(apply, object=with_live_claim_templates(apply.object, live))
+                steps.append(msgspec.structs.replace(step, action=action))
+                continue
+        steps.append(step)
+    return msgspec.structs.replace(plan, steps=tuple(steps))
 
 
 def _name_conflict(key: Key, world: World) -> Reason | None:

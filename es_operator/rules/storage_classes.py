@@ -88,6 +88,8 @@ def _changed_class(observed: Observation) -> Condition | None:
             if legacy
             else "Rename the node set as well, so that its shards move to new volumes."
         )
+        if desired is None:
+            remedy += f" If an admission policy chose it, set storageClassName to {existing.storage_class}."
         message = f"The volumes of {group.name} use {current}, which cannot be changed. {remedy}"
         return Condition(_TYPE, "False", "StorageClassStays", message)
     return None

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from datetime import UTC, datetime
+from ipaddress import IPv4Address
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +25,7 @@ def certificate(
     common_name: str,
     issuer: KeyPair | None = None,
     *,
-    names: Sequence[str] = (),
+    names: Sequence[str | IPv4Address] = (),
     usages: Sequence[x509.ObjectIdentifier] = (),
     is_ca: bool = False,
     key: Any = None,
@@ -42,7 +43,8 @@ def certificate(
     builder = x509.CertificateBuilder(issuer_name, subject, key.public_key(), x509.random_serial_number(), start, end)
     builder = builder.add_extension(x509.BasicConstraints(ca=is_ca, path_length=None), critical=True)
     if names:
-        builder = builder.add_extension(x509.SubjectAlternativeName(map(x509.DNSName, names)), critical=not common_name)
+        subjects = [x509.DNSName(name) if isinstance(name, str) else x509.IPAddress(name) for name in names]
+        builder = builder.add_extension(x509.SubjectAlternativeName(subjects), critical=not common_name)
     if usages:
         builder = builder.add_extension(x509.ExtendedKeyUsage(usages), critical=False)
     signed = builder.sign(signer, None if isinstance(signer, ed25519.Ed25519PrivateKey) else SHA256())

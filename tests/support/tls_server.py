@@ -24,7 +24,7 @@ def tls_server(
 ) -> Iterator[int]:
     """Yield the port. Without a pair it serves plain HTTP, and with `client_ca` it requires client certificates."""
     encoded = json.dumps(body).encode()
-    context = None if pair is None else _context(pair, client_ca)
+    context = None if pair is None else server_context(pair, client_ca)
 
     class Handler(BaseHTTPRequestHandler):
         def handle(self) -> None:
@@ -64,7 +64,7 @@ def tls_server(
             thread.join()
 
 
-def _context(pair: KeyPair, client_ca: KeyPair | None) -> ssl.SSLContext:
+def server_context(pair: KeyPair, client_ca: KeyPair | None = None) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.set_alpn_protocols(["http/1.1", "h2"])  # gRPC ends a handshake that does not select h2
     with tempfile.NamedTemporaryFile() as file:

@@ -6,6 +6,7 @@ import subprocess
 import sys
 import uuid
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -13,6 +14,8 @@ import pytest
 from kubernetes import client as official
 from kubernetes import config as official_config
 
+from deploy.install.cluster import Cluster
+from tests.integration.control.resources import Database
 from tests.support.relay import ApiServerRelay
 from tests.support.waiting import eventually
 from tests.toy.operator import BOX
@@ -34,6 +37,17 @@ def namespace(api: Any) -> Iterator[str]:
     core.create_namespace({"metadata": {"name": name}})
     yield name
     core.delete_namespace(name)
+
+
+@pytest.fixture
+def cluster(kubeconfig):
+    with closing(Cluster(kubeconfig)) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def db(cluster, namespace, operator):
+    return Database(cluster, namespace, operator)
 
 
 class Process:

@@ -1,22 +1,11 @@
 """Each operator leaves alone a user's object that has the name of one of its own."""
 
-from contextlib import closing
-
 import pytest
 
 from common.kube.client import APPLY_PATCH
-from deploy.install.cluster import Cluster
+from tests.integration.control.resources import Database, each_operator
 from tests.support.waiting import eventually
 
-RESOURCES = {
-    "etcd": ("data.triad.dev/v1", "EtcdCluster", {"size": 1, "version": "3.6.16"}),
-    "es": (
-        "data.triad.dev/v1",
-        "ElasticsearchCluster",
-        {"version": "8.19.0", "nodeSets": [{"name": "all", "count": 1}]},
-    ),
-    "prom": ("monitoring.coreos.com/v1", "Prometheus", {"serviceMonitorSelector": {}, "ruleSelector": {}}),
-}
 NAMES = {
     "etcd": {"ConfigMap": "db-members", "Secret": "db-ca", "Service": "db-client"},
     "es": {"ConfigMap": "db-es-config", "Secret": "db-es-users", "Service": "db-es"},
@@ -27,27 +16,10 @@ CONTENT = {
     "Secret": {"data": {"team": "b3Vycw=="}},
     "Service": {"spec": {"clusterIP": "None", "ports": [{"name": "team", "port": 1}]}},
 }
-each_operator = pytest.mark.parametrize("operator", RESOURCES)
 
 
-class Namespace:
+class Namespace(Database):
     """The resources of one operator, and the objects of a user."""
-
-    def __init__(self, cluster, name, operator):
-        self.cluster, self.name = cluster, name
-        self.api_version, self.kind, self._spec = RESOURCES[operator]
-
-    def create_resource(self):
-        resource = {"apiVersion": self.api_version, "kind": self.kind, "metadata": {"name": "db"}, "spec": self._spec}
-        return self.cluster.apply(resource, self.name)
-
-    def reconcile(self):
-        patch = {"metadata": {"annotations": {"reconcile": "again"}}}
-        self.cluster.patch(self.api_version, self.kind, self.name, "db", patch)
-
-    def condition(self, type_):
-        status = self.cluster.get(self.api_version, self.kind, self.name, "db").get("status", {})
-        return next((c for c in status.get("conditions", ()) if c["type"] == type_), {})
 
     def create(self, kind, name, **metadata):
         manifest = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, **metadata}, **CONTENT[kind]}
@@ -56,9 +28,6 @@ class Namespace:
 
     def get(self, kind, name):
         return self.cluster.get("v1", kind, self.name, name)
-
-    def workloads(self):
-        return self.cluster.list_("apps/v1", "StatefulSet", self.name)
 
     def take_over(self, kind, name):
         """Replace an object of the operator with a user's, and apply the operator's fields over it."""
@@ -72,9 +41,8 @@ class Namespace:
 
 
 @pytest.fixture
-def space(kubeconfig, namespace, operator):
-    with closing(Cluster(kubeconfig)) as cluster:
-        yield Namespace(cluster, namespace, operator)
+def space(cluster, namespace, operator):
+    return Namespace(cluster, namespace, operator)
 
 
 @each_operator

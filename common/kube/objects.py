@@ -132,6 +132,7 @@ class StatefulSetStatus(Struct, rename="camel", frozen=True):
     updated_replicas: int = 0
     current_revision: str = ""
     update_revision: str = ""
+    current_replicas: int = 0
 
 
 class StatefulSet(RawObject, kw_only=True):

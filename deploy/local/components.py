@@ -146,5 +146,6 @@ def _controller_manager(instance: Instance) -> list[str | Path]:
         # The default of 20 requests a second makes a hundred new StatefulSets wait for a minute.
         "--kube-api-qps=500",
         "--kube-api-burst=1000",
+        f"--feature-gates={os.environ.get('CONTROLLER_GATES', '')}",
         *(node_monitor if instance.multi_node else []),
     ]

@@ -104,10 +104,10 @@ rules:
   - apiGroups: [batch]
     resources: [jobs, cronjobs]
     verbs: [get, list, watch, create, patch, delete]
-  # Annotate pods so that the kubelet refreshes their configuration immediately.
+  # Annotate pods so that the kubelet refreshes their configuration immediately, and delete those that block a rollout.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, watch, patch]
+    verbs: [get, list, watch, patch, delete]
   # Expand PVCs if their StorageClass allows it, and create PVCs for a restore.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]

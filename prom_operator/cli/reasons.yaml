@@ -34,6 +34,8 @@
     SpecRejected: The last edit is not applied. | See the `Accepted` condition.
     Recreating: A StatefulSet is being recreated because an immutable field changed.
     RollingShards: Further shards are updated when all pods of the current shard are ready.
+    ReplacingStuckPod: A pod with an outdated template is not ready and blocks the rollout, so it is deleted. | If it
+      lasts, let the operator delete pods, or delete that pod yourself.
     PodsKept: Pods adopted from prometheus-operator keep their template until an edit changes it.
     ConfigurationUnmanaged: No monitor selector is set, so the operator generates no configuration. | Write the
       configuration Secret yourself, or set a selector.
@@ -137,7 +139,7 @@
     CreateClaim: Creates a PVC for a restore.
     ConfirmClaims: Checks with the API server that no PVC is being deleted.
     PauseRollout: Raises the partition of a StatefulSet so that no pod is replaced.
-    ResumeRollout: Resumes a paused rollout.
+    ResumeRollout: Sets the partition of a StatefulSet so that a paused or stuck rollout continues.
     KeepPods: Records that an adopted StatefulSet keeps its pod template.
     DropKeys: Removes keys that another operator left in a ConfigMap or Secret.
     RemoveFinalizer: Removes prometheus-operator's finalizer from an adopted resource.

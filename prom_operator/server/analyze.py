@@ -16,6 +16,7 @@ from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import recreate
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
 from prom_operator.server.rules.storage import expand_pvcs, protect_terminating_pvcs
+from prom_operator.server.rules.stuck_pods import replace_stuck_pods
 from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
 
 Observed = TypeVar("Observed", bound=Workload)
@@ -77,11 +78,15 @@ def run_rules(
     refuse_outdated_fallback(observed)
     refuse_invalid(observed)
     plan = record_adoption(observed) or read_references(observed)
+    stuck = None
     if plan is None:
         full = apply(observed)  # first, so that a refusal comes before any StatefulSet is deleted
-        plan = replace(recreate(observed) or full, annotations={VERSIONS_ANNOTATION: observed.versions_record})
+        recreation = recreate(observed)
+        stuck = None if recreation else replace_stuck_pods(observed)
+        plan = replace(recreation or full, annotations={VERSIONS_ANNOTATION: observed.versions_record})
         plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
-    return protect_terminating_pvcs(observed, combine_plans(plan, expand_pvcs(observed)))
+    # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
+    return protect_terminating_pvcs(observed, combine_plans(combine_plans(plan, expand_pvcs(observed)), stuck))
 
 
 def _with_successor(observed: Observed, step: Step, apply: Callable[[Observed], Plan]) -> Step:

@@ -100,6 +100,11 @@ RELEASE = (
         ("tests/integration/prom_releases",),
         builds=(*OLDER_PROMETHEUS_BUILDS, *NEWEST_BUILDS, "thanos"),
     ),
+    Stage(
+        "prom-rollouts",
+        "CONTROLLER_GATES=MaxUnavailableStatefulSet=true .venv/bin/python -m pytest tests/integration/prom_rollouts",
+        ("tests/integration/prom_rollouts",),
+    ),
     _e2e("cli-installed", "cli", "installed"),
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus"),
     _e2e("cli-commands", "cli", "backups connect doctor ready status"),

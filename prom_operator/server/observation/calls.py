@@ -91,7 +91,7 @@ class PauseRollout(Call, frozen=True):
 
 
 class ResumeRollout(Call, frozen=True):
-    """Undo PauseRollout."""
+    """Set the partition of a StatefulSet so that its rollout continues. This undoes PauseRollout."""
 
     stateful_set: str
     uid: str

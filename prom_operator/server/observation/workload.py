@@ -31,6 +31,18 @@ ADOPTION_ANNOTATION = "triad.dev/inherited"
 VERSION_LABEL = "app.kubernetes.io/version"
 
 
+class ShardPod(Struct, frozen=True, kw_only=True, order=True):
+    """A pod that a StatefulSet controls, in any phase."""
+
+    ordinal: int
+    uid: str
+    resource_version: str
+    ready: bool
+    terminating: bool
+    outdated: bool
+    """It does not have the StatefulSet's template."""
+
+
 class Shard(Struct, frozen=True, kw_only=True):
     """The StatefulSet of one shard. Kinds without sharding have exactly one."""
 
@@ -44,6 +56,9 @@ class Shard(Struct, frozen=True, kw_only=True):
     replicas: int = 0
     updated: int = 0
     available: int = 0
+    previous: int = 0
+    """During a rollout, the number of pods that have the template of the last finished one."""
+    pods: tuple[ShardPod, ...] = ()
     generation_observed: bool = True
     claim_templates: tuple[Mapping[str, Any], ...] = ()
     service_name: str = ""

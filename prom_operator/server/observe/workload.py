@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
 from datetime import datetime
 from typing import Any, TypeVar
@@ -140,6 +141,10 @@ def resolve_references(
 def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
     """Yield the StatefulSets of a resource."""
     own: list[StatefulSet] = world.owned(key, STATEFUL_SET)
+    pods: dict[str, list[Pod]] = defaultdict(list)
+    for pod in world.owned(key, POD):
+        if (controller := pod.metadata.controller) is not None:
+            pods[controller.uid].append(pod)
     for item in own:
         number = item.metadata.labels.get(names.SHARD, "0")
         if not number.isdecimal():
@@ -159,6 +164,8 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             replicas=status.replicas,
             updated=status.updated_replicas,
             available=status.available_replicas,
+            previous=status.current_replicas if status.current_revision != status.update_revision else 0,
+            pods=tuple(_shard_pods(pods[item.metadata.uid], status.update_revision)),
             generation_observed=status.observed_generation >= item.metadata.generation,
             claim_templates=tuple(spec.get("volumeClaimTemplates") or ()),
             service_name=spec.get("serviceName", ""),
@@ -176,6 +183,20 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             retained=annotations_.get(names.RETAINED_ANNOTATION, ""),
             has_zone="TOPOLOGY_ZONE" in reloader_variables((template.get("spec") or {}).get("containers") or ()),
         )
+
+
+def _shard_pods(pods: Iterable[Pod], revision: str) -> Iterator[workload.ShardPod]:
+    for pod in pods:
+        meta = pod.metadata
+        if (ordinal := meta.name.rpartition("-")[2]).isdecimal():
+            yield workload.ShardPod(
+                ordinal=int(ordinal),
+                uid=meta.uid,
+                resource_version=meta.resource_version,
+                ready=pod.ready,
+                terminating=meta.deletion_timestamp is not None,
+                outdated=bool(revision) and pod.revision != revision,
+            )
 
 
 def observe_pods(key: Key, world: World) -> Iterator[workload.RunningPod]:

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from common.control.plan import Apply, Delete, Plan, Reason, Refused, Step
 from common.control.storage import await_expansion, expansion_unsupported, start_expansion
-from common.kube.resource import STATEFUL_SET
+from common.kube.resource import POD, STATEFUL_SET
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout
 from prom_operator.server.observation.workload import Shard, Workload, requested_bytes
@@ -101,6 +101,8 @@ def _stateful_set_of(step: Step) -> str:
             return str(metadata["name"])
         case Delete(kind=STATEFUL_SET.kind, name=name) | KeepPods(stateful_set=name) | ResumeRollout(stateful_set=name):
             return name
+        case Delete(kind=POD.kind, name=name):
+            return name.rpartition("-")[0]
         case _:
             return ""
 

@@ -24,6 +24,7 @@ ROOT = Path(__file__).parents[3]
 GROUP = "monitoring.coreos.com"
 PLURALS = {
     "Prometheus": "prometheuses",
+    "PrometheusAgent": "prometheusagents",
     "Alertmanager": "alertmanagers",
     "ThanosRuler": "thanosrulers",
     "ServiceMonitor": "servicemonitors",
@@ -32,6 +33,11 @@ PLURALS = {
 }
 STARTED_WITHIN = 60  # seconds, on a busy machine
 _REQUESTS = re.compile(r'^rest_client_requests_total\{.*method="(POST|PATCH|PUT|DELETE)".*\} (\S+)$', re.MULTILINE)
+
+
+def version_of(kind: str) -> str:
+    """Return the API version of a kind."""
+    return "v1alpha1" if kind == "PrometheusAgent" else "v1"
 
 
 class Process:
@@ -73,28 +79,31 @@ class Space:
         self._custom = official.CustomObjectsApi(api)
         self._events = official.EventsV1Api(api)
 
+    def _path(self, kind: str) -> tuple[str, str, str, str]:
+        return GROUP, version_of(kind), self.name, PLURALS[kind]
+
     def create(self, kind: str, name: str, spec: Any, **labels: str) -> Any:
-        """Create a monitoring.coreos.com/v1 resource."""
+        """Create a monitoring.coreos.com resource."""
         metadata = {"name": name, "labels": labels}
-        body = {"apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": metadata, "spec": spec}
-        return self._custom.create_namespaced_custom_object(GROUP, "v1", self.name, PLURALS[kind], body)
+        body = {"apiVersion": f"{GROUP}/{version_of(kind)}", "kind": kind, "metadata": metadata, "spec": spec}
+        return self._custom.create_namespaced_custom_object(*self._path(kind), body)
 
     def edit(self, kind: str, name: str, patch: Any) -> Any:
         """Apply a merge patch."""
-        return self._custom.patch_namespaced_custom_object(GROUP, "v1", self.name, PLURALS[kind], name, patch)
+        return self._custom.patch_namespaced_custom_object(*self._path(kind), name, patch)
 
     def report(self, kind: str, name: str, condition: Any) -> None:
         """Write a condition, as another operator would."""
         patch = {"status": {"conditions": [{"lastTransitionTime": "2026-01-01T00:00:00Z", **condition}]}}
-        self._custom.patch_namespaced_custom_object_status(GROUP, "v1", self.name, PLURALS[kind], name, patch)
+        self._custom.patch_namespaced_custom_object_status(*self._path(kind), name, patch)
 
     def read(self, kind: str, name: str) -> Any:
         """Return a resource."""
-        return self._custom.get_namespaced_custom_object(GROUP, "v1", self.name, PLURALS[kind], name)
+        return self._custom.get_namespaced_custom_object(*self._path(kind), name)
 
     def delete(self, kind: str, name: str) -> None:
         """Delete a resource."""
-        self._custom.delete_namespaced_custom_object(GROUP, "v1", self.name, PLURALS[kind], name)
+        self._custom.delete_namespaced_custom_object(*self._path(kind), name)
 
     def condition(self, name: str, type_: str) -> dict[str, Any]:
         """Return a condition of a Prometheus, or an empty dict."""
@@ -126,8 +135,8 @@ class Space:
             self.apps.list_namespaced_stateful_set(self.name),
         ):
             observed |= {f"{type(o).__name__}/{o.metadata.name}": o.metadata.resource_version for o in listed.items}
-        for plural in PLURALS.values():
-            listed = self._custom.list_namespaced_custom_object(GROUP, "v1", self.name, plural)
+        for kind, plural in PLURALS.items():
+            listed = self._custom.list_namespaced_custom_object(*self._path(kind))
             observed |= {f"{plural}/{o['metadata']['name']}": o["metadata"]["resourceVersion"] for o in listed["items"]}
         return observed
 

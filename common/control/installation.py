@@ -77,6 +77,8 @@ class Installation:
 
         If RBAC or an admission policy denies the annotation, the resource is managed without it.
         """
+        if resource.metadata.namespace in world.inaccessible:
+            return "The operator cannot read its namespace"
         if why := self._operator.why_unmanaged(resource, world):
             return why
         if holder := holder_of(resource):
@@ -86,7 +88,8 @@ class Installation:
     def forget_resources_of_others(self) -> None:
         """Remove them from the caches, so that `Operator.on_shutdown` leaves their applications alone."""
         for resource in self._resources():
-            if holder_of(resource) not in ("", self._namespace):
+            skipped = resource.metadata.namespace in self._world.inaccessible
+            if skipped or holder_of(resource) not in ("", self._namespace):
                 self._world.custom[resource.kind.key].discard(resource.metadata.namespace, resource.metadata.name)
 
     async def run(self) -> None:
@@ -105,7 +108,8 @@ class Installation:
 
     def sweep(self) -> None:
         """Start the writes that are due."""
-        resources = sorted(self._resources(), key=lambda r: (r.metadata.creation_timestamp, r.metadata.uid))
+        readable = (r for r in self._resources() if r.metadata.namespace not in self._world.inaccessible)
+        resources = sorted(readable, key=lambda r: (r.metadata.creation_timestamp, r.metadata.uid))
         for uid in self._timers.keys() - {resource.metadata.uid for resource in resources}:
             del self._timers[uid]
         first_holders: dict[str, str] = {}
@@ -125,7 +129,7 @@ class Installation:
         return [resource for store in self._world.custom.values() for resource in store.all()]
 
     def _on_change(self, old: CustomResource | None, new: CustomResource | None) -> None:
-        if new is not None:
+        if new is not None and new.metadata.namespace not in self._world.inaccessible:
             self._examine(new)
 
     def _examine(self, resource: CustomResource) -> None:

@@ -13,6 +13,7 @@ from collections.abc import Coroutine, Sequence
 from contextlib import AsyncExitStack
 from dataclasses import replace
 from functools import partial
+from signal import SIGINT, SIGTERM
 from typing import Any
 
 from common.control import metrics
@@ -21,6 +22,7 @@ from common.control.events import EventRecorder
 from common.control.health import HealthServer
 from common.control.installation import Installation
 from common.control.key import Key
+from common.control.namespaces import WatchedNamespaces
 from common.control.operator import Operator, World
 from common.control.platform import platform_assigns_uids
 from common.control.source import ResourceSource, create_informers, live_world, run_kopf
@@ -75,7 +77,7 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
         stack.callback(controller.queue.close)
         manager = _Manager(operator, world, client, controller, namespaces, installation)
-        health = HealthServer(options.metrics_bind_address, lambda: manager.ready)
+        health = HealthServer(options.metrics_bind_address, lambda: manager.ready and bool(manager.watched.accessible))
         await health.start()
         stack.push_async_callback(health.close)
         lease = f"{operator.name}.triad.dev"
@@ -104,26 +106,26 @@ class _Manager:
         self._tasks: list[asyncio.Task[None]] = []
         self._reconciles: asyncio.Task[None] | None = None
         self._source = ResourceSource(world, operator.kinds, controller.queue.add)
+        self._informers = create_informers(operator, client, world, namespaces)
+        self.watched = WatchedNamespaces(namespaces, world, client, self._source, self._informers, controller.queue.add)
 
     async def run(self, access: ClientConfig, election: LeaderElection | None) -> int:
         """Sync the caches, then reconcile until a signal arrives or a task fails."""
-        informers = create_informers(self._operator, self._client, self._world, self._namespaces)
         instrumentation = self._operator.instrumentation
         self._source.around_request = instrumentation.request
-        for informer in informers:
+        for informer in self._informers:
             informer.around_request = instrumentation.request
             self._start(informer.run(), f"informer of {informer.watch.resource.plural}")
         try:
-            await asyncio.gather(
-                *(i.synced.wait() for i in informers), self._source.resync(self._client, self._namespaces)
-            )
-            for informer in informers:
+            await self.watched.sync()
+            for informer in self._informers:
                 informer.on_change.append(partial(self._on_change, informer.watch))
             gc.freeze()  # startup objects are long-lived, so the garbage collector can skip them
             self.ready = True
             instrumentation.synced()
             log.info("Caches are filled", extra={"operator": self._operator.name, "namespaces": self._namespaces})
             self._start(self._source.resync_forever(self._client, self._namespaces), "resync")
+            self._start(self.watched.run(), "namespaces")
             self._reconciles = self._start(self._work(), "controller")
             if election is None:
                 self._is_leader.set()
@@ -169,23 +171,30 @@ class _Manager:
         """Run kopf until a signal. It exits on a watch ERROR, and when the API server stays unreachable.
 
         It is then restarted after a resync; the caches and informers remain valid. A kind whose CRD was deleted is
-        skipped until the CRD is back, so that the others are still served.
+        skipped until the CRD is back, so that the others are still served, and so is a namespace that RBAC hides.
         """
         backoff = Backoff(INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS)
         while not self._stop.is_set():
             started_at = time.monotonic()
             served = [kind for kind in self._operator.kinds if kind not in self._unserved]
-            restart = self._until_crd_returns if self._unserved else None
+            self.watched.changed.clear()
+            if not (namespaces := self.watched.accessible):  # kopf would take that to mean all
+                for signal in (SIGINT, SIGTERM):
+                    asyncio.get_running_loop().add_signal_handler(signal, self._stop.set)
+                await _first_of(self.watched.changed.wait(), self._stop.wait())
+                continue
+            restart = self._until_scope_changes if self._unserved or None not in namespaces else None
             try:
                 with self._operator.instrumentation.request("watch", *(kind.resource for kind in served)):
-                    await run_kopf(self._source, served, self._namespaces, access, self._stop, self._shut_down, restart)
+                    await run_kopf(self._source, served, namespaces, access, self._stop, self._shut_down, restart)
                 if self._stop.is_set() or restart is None:
                     return
             except Exception as error:
                 log.warning("kopf exited; restarting it", extra={"error": f"{type(error).__name__}: {error}"})
             if time.monotonic() - started_at > BACKOFF_RESET_SECONDS:
                 backoff.reset()
-            await self._until_stopped(self._catch_up(backoff))
+            # A signal interrupts this, since the Lease must be released within the pod's grace period.
+            await _first_of(self._catch_up(backoff), self._stop.wait())
 
     async def _catch_up(self, backoff: Backoff) -> None:
         await backoff.next()
@@ -193,6 +202,9 @@ class _Manager:
         self._unserved = await self._without_crd(self._operator.kinds)
         for kind in self._unserved:
             log.error("The CRD was deleted. Recreate it, or restart the operator.", extra={"kind": kind.key})
+
+    async def _until_scope_changes(self) -> None:
+        await _first_of(self.watched.changed.wait(), *([self._until_crd_returns()] if self._unserved else []))
 
     async def _until_crd_returns(self) -> None:
         while await self._without_crd(self._unserved) == self._unserved:  # noqa: ASYNC110 - no watch on CRDs
@@ -203,17 +215,6 @@ class _Manager:
             return [kind for kind in kinds if not await self._client.serves(kind.resource)]
         except (ApiError, OSError, TimeoutError):
             return self._unserved
-
-    async def _until_stopped(self, work: Coroutine[Any, Any, None]) -> None:
-        """Run `work` unless a signal interrupts it: the Lease must be released within the pod's grace period."""
-        tasks: list[asyncio.Task[Any]] = [asyncio.create_task(work), asyncio.create_task(self._stop.wait())]
-        try:
-            done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-            for task in done:
-                task.result()
-        finally:
-            for task in tasks:
-                task.cancel()
 
     async def _work(self) -> None:
         await self._is_leader.wait()
@@ -264,6 +265,18 @@ class _Manager:
                 self._controller.queue.add(key)
             else:
                 self._controller.queue.add_after(key, DEBOUNCE_SECONDS)
+
+
+async def _first_of(*work: Coroutine[Any, Any, Any]) -> None:
+    """Run coroutines until one of them ends, and cancel the others."""
+    tasks = [asyncio.create_task(coroutine) for coroutine in work]
+    try:
+        done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        for task in done:
+            task.result()
+    finally:
+        for task in tasks:
+            task.cancel()
 
 
 def lease_identity() -> str:

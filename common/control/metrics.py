@@ -32,6 +32,12 @@ QUEUE_RETRIES = Counter("workqueue_retries", "Number of requeues with backoff.",
 REQUESTS = Counter("rest_client_requests", "Number of API server requests.", ["method", "code"], registry=REGISTRY)
 IS_LEADER = Gauge("leader_election_master_status", "1 if this replica is the leader.", ["name"], registry=REGISTRY)
 RESOURCES = Gauge("triad_resources", "Number of custom resources, by kind.", ["kind"], registry=REGISTRY)
+NAMESPACE_ACCESSIBLE = Gauge(
+    "triad_namespace_accessible",
+    "0 while a watched namespace is skipped because it was deleted or RBAC hides it, else 1.",
+    ["watched_namespace"],
+    registry=REGISTRY,
+)
 BLOCKED = Gauge(
     "triad_cluster_held",
     "1 for each reason why a resource is waiting or blocked.",

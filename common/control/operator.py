@@ -49,6 +49,8 @@ class World:
         """Maps a namespace, pod and port to a forwarded host and port; None where pod addresses are reachable."""
         self.rejections: dict[Key, accepted_spec.Rejection] = {}
         """Rejected edits, which the status reports only after the reconcile."""
+        self.inaccessible: set[str] = set()
+        """The watched namespaces that RBAC hides. Their caches are stale or incomplete."""
         self._clock = clock
 
     @property

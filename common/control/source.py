@@ -21,7 +21,7 @@ from common.control.key import Key
 from common.control.operator import Operator, World
 from common.kube.client import Client
 from common.kube.config import ClientConfig
-from common.kube.errors import ApiError, NotFound
+from common.kube.errors import ApiError, Forbidden, NotFound
 from common.kube.informer import Informer
 from common.kube.kubeconfig import ConfigError
 from common.kube.lookup import Lookup
@@ -53,6 +53,10 @@ class ResourceSource:
         self._kinds = kinds
         self._enqueue = enqueue
         self.around_request = metrics.Instrumentation().request
+        self.on_denied: Callable[[str, Forbidden], None] | None = None
+        """Receives each namespace that RBAC hides, in place of an exception. The cache keeps its resources."""
+        self.denied: set[str] = set()
+        """The reported namespaces that have not been listed since."""
 
     def event(self, kind: Kind, type_: str | None, body: Mapping[str, Any]) -> None:
         """Cache a watch event. One that the cache already reflects, such as the operator's own write, is ignored."""
@@ -72,26 +76,34 @@ class ResourceSource:
     async def resync(self, client: Client, namespaces: Sequence[str | None]) -> None:
         """Update the cache from a list of each kind, and enqueue the resources that differed."""
         unserved: NotFound | None = None
-        for kind in self._kinds:
+        for namespace in namespaces:
             try:
-                await self._resync_kind(client, kind, namespaces)
-            except NotFound as missing:  # its CRD was deleted; resync the other kinds anyway
-                unserved = missing
+                for kind in self._kinds:
+                    try:
+                        await self._resync_kind(client, kind, namespace)
+                    except NotFound as missing:  # its CRD was deleted; resync the other kinds anyway
+                        unserved = missing
+                self.denied.discard(namespace or "")
+            except Forbidden as error:
+                if namespace is None or self.on_denied is None:
+                    raise
+                self.denied.add(namespace)
+                self.on_denied(namespace, error)
         if unserved is not None:
             raise unserved
 
-    async def _resync_kind(self, client: Client, kind: Kind, namespaces: Sequence[str | None]) -> None:
+    async def _resync_kind(self, client: Client, kind: Kind, namespace: str | None) -> None:
         store = self._world.custom[kind.key]
         present: set[tuple[str, str, str]] = set()
-        before = {(r.metadata.namespace, r.metadata.name, r.metadata.uid) for r in store.all()}
-        for namespace in namespaces:
-            with self.around_request("list", kind.resource):
-                items, _ = await client.list_(kind.resource, namespace, Object)
-            for meta in (item.metadata for item in items):
-                present.add((meta.namespace, meta.name, meta.uid))
-                cached = store.get(meta.namespace, meta.name)
-                if cached is None or cached.metadata.uid != meta.uid or _is_older(cached.metadata, meta):
-                    await self._read(client, kind, meta.namespace, meta.name)
+        known = store.all() if namespace is None else store.of(namespace)
+        before = {(r.metadata.namespace, r.metadata.name, r.metadata.uid) for r in known}
+        with self.around_request("list", kind.resource):
+            items, _ = await client.list_(kind.resource, namespace, Object)
+        for meta in (item.metadata for item in items):
+            present.add((meta.namespace, meta.name, meta.uid))
+            cached = store.get(meta.namespace, meta.name)
+            if cached is None or cached.metadata.uid != meta.uid or _is_older(cached.metadata, meta):
+                await self._read(client, kind, meta.namespace, meta.name)
         for namespace_, name, uid in before - present:
             cached = store.get(namespace_, name)
             if cached is not None and cached.metadata.uid == uid:

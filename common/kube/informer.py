@@ -25,6 +25,7 @@ from common.kube.store import HasMeta, Store
 log = logging.getLogger(__name__)
 
 T = TypeVar("T", bound=HasMeta)
+Fallback = Callable[[Client, Sequence[str]], Awaitable[Sequence[T] | None]]
 
 INITIAL_BACKOFF_SECONDS = 0.2
 MAX_BACKOFF_SECONDS = 30.0  # as in client-go's reflector
@@ -49,7 +50,7 @@ class Watch(Generic[T]):
     """Requests PartialObjectMetadata, so that Secret data is never transferred."""
     decode: Callable[[msgspec.Raw | bytes], T] | None = None
     """A custom decoder for a view that msgspec cannot decode directly."""
-    fallback: Callable[[Client, Sequence[str]], Awaitable[Sequence[T] | None]] | None = None
+    fallback: Fallback[T] | None = None
     """Polled while an operator that is limited to some namespaces may not list this cluster-scoped kind.
 
     It gets those namespaces, and returns the objects that matter, or None if they are unknown.
@@ -81,6 +82,12 @@ class Informer(Generic[T]):
         self.store: Store[T] = Store(watch.key_of, compact=watch.compact) if store is None else store
         self.synced = asyncio.Event()
         """Set after the initial list of every namespace."""
+        self.answered = asyncio.Event()
+        """Set when the initial list of every namespace has succeeded or was reported to `on_denied`."""
+        self.on_denied: Callable[[str, Forbidden], None] | None = None
+        """Receives each namespace that RBAC hides, except for an optional kind. The store keeps its objects."""
+        self.denied: set[str] = set()
+        """The reported namespaces that have not been listed since."""
         self.watch = watch
         self.around_request: Callable[[str, Resource], AbstractContextManager[None]] = lambda *_: nullcontext()
         """Surrounds each `list` and `watch`, for metrics. A list that the fallback replaces does not fail."""
@@ -145,9 +152,9 @@ class Informer(Generic[T]):
                 )
             except ApiError as error:
                 self._position[namespace] = ""  # events may have been missed
-                log.warning(
-                    "The watch failed; listing again", extra=self._log_fields(namespace) | {"error": str(error)}
-                )
+                if namespace not in self.denied:
+                    fields = self._log_fields(namespace) | {"error": str(error)}
+                    log.warning("The watch failed; listing again", extra=fields)
             except Exception:
                 self._position[namespace] = ""
                 log.exception("The watch failed; listing again", extra=self._log_fields(namespace))
@@ -158,22 +165,45 @@ class Informer(Generic[T]):
     async def _list_or_fall_back(self, namespace: str | None) -> None:
         try:
             await self._list(namespace)
-        except Forbidden:
+        except Forbidden as error:
             if self.watch.optional:
                 self._continue_without(namespace)
                 return
             if self.watch.fallback is None or not self._scope:
+                self._deny(namespace, error)
                 raise
-            self._replace(await self.watch.fallback(self._client, self._scope))
+            self._replace(await self._poll(self.watch.fallback))
             if not self._polling:
                 log.info(
                     "No permission to list this kind; continuing without a watch", extra=self._log_fields(namespace)
                 )
             self._polling = True
-            self.synced.set()
+            self._mark_listed(None)
         else:
             self._polling = self.store.unknown = False
             self.store.forbidden.discard(namespace)
+            self.denied.difference_update(self._scope if namespace is None else [namespace])
+
+    async def _poll(self, fallback: Fallback[T]) -> Sequence[T] | None:
+        """A Namespace is read with the Role in it, so each one can be denied by itself."""
+        if self.watch.resource != NAMESPACE or self.on_denied is None:
+            return await fallback(self._client, self._scope)
+        found: list[T] = []
+        for name in self._scope:
+            try:
+                found += await fallback(self._client, [name]) or ()
+                self.denied.discard(name)
+            except Forbidden as error:
+                self._deny(name, error)
+                found += filter(None, [self.store.get("", name)])
+        return found
+
+    def _deny(self, namespace: str | None, error: Forbidden) -> None:
+        if namespace is not None and self.on_denied is not None:
+            self.denied.add(namespace)
+            self.on_denied(namespace, error)
+            if self._unlisted <= self.denied:
+                self.answered.set()
 
     def _continue_without(self, namespace: str | None) -> None:
         if namespace not in self.store.forbidden:
@@ -183,6 +213,8 @@ class Informer(Generic[T]):
 
     def _mark_listed(self, namespace: str | None) -> None:
         self._unlisted.discard(namespace)
+        if self._unlisted <= self.denied:
+            self.answered.set()
         if not self._unlisted:
             self.synced.set()
 

@@ -41,6 +41,14 @@ spec:
           annotations:
             summary: "Reconciliation keeps failing in {{ $labels.controller }}"
             description: The operator's log names the resource and the error. Check RBAC and API server connectivity.
+        - alert: OperatorSkipsNamespace
+          expr: min by (namespace, watched_namespace) (triad_namespace_accessible) == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "An operator cannot read namespace {{ $labels.watched_namespace }}"
+            description: Clusters there are not managed. Restore the namespace and its RoleBinding, or stop watching it.
         - alert: OperatorLagsBehind
           expr: min_over_time(workqueue_depth{name=~"(etcd|es|prometheus)-operator"}[10m]) > 20
           for: 10m

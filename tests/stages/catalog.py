@@ -110,6 +110,11 @@ RELEASE = (
     _e2e("cli-commands", "cli", "backups connect doctor ready status"),
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _e2e("lost-namespace", "recreation", "lost_namespace"),
+    Stage(
+        "watched-namespaces",
+        ".venv/bin/python -m pytest tests/integration/namespaces",
+        ("tests/integration/namespaces",),
+    ),
     _nodes("nodes", "cluster etcd prometheus"),
     _nodes("es-nodes", "elasticsearch"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),

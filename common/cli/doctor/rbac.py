@@ -12,7 +12,7 @@ from common.cli.doctor.operators import deployment_name, installations, installe
 from common.cli.doctor.permissions import Account, Permission, denied, describe, permissions, where
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.survey import Survey, Unreadable
-from common.kube.resource import CORE_EVENT, EVENT, JOB, LEASE, POD, PVC, ROLE_BINDING, SECRET, STATEFUL_SET
+from common.kube.resource import CORE_EVENT, EVENT, JOB, LEASE, NAMESPACE, POD, PVC, ROLE_BINDING, SECRET, STATEFUL_SET
 
 USER, OPERATOR = Check("Your RBAC"), Check("Operator RBAC")
 Grant = tuple[Account, str | None, list[Permission]]
@@ -89,7 +89,10 @@ def check_operator_accounts(survey: Survey) -> Iterator[Finding]:
             hidden[str(error)].append(name)
             continue
         for account, scope, missing in lacking:
-            if missing:
+            if missing and _is_deleted(survey, scope):
+                remedy = "Recreate it with the operator's Role and RoleBinding, or remove it from watchNamespaces."
+                yield OPERATOR.failed(f"{name} watches namespace {scope}, which does not exist", remedy)
+            elif missing:
                 remedy = f"Apply the RBAC objects of {name} again, from its manifest or the Helm chart."
                 yield OPERATOR.failed(f"{account} may not {describe(missing)} {where(scope)}", remedy)
         if not grants:
@@ -100,6 +103,12 @@ def check_operator_accounts(survey: Survey) -> Iterator[Finding]:
         yield OPERATOR.ok(f"{some(sufficient)} may watch and manage clusters")
     for reason, names in hidden.items():
         yield OPERATOR.not_checked(reason if len(names) == len(installed(survey)) else f"{some(names)}: {reason}")
+
+
+def _is_deleted(survey: Survey, namespace: str | None) -> bool:
+    with suppress(Unreadable):
+        return namespace is not None and survey.get(NAMESPACE, "", namespace) is None
+    return False
 
 
 def _grants(survey: Survey, application: Application) -> Iterator[Grant]:

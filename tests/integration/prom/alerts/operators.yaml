@@ -33,6 +33,19 @@ tests:
             exp_annotations:
               summary: Operator etcd-operator has no leader
               description: No replica holds the Lease, so nothing is reconciled. Check the logs and the RBAC rule for Leases.
+  - name: only a namespace that stays inaccessible fires
+    interval: 1m
+    input_series:
+      - {series: 'triad_namespace_accessible{namespace="triad", watched_namespace="a"}', values: 0x20}
+      - {series: 'triad_namespace_accessible{namespace="triad", watched_namespace="b"}', values: 0x5 1x15}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: OperatorSkipsNamespace
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: triad, watched_namespace: a}
+            exp_annotations:
+              summary: An operator cannot read namespace a
+              description: Clusters there are not managed. Restore the namespace and its RoleBinding, or stop watching it.
   - name: only persistent reconcile errors fire
     interval: 5m
     input_series:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from itertools import islice
 
 import msgspec
@@ -15,7 +16,7 @@ from common.snapshot.failure import OBJECT_MISSING, Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
-from common.snapshot.retention import expired
+from common.snapshot.retention import after_retention, expired
 from common.snapshot.s3 import Bucket, StoredObject
 
 OWNER_MARKER = ".owner.json"
@@ -203,6 +204,21 @@ def prune_and_list(
         return deleted, catalog().newest(owner, schedule, MAX_LISTED_SNAPSHOTS), warning
     except Failure as failed:
         return deleted, [], warning or f"{failed.reason}: {failed.message}"
+
+
+@contextmanager
+def prune_if_full(apply_retention: Callable[[], tuple[int, list[Manifest], str]]) -> Iterator[None]:
+    """Apply retention if an upload fails because the bucket is full, so that the Job's retry may find room.
+
+    After any other failure, the cluster may be broken, and its older snapshots may soon be needed.
+    """
+    try:
+        yield
+    except Failure as failed:
+        if failed.reason != failure.STORAGE_FULL:
+            raise
+        deleted, _, warning = apply_retention()
+        raise after_retention(failed, deleted, warning) from None
 
 
 def _belongs_to(manifest: Manifest, owner: Owner, schedule: str) -> bool:

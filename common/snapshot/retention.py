@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Protocol, TypeVar
 
+from common.snapshot.failure import Failure
+
 
 class Timestamped(Protocol):
     """Anything with the time at which it was taken."""
@@ -30,3 +32,12 @@ def expired(good: Sequence[T], count: int | None, max_age: float | None, now: fl
         and ((count is not None and index >= count) or (max_age is not None and now - snapshot.taken > max_age))
     ]
     return deleted[::-1]
+
+
+def after_retention(full: Failure, deleted: int, warning: str) -> Failure:
+    """Add the result of retention to the failure of an upload into a full bucket."""
+    if deleted:
+        outcome = f"Retention deleted {deleted} expired snapshot{'s' * (deleted > 1)} to make room"
+    else:
+        outcome = f"Retention could not make room ({warning})" if warning else "Retention found no expired snapshot"
+    return Failure(full.reason, f"{full.message.removesuffix('.')}. {outcome}")

@@ -17,7 +17,13 @@ _DENIED = frozenset(
         "InvalidToken", "AccountProblem", "AllAccessDisabled", "XAdminInvalidAccessKey",
     }
 )  # fmt: skip
-_FULL = frozenset({"InsufficientStorage", "QuotaExceeded", "XMinioStorageFull", "507"})
+FULL = re.compile(
+    r"Quota ?Exceeded|XMinioStorageFull|InsufficientStorage|quota is reached|storage cap exceeded", re.IGNORECASE
+)
+"""For a quota, MinIO answers 400 XMinioAdminBucketQuotaExceeded, Ceph and versitygw 403 QuotaExceeded, and Garage and
+Backblaze B2 403 AccessDenied with the cause only in the message. For a full disk, MinIO and versitygw answer 507."""
+FULL_REMEDY = "raise its quota, free space on the S3 server, or lower the schedule's retention"
+_THROTTLED = (429, 503)  # their quota is one on requests
 _LOCKED = re.compile(r"(protected|forbidden) by object lock|WORM protected", re.IGNORECASE)
 _KMS = re.compile(r"^(?i:kms)[.:]|\bkms:(GenerateDataKey|Decrypt)|\bKMS (key|is not configured)")
 """AWS has codes such as KMS.DisabledException, and MinIO such as kms:KeyNotFound. A denial names the action."""
@@ -63,11 +69,11 @@ def bucket_failure(error: ServerError, about: str, what: str, *, static_keys: bo
     if _KMS.search(error.text) and not _TRANSIENT.search(error.code):
         remedy = "check that the key exists and is enabled, and allow kms:GenerateDataKey and kms:Decrypt on it"
         return Failure(failure.ENCRYPTION_FAILED, f"{about} cannot use the KMS key ({error}); {remedy}")
+    if error.status == 507 or (FULL.search(error.text) and error.status not in _THROTTLED):
+        return Failure(failure.STORAGE_FULL, f"{about} is full ({error}); {FULL_REMEDY}")
     if error.denied:
         remedy = _denial_remedy(error, static_keys=static_keys)
         return Failure(failure.ACCESS_DENIED, f"{about} denied access ({error}); {remedy}")
-    if error.code in _FULL or error.status == 507:
-        return Failure(failure.STORAGE_FULL, f"{about} is full: {error}")
     if error.code in ("NoSuchKey", "404"):
         hidden = error.headers.get("x-amz-delete-marker") == "true"
         remedy = "; it has a delete marker, which you can remove to get the previous version back" if hidden else ""

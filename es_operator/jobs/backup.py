@@ -15,11 +15,11 @@ from itertools import pairwise
 import msgspec
 
 from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, run_snapshot_job, snapshot_parser
-from common.snapshot.failure import OBJECT_LOCKED, PERMANENT_REASONS, Failure
+from common.snapshot.failure import OBJECT_LOCKED, PERMANENT_REASONS, STORAGE_FULL, Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.object_lock import describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
-from common.snapshot.retention import expired
+from common.snapshot.retention import after_retention, expired
 from common.snapshot.s3 import Bucket
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.api.versions import Version
@@ -35,7 +35,7 @@ from es_operator.jobs.repository import (
     repository_settings,
     retry_while_busy,
 )
-from es_operator.jobs.s3_errors import SNAPSHOT_FAILED, SNAPSHOT_PARTIAL, with_remedy
+from es_operator.jobs.s3_errors import BUCKET_FULL, SNAPSHOT_FAILED, SNAPSHOT_PARTIAL, with_remedy
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 
 log = logging.getLogger(__name__)
@@ -90,12 +90,34 @@ async def take_snapshot(
     base = SnapshotResult(bucket=request.place.bucket, repository=request.repository)
     if request.only_repository:
         return base, []
-    name = resumed or await _start_snapshot(snapshots, request, owner, clock())
-    done = await await_snapshot(snapshots, request.repository, name)
+    try:
+        name = resumed or await _start_snapshot(snapshots, request, owner, clock())
+        done = await await_snapshot(snapshots, request.repository, name)
+    except Failure as failed:
+        if (full := await _as_full_bucket(failed, snapshots, request.repository)) is None:
+            raise
+        deleted, _, warning = await _apply_retention(snapshots, request, owner, clock(), bucket)
+        raise after_retention(full, deleted, warning) from None
     deleted, newest, warning = await _apply_retention(snapshots, request, owner, clock(), bucket)
-    _require_success(done)
+    if (incomplete := _failure_of(done)) is not None:
+        explained = with_remedy(incomplete)
+        raise after_retention(explained, deleted, warning) if explained.reason == STORAGE_FULL else incomplete
     log.info("Snapshot completed", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
     return msgspec.structs.replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
+
+
+async def _as_full_bucket(failed: Failure, snapshots: SnapshotClient, repository: str) -> Failure | None:
+    """Return the failure if a full bucket caused it.
+
+    A snapshot whose final metadata cannot be written disappears without a reason, so the nodes try another write.
+    """
+    if failed.reason == SNAPSHOT_FAILED:
+        try:
+            await snapshots.verify(repository)
+        except Failure as refused:
+            failed = refused
+    explained = with_remedy(failed)
+    return explained if explained.reason == STORAGE_FULL else None
 
 
 async def _unfinished_snapshot(snapshots: SnapshotClient, request: SnapshotRequest) -> str | None:
@@ -135,17 +157,17 @@ def snapshot_name(request: SnapshotRequest, now: float) -> str:
     return f"{moment:%Y%m%dt%H%M%Sz}-{request.label}"
 
 
-def _require_success(done: SnapshotInfo) -> None:
-    """Raise Failure unless the snapshot succeeded. PARTIAL is a failure: its missing shards cannot be restored."""
+def _failure_of(done: SnapshotInfo) -> Failure | None:
+    """Return None if the snapshot succeeded. PARTIAL is a failure: its missing shards cannot be restored."""
     if done.state == "SUCCESS":
-        return
+        return None
     lost = "; ".join(f"{f.index}[{f.shard_id}]: {f.reason}" for f in done.failures[:5])
     if done.state == "PARTIAL":
         shards = done.shards
-        raise Failure(
+        return Failure(
             SNAPSHOT_PARTIAL, f"Snapshot {done.snapshot} lacks {shards.failed} of {shards.total} shards: {lost}"
         )
-    raise Failure(SNAPSHOT_FAILED, f"Snapshot {done.snapshot} ended as {done.state}: {done.reason or lost}")
+    return Failure(SNAPSHOT_FAILED, f"Snapshot {done.snapshot} ended as {done.state}: {done.reason or lost}")
 
 
 def snapshot_entry(one: SnapshotInfo) -> SnapshotEntry:
@@ -190,6 +212,7 @@ def snapshots_to_delete(
 
     While an index is red, every snapshot is PARTIAL, possibly for months. Successful snapshots are then kept, because
     only they contain that index. Retention applies to the partial ones separately, so that the bucket does not fill up.
+    A snapshot that failed only because the bucket is full shows no loss of data, so successful ones still expire.
     """
     good = [s for s in owned if s.state == "SUCCESS"]
     newest = max((s.taken for s in good), default=0.0)
@@ -199,7 +222,12 @@ def snapshots_to_delete(
         return expired(good, count, max_age, now) + incomplete
     partial = [s for s in since if s.state == "PARTIAL"]
     last_of_a_shard = {one.snapshot for one, after in pairwise(partial) if _failed_shards(after) - _failed_shards(one)}
-    return [s for s in expired(partial, count, max_age, now) if s.snapshot not in last_of_a_shard]
+    gone = [s for s in expired(partial, count, max_age, now) if s.snapshot not in last_of_a_shard]
+    return expired(good, count, max_age, now) + gone if all(map(_lacked_only_room, since)) else gone
+
+
+def _lacked_only_room(one: SnapshotInfo) -> bool:
+    return all(re.search(BUCKET_FULL, reason) for reason in [f.reason for f in one.failures] or [one.reason])
 
 
 def _failed_shards(one: SnapshotInfo) -> set[tuple[str, int]]:

@@ -6,6 +6,7 @@ import re
 
 from common.snapshot import failure
 from common.snapshot.failure import Failure
+from common.snapshot.s3_errors import FULL, FULL_REMEDY
 from es_operator.client.snapshots import PLUGIN_MISSING, REQUEST_REJECTED
 
 SNAPSHOT_FAILED, SNAPSHOT_PARTIAL = "SnapshotFailed", "SnapshotPartial"
@@ -22,6 +23,8 @@ _FROM_NODES = frozenset(
 )
 _BY_NODE = re.compile(r"_exception: |Exception\[|^Snapshot \S+ (lacks|ended as)")
 """Tells the errors of the nodes from those of the Job's own S3 client, which already have a remedy."""
+BUCKET_FULL = rf"(?i)^(?!.*(Status Code: (429|503)|Disk quota)).*({FULL.pattern}|Status Code: 507)"
+"""The nodes' S3 client may leave out the error code. A node's own full disk has no status code."""
 _REMEDIES = (
     (
         r"PKIX path|unable to find valid certification path|No subject alternative|No name matching",
@@ -68,11 +71,13 @@ _REMEDIES = (
         failure.ENCRYPTION_FAILED,
         "Check that the KMS key exists and is enabled, and allow the nodes kms:GenerateDataKey and kms:Decrypt on it.",
     ),
+    (BUCKET_FULL, failure.STORAGE_FULL, f"The bucket is full; {FULL_REMEDY}."),
     (r"NoSuchBucket|bucket does not exist", failure.BUCKET_MISSING, "Create the bucket."),
     (
         r"InvalidAccessKeyId|SignatureDoesNotMatch|Access ?Denied|Status Code: 403",
         failure.ACCESS_DENIED,
-        "Check the keys in the destination's Secret or the nodes' role, their permissions, and the bucket policy.",
+        "Check the keys in the destination's Secret or the nodes' role, their permissions, and the bucket policy. "
+        "Ceph also answers 403 when a quota is exceeded.",
     ),
     (
         r"UnknownHostException|unknown_host_exception",

@@ -16,7 +16,15 @@ from aetcd import rpc
 
 from common.control.condition import timestamp
 from common.snapshot import failure
-from common.snapshot.catalog import Catalog, claim_prefix, prune_and_list, read_manifest_at, verify_size, write_manifest
+from common.snapshot.catalog import (
+    Catalog,
+    claim_prefix,
+    prune_and_list,
+    prune_if_full,
+    read_manifest_at,
+    verify_size,
+    write_manifest,
+)
 from common.snapshot.entrypoint import (
     BaseSnapshotRequest,
     owner_from,
@@ -98,7 +106,13 @@ def take_snapshot(
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. Raises Failure, in which case no usable snapshot was added."""
     etcd, bucket = snapshot_client(request), Bucket(request.place)
-    manifest = store_snapshot(request, etcd, bucket, clock, timeout)
+
+    def make_room() -> tuple[int, list[Manifest], str]:
+        cluster_id = next((f"{member.cluster_id:x}" for member in etcd.candidates()), "")
+        return apply_retention(bucket, request, msgspec.structs.replace(request.owner, cluster_id=cluster_id), clock())
+
+    with prune_if_full(make_room):
+        manifest = store_snapshot(request, etcd, bucket, clock, timeout)
     deleted, newest, warning = apply_retention(bucket, request, manifest.owner, clock())
     result = SnapshotResult(
         bucket=bucket.name,
@@ -254,7 +268,7 @@ def _kv_hash(etcd: SnapshotClient, member: Candidate, revision: int) -> tuple[in
 def apply_retention(
     bucket: Bucket, request: SnapshotRequest, owner: Owner, now: float
 ) -> tuple[int, list[Manifest], str]:
-    """Prune and list the snapshots. The new snapshot is already stored, so a failure here is only a warning."""
+    """Prune and list the snapshots. A failure is only a warning."""
     series = listing_prefix(request.style, request.prefix)
     ours = partial(belongs_to_series, request.style, request.prefix)
     catalog = partial(Catalog, bucket, series, ours)

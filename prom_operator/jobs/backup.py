@@ -15,7 +15,7 @@ from pathlib import Path
 import msgspec
 
 from common.control.condition import timestamp
-from common.snapshot.catalog import Catalog, claim_prefix, prune_and_list, verify_size, write_manifest
+from common.snapshot.catalog import Catalog, claim_prefix, prune_and_list, prune_if_full, verify_size, write_manifest
 from common.snapshot.entrypoint import (
     BaseSnapshotRequest,
     owner_from,
@@ -66,6 +66,17 @@ def take_snapshot(
     """Take a snapshot and apply retention. On Failure, no complete snapshot was written."""
     remove_leftovers(request.data, request.run, clock() - request.longest)
     bucket = Bucket(request.place)
+    with prune_if_full(lambda: _apply_retention(bucket, request, clock())):
+        manifest = _store_snapshot(request, bucket, clock, timeout)
+    log.info("Snapshot uploaded", extra={"key": manifest.key, "bytes": manifest.size})
+    deleted, newest, warning = _apply_retention(bucket, request, clock())
+    done = SnapshotResult(
+        bucket=bucket.name, shard=request.shard, taken=summarize(manifest), deleted=deleted, warning=warning
+    )
+    return done, newest
+
+
+def _store_snapshot(request: SnapshotRequest, bucket: Bucket, clock: Callable[[], float], timeout: float) -> Manifest:
     claim_prefix(bucket, request.prefix, request.owner)  # first, so that a bad bucket costs Prometheus no snapshot
     _abort_stale_uploads(bucket, request.prefix, clock() - request.longest)
     server = PrometheusClient(request.url)
@@ -76,12 +87,7 @@ def take_snapshot(
     manifest = msgspec.structs.replace(manifest, version=version)
     verify_size(bucket, manifest.key, manifest.size)
     write_manifest(bucket, manifest)
-    log.info("Snapshot uploaded", extra={"key": manifest.key, "bytes": manifest.size})
-    deleted, newest, warning = _apply_retention(bucket, request, clock())
-    done = SnapshotResult(
-        bucket=bucket.name, shard=request.shard, taken=summarize(manifest), deleted=deleted, warning=warning
-    )
-    return done, newest
+    return manifest
 
 
 def _upload(
@@ -135,7 +141,7 @@ def _abort_stale_uploads(bucket: Bucket, prefix: str, before: float) -> None:
 
 
 def _apply_retention(bucket: Bucket, request: SnapshotRequest, now: float) -> tuple[int, list[Manifest], str]:
-    """Prune and list the snapshots. The new one is already stored, so a failure here is only a warning."""
+    """Prune and list the snapshots. A failure is only a warning."""
     count, max_age = (request.count, request.max_age) if request.schedule else (None, None)
     catalog = partial(Catalog, bucket, f"{request.prefix}/")
     return prune_and_list(catalog, request.owner, request.schedule, count, max_age, now)

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+import json
 import uuid
 from collections.abc import Iterator
 from typing import Any
+from urllib.request import Request, urlopen
 
 import pytest
+from botocore.auth import S3SigV4Auth
+from botocore.awsrequest import AWSRequest
+from botocore.credentials import Credentials
 
-from tests.support.minio import MinIO
-from tests.support.servers import S3
+from tests.support.minio import REGION, MinIO
+from tests.support.servers import ACCESS, S3, SECRET
 
 versitygw_only = pytest.mark.parametrize("s3", ["versitygw"], indirect=True)
 """For tests that control the server's process or files, or in which the server plays no part."""
@@ -34,6 +39,13 @@ class MinIOBucket:
     def delete_markers(self) -> list[str]:
         """Return the keys that have a delete marker."""
         return self.server.versions(self.bucket)[1]
+
+    def set_quota(self, size: int) -> None:
+        """Limit the bucket to this many bytes; 0 removes the limit."""
+        url = f"{self.url}/minio/admin/v3/set-bucket-quota?bucket={self.bucket}"
+        request = AWSRequest("PUT", url, data=json.dumps({"quota": size, "size": size, "quotatype": "hard"}).encode())
+        S3SigV4Auth(Credentials(ACCESS, SECRET), "s3", REGION).add_auth(request)
+        urlopen(Request(url, request.data, dict(request.headers), method="PUT"), timeout=30).close()
 
     def half_uploads(self) -> list[str]:
         """Return the keys of incomplete multipart uploads."""

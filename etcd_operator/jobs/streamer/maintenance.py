@@ -125,18 +125,18 @@ class Maintenance:
                 if failure.reason == PREFIX_TAKEN:
                     session.etcd.close(failure)
                 raise
+            if contents != self._pruned:  # first, because a merge needs room in the bucket
+                prune_stream_snapshots(
+                    store, Catalog(store.bucket, f"{store.prefix}/"), self._request, session.owner, now
+                )
+                prune_segments(store, now)
+                self._pruned = contents
             if merge:
                 self._next_merge = time.monotonic() + self._options.merge_interval
                 timeline = session.timeline.id
                 self._merged_until = {
                     timeline: merge_segments(store, timeline, self._merged_until.get(timeline, 0), now)
                 }
-            if contents != self._pruned:
-                prune_stream_snapshots(
-                    store, Catalog(store.bucket, f"{store.prefix}/"), self._request, session.owner, now
-                )
-                prune_segments(store, now)
-                self._pruned = contents
 
     @contextmanager
     def _reporting(self, activity: Activity) -> Iterator[None]:

@@ -230,3 +230,12 @@ def test_snapshot_and_restore_without_keys_in_a_locked_and_encrypted_bucket(
         into = tmp_path / "into"
         into.mkdir()
         assert programs.restore(into, key=first, **keyless) == {"key": first, "version": PROMETHEUS_VERSION, "exit": 0}
+
+
+@pytest.mark.parametrize("s3", ["minio"], indirect=True)
+def test_retention_runs_when_the_quota_is_exceeded(programs: Programs, s3: MinIOBucket) -> None:
+    newest = [programs.snapshot(owner_uid="u", schedule="s", label=label)["taken"][0] for label in "ab"][-1]
+    s3.set_quota(1)
+    assert programs.snapshot(owner_uid="u", schedule="s", max_age=0.001)["reason"] == "StorageFull"
+    assert [key for key in s3.files() if key.endswith(".tar")] == [newest]
+    assert programs.left() == []

@@ -36,6 +36,7 @@ class Elasticsearch:
         self.snapshots: dict[str, dict[str, Any]] = {}
         self.state = "SUCCESS"
         """The final state of the next snapshot."""
+        self.shard_failure = "primary shard is not allocated"
         self.busy = 0
         """The number of requests to reject because of a concurrent operation."""
         self.unregistered_concurrently = False
@@ -155,7 +156,7 @@ class Elasticsearch:
             "indices": sorted({"a", "b", *self.closed} - self.unsaved),
             "start_time_in_millis": int(self.clock * 1000), "metadata": body.get("metadata"),
             "shards": {"total": 4, "failed": 1, "successful": 3},
-            "failures": [{"index": "a", "shard_id": 0, "reason": "primary shard is not allocated"}],
+            "failures": [{"index": "a", "shard_id": 0, "reason": self.shard_failure}],
         }  # fmt: skip
         return 200, {"accepted": True}
 

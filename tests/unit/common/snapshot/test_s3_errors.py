@@ -1,4 +1,4 @@
-"""Error responses of AWS that neither MinIO nor versitygw sends."""
+"""Error responses of AWS and other servers that neither MinIO nor versitygw sends."""
 
 import pytest
 
@@ -20,6 +20,10 @@ def response(status, code, message=""):
         (response(403, "AccessDenied", NOT_AUTHORIZED.format("s3:PutObject", "kms")), "AccessDenied", "s3:PutObject"),
         (response(400, "ExpiredToken"), "AccessDenied", "renew the keys"),
         (response(403, "AccessDenied", "Denied because object protected by object lock."), "ObjectLocked", "hold"),
+        (response(403, "QuotaExceeded"), "StorageFull", "raise its quota"),  # Ceph, and versitygw with a disk quota
+        (response(403, "AccessDenied", "Forbidden: Bucket size quota is reached"), "StorageFull", "quota"),  # Garage
+        (response(403, "AccessDenied", "Cannot upload files, storage cap exceeded."), "StorageFull", "quota"),  # B2
+        (response(503, "SlowDown", "Request quota exceeded"), "StorageError", "SlowDown"),
     ],
 )
 def test_s3_errors(error, reason, remedy):

@@ -21,6 +21,9 @@ from tests.unit.es_operator.jobs.test_backup import _no_pauses, make_request, ta
         ("Access Denied because object protected by object lock. (Status Code: 403)", "ObjectLocked", "lock"),
         ("not authorized to perform: kms:GenerateDataKey (Status Code: 403)", "EncryptionFailed", "KMS key"),
         ("Access Denied (Service: Amazon S3; Status Code: 403)", "AccessDenied", "bucket policy"),
+        ("null (Service: Amazon S3; Status Code: 403; Error Code: QuotaExceeded)", "StorageFull", "quota"),
+        ("Bucket quota exceeded (Service: S3, Status Code: 400)", "StorageFull", "quota"),
+        ("No space left on device. (Service: S3, Status Code: 507)", "StorageFull", "quota"),
     ],
 )
 def test_an_error_of_a_node_gets_a_remedy(cause, reason, remedy):
@@ -43,3 +46,19 @@ async def test_a_snapshot_that_is_denied_midway_deletes_no_good_one():
     with pytest.raises(Failure):
         await take(es, make_request(count=1))
     assert good < set(es.snapshots)
+
+
+@pytest.mark.parametrize(("red_before", "good_kept"), [(False, 1), (True, 3)])
+async def test_a_full_bucket_lets_good_snapshots_expire_unless_an_index_was_lost_since(red_before, good_kept):
+    es = Elasticsearch("s3-a")
+    for _ in range(3):
+        await take(es, make_request())
+    good, es.state = list(es.snapshots), "PARTIAL"
+    if red_before:
+        with pytest.raises(Failure):
+            await take(es, make_request())
+    es.shard_failure = "IOException[Bucket quota exceeded (Service: S3, Status Code: 400)]"
+    with pytest.raises(Failure) as failed:
+        await take(es, make_request(count=1))
+    assert with_remedy(failed.value).reason == "StorageFull"
+    assert [name for name in es.snapshots if name in good] == good[-good_kept:]

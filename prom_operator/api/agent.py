@@ -39,7 +39,7 @@ KIND = Kind(
     ),
     preserve_unknown=True,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
-    revision=4,
+    revision=5,
     family="agent",
     accepted_spec="annotation",
     live_status=LIVE_STATUS,

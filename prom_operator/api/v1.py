@@ -210,7 +210,7 @@ class CommonSpec(_KeywordCommonSpec, frozen=True):
     image_pull_policy: str | None = None
     image_pull_secrets: EmbeddedList = field(default_factory=list)
     replicas: Annotated[int, doc("Number of replicas per shard.", defaulted=True), Meta(ge=0)] = 1
-    shards: Annotated[int, doc("Number of shards to split the targets across. Defaults to 1."), Meta(ge=0)] = 1
+    shards: Annotated[int, doc("Number of shards to split the targets across.", defaulted=True), Meta(ge=0)] = 1
     wal_compression: bool | None = None
     enable_remote_write_receiver: bool = False
     enable_otlp_receiver: bool | None = field(default=None, name="enableOTLPReceiver")
@@ -352,7 +352,7 @@ KIND = Kind(
     ),
     preserve_unknown=True,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
-    revision=5,
+    revision=6,
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

@@ -14,9 +14,13 @@ from tests.upgrade.baseline import CRDS, OPERATORS, read_lines
 
 # The operator keeps a server at the version that it runs. A stored default would pin new servers to 3.5, and a newer
 # one would upgrade a server whenever its manifest is applied again. Stored resources keep their value.
+# The API server replaces a null spec.shards with its default, which is also how the operator reads it.
 INTENDED = {
-    "prometheuses.monitoring.coreos.com": {"v1.spec.version: default v3.5.0 became nothing"},
-    "prometheusagents.monitoring.coreos.com": {"v1alpha1.spec.version: default v3.5.0 became nothing"},
+    f"{plural}.monitoring.coreos.com": {
+        f"{version}.spec.version: default v3.5.0 became nothing",
+        f"{version}.spec.shards: null is refused now",
+    }
+    for plural, version in (("prometheuses", "v1"), ("prometheusagents", "v1alpha1"))
 }
 DAYS_AND_WEEKS = ("maxAge", "validity", "autoCompactionRetention")
 

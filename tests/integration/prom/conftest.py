@@ -101,6 +101,10 @@ class Space:
         """Return a resource."""
         return self._custom.get_namespaced_custom_object(*self._path(kind), name)
 
+    def scale(self, kind: str, name: str) -> Any:
+        """Return the scale subresource."""
+        return self._custom.get_namespaced_custom_object_scale(*self._path(kind), name)
+
     def delete(self, kind: str, name: str) -> None:
         """Delete a resource."""
         self._custom.delete_namespaced_custom_object(*self._path(kind), name)

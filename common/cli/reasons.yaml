@@ -46,7 +46,7 @@
       supports it, or restore the previous size.
     PVCTerminating: A PVC is being deleted, and its data can be lost as soon as its pod stops. | Take a snapshot at
       once, then follow [Data safety](../data-safety.md).
-    NotObserved: The operator cannot observe the application, so its health is `Unknown`. | Read the message and the
+    NotObserved: The operator could not check this condition, so it is `Unknown`. | Read the message and the
       `Accepted` condition.
     AwaitingImport: The resource was imported, and the operator waits a limited time for its PVCs, Secrets and
       ConfigMaps to be imported too. | To continue without them, remove the annotation that the message names.

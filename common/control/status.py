@@ -5,22 +5,33 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from common.control import accepted_spec
+from common.control import accepted_spec, one_shot
 from common.control.condition import merge_conditions
 from common.control.operator import Operator
 from common.control.plan import Condition, Plan
-from common.control.readiness import READY, after_failed_step, with_readiness
+from common.control.readiness import READY, RECONCILING, STALLED, after_failed_step, with_readiness
 from common.resources.kind import CustomResource
 
 ACCEPTED = Condition("Accepted", "True", "Valid")
 HEALTH_CONDITIONS = frozenset({"Available", "Degraded", "Progressing", READY})
-"""Conditions that become Unknown when the cluster is not observed."""
+"""Conditions that become Unknown when the cluster is not observed, whoever wrote them."""
+NOT_OBSERVED = "NotObserved"
+_RECORDS = {
+    **dict.fromkeys(
+        ("Accepted", RECONCILING, STALLED, accepted_spec.CONDITION, "EarlierBackupsIgnored"),
+        ("True", "False", "Unknown"),
+    ),
+    "Succeeded": ("True", "False"),
+    "Configured": ("True",),
+    "Reconciled": ("True",),
+}
+"""The conditions, with their statuses, that record what has happened. Later reconciles depend on them."""
 
 
 def build_status(operator: Operator, resource: CustomResource, plan: Plan, now: float) -> dict[str, Any]:
     """Return the whole status of a resource after a reconcile, in the format of its API version.
 
-    A refused plan keeps the rest of the previous status, except for health that it did not observe.
+    A refused plan keeps the rest of the previous status, except for the findings that it did not check.
     """
     before: list[dict[str, Any]] = resource.status.get("conditions") or []
     generation = resource.metadata.generation
@@ -36,16 +47,26 @@ def build_status(operator: Operator, resource: CustomResource, plan: Plan, now: 
 
 
 def unobserved_status(resource: CustomResource, why: str, now: float) -> dict[str, Any]:
-    """Return the previous status with the health conditions set to Unknown and without the live fields."""
-    if resource.kind.accepted_spec is None or not resource.status:
+    """Return the previous status without the live fields, and with its findings set to Unknown: they may be over."""
+    kind = resource.kind
+    if not resource.status or not (kind.accepted_spec or kind.one_shot) or one_shot.is_final(kind, resource.status):
         return resource.status
     before: list[dict[str, Any]] = resource.status.get("conditions") or []
-    unknown = [
-        Condition(c["type"], "Unknown", "NotObserved", why) for c in before if c.get("type") in HEALTH_CONDITIONS
-    ]
+    unknown = [condition for c in before if (condition := _unobserved(c, why)) is not None]
     replaced = {c["type"]: c for c in merge_conditions(before, unknown, now, resource.metadata.generation)}
     status = {name: value for name, value in resource.status.items() if name not in resource.kind.live_status}
     return {**status, "conditions": [replaced.get(c.get("type"), c) for c in before]}
+
+
+def _unobserved(before: Mapping[str, Any], why: str) -> Condition | None:
+    """Return the condition as Unknown, or None to keep it. Those of the legacy operators have no observedGeneration."""
+    type_, status, reason = before.get("type", ""), before.get("status"), before.get("reason")
+    if type_ in HEALTH_CONDITIONS:
+        return Condition(type_, "Unknown", NOT_OBSERVED, why)
+    if "observedGeneration" not in before or reason == NOT_OBSERVED or status in _RECORDS.get(type_, ()):
+        return None
+    last = f"It was {status} ({reason}): {before.get('message', '')}".removesuffix(": ")
+    return Condition(type_, "Unknown", NOT_OBSERVED, f"{why} {last}")
 
 
 def with_previous_generation(resource: CustomResource, status: Mapping[str, Any]) -> dict[str, Any]:

@@ -4,7 +4,7 @@
     Reconciled: Whether the spec is applied to a Prometheus, PrometheusAgent, Alertmanager or ThanosRuler. It is
       `Unknown` while the operator waits.
     ConfigurationComplete: Whether every selected monitor, rule and AlertmanagerConfig is part of the configuration.
-    Configured: Whether an Alertmanager has the base configuration that its spec refers to.
+    Configured: Whether an Alertmanager runs with a base configuration that you supplied.
     ReloadSucceeded: Whether the last reload succeeded in every ready pod. See
       [Failed reloads](../prometheus/failure-modes.md#failed-reloads).
     SpecRecorded: Holds a digest of the last accepted spec, which is stored in the annotation
@@ -40,6 +40,10 @@
     ConfigurationUnmanaged: No monitor selector is set, so the operator generates no configuration. | Write the
       configuration Secret yourself, or set a selector.
     AsWritten: The Alertmanager uses the base configuration that you supplied.
+    PreviousKept: The Alertmanager is rejected or paused, and keeps the configuration that was last applied. | See the
+      `Reconciled` condition.
+    NotApplied: The Alertmanager is rejected or paused, so its first base configuration is not applied. | See the
+      `Reconciled` condition.
     NothingLeftOut: Every selected resource is part of the configuration.
     SomeLeftOut: Selected resources were skipped for different reasons. | See the message, and the events of those
       resources.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.control.plan import Plan
 from prom_operator.controllers.alertmanager.observation import Observation
-from prom_operator.controllers.alertmanager.rules.apply import apply
+from prom_operator.controllers.alertmanager.rules.apply import apply, with_unapplied_config
 from prom_operator.controllers.alertmanager.rules.validation import refuse_invalid
 from prom_operator.server.analyze import analyze_workload
 from prom_operator.server.names import ALERTMANAGER
@@ -13,6 +13,7 @@ from prom_operator.server.rules.status import workload_status
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one Alertmanager."""
-    return analyze_workload(
+    plan = analyze_workload(
         observed, refuse_invalid, apply, lambda item: workload_status(item, ALERTMANAGER.selector(item.name))
     )
+    return with_unapplied_config(observed, plan)

@@ -34,8 +34,7 @@ def refuse_missing_config(observed: Observation) -> None:
 
     prometheus-operator falls back to a configuration without receivers, which silently drops notifications.
     """
-    had = any((c.type, c.status) == (CONFIGURED, "True") for c in observed.reported)
-    if had and not _has_config(observed):
+    if _was_configured(observed) and not _has_config(observed):
         message = f"{_config_location(observed)} is missing; recreate it. The previous configuration stays in effect."
         raise Refused("SecretMissing", message)
 
@@ -46,6 +45,24 @@ def configured_condition(observed: Observation) -> Condition:
         return Condition(CONFIGURED, "True", "AsWritten", "The provided configuration is in use")
     message = f"{_config_location(observed)} not found; alerts are received, but no notifications are sent"
     return Condition(CONFIGURED, "False", "SecretMissing", message)
+
+
+def with_unapplied_config(observed: Observation, plan: Plan) -> Plan:
+    """Add the Configured condition to a refused or paused plan, which writes no configuration."""
+    if not (plan.refused or observed.spec.paused) or not any(c.type == CONFIGURED for c in observed.reported):
+        return plan
+    if _was_configured(observed):
+        message = "The configuration that was last applied stays in effect; see Reconciled"
+        condition = Condition(CONFIGURED, "True", "PreviousKept", message)
+    elif _has_config(observed) or observed.unread:
+        condition = Condition(CONFIGURED, "False", "NotApplied", "No base configuration is in use yet; see Reconciled")
+    else:
+        condition = configured_condition(observed)
+    return replace(plan, conditions=(*(c for c in plan.conditions if c.type != CONFIGURED), condition))
+
+
+def _was_configured(observed: Observation) -> bool:
+    return any((c.type, c.status) == (CONFIGURED, "True") for c in observed.reported)
 
 
 def _has_config(observed: Observation) -> bool:

@@ -29,6 +29,13 @@ crds:
   # Let the operators create and update their CRDs when they start. If false, install the CRDs first.
   install: true
 
+rbac:
+  # If false, grant the operators' ServiceAccounts their permissions yourself.
+  create: true
+
+# Labels of all of the chart's objects and pods, but not of the applications.
+commonLabels: {}
+
 etcd:
   enabled: true
   replicas: 1
@@ -59,7 +66,7 @@ prometheus:
   # Flags of the operator, by name and without dashes, such as {kubelet-service: kube-system/kubelet}.
   flags: {}
 
-# Placement of the operators' pods. The same keys under etcd, elasticsearch or prometheus replace these.
+# The same keys under etcd, elasticsearch or prometheus replace the values from here to containerSecurityContext.
 nodeSelector: {}
 # Leave a failed node before the default 300 s: clusters are not repaired while the operator is down.
 tolerations:
@@ -68,8 +75,26 @@ tolerations:
 affinity: {}
 topologySpreadConstraints: []
 priorityClassName: ""
-
+podDisruptionBudget:
+  # Lets a drain evict only one replica of an operator at a time.
+  enabled: false
+strategy: {}
+# Defaults to Kubernetes' 10.
+revisionHistoryLimit: null
+deploymentAnnotations: {}
 podAnnotations: {}
+podLabels: {}
+dnsConfig: {}
+hostAliases: []
+# debug, info, warning or error. Defaults to info.
+logLevel: ""
+# json or text. Defaults to json.
+logFormat: ""
+# Environment variables of the operators, such as [{name: TZ, value: UTC}].
+extraEnv: []
+# Merged over a read-only root file system, no privilege escalation and no capabilities.
+containerSecurityContext: {}
+
 # There is no runAsUser, so the UID is the image's or the one that the platform assigns.
 podSecurityContext:
   runAsNonRoot: true

@@ -5,6 +5,9 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 app.kubernetes.io/part-of: triad
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
+{{- with .Values.commonLabels }}
+{{ toYaml . }}
+{{- end }}
 {{- end }}
 
 {{/* The enabled operators, as YAML: the name of each Deployment by its key in the values. */}}
@@ -26,6 +29,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 
 {{/* A Role and its binding, or without a namespace a ClusterRole. Takes root, operator, name, namespace and rules. */}}
 {{- define "triad.grant" -}}
+{{- if dig "create" true (.root.Values.rbac | default dict) }}
 {{- $kind := empty .namespace | ternary "ClusterRole" "Role" }}
 {{- $labels := set (include "triad.labels" .root | fromYaml) "app.kubernetes.io/name" .operator }}
 {{- $metadata := merge (pick . "name" "namespace") (dict "labels" $labels) }}
@@ -49,6 +53,7 @@ subjects:
   - kind: ServiceAccount
     name: {{ .operator }}
     namespace: {{ .root.Release.Namespace | quote }}
+{{- end }}
 {{- end }}
 
 {{/* Labels of PodMonitors and PrometheusRules. Takes the root context. */}}

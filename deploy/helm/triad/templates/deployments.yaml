@@ -1,5 +1,10 @@
 {{- range $key, $operator := include "triad.operators" . | fromYaml }}
-{{- $values := index $.Values $key }}
+{{- /* A value under the operator's key replaces the shared one. */}}
+{{- $values := deepCopy $.Values }}
+{{- range $name, $value := index $.Values $key }}
+{{- $_ := set $values $name $value }}
+{{- end }}
+{{- $labels := set (include "triad.labels" $ | fromYaml) "app.kubernetes.io/name" $operator }}
 {{- $selector := dict "matchLabels" (dict "app.kubernetes.io/name" $operator) }}
 ---
 apiVersion: apps/v1
@@ -8,18 +13,27 @@ metadata:
   name: {{ $operator }}
   namespace: {{ $.Release.Namespace | quote }}
   labels:
-    app.kubernetes.io/name: {{ $operator }}
-    {{- include "triad.labels" $ | nindent 4 }}
+    {{- toYaml $labels | nindent 4 }}
+  {{- with $values.deploymentAnnotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
   replicas: {{ $values.replicas }}
+  {{- if not (kindIs "invalid" $values.revisionHistoryLimit) }}
+  revisionHistoryLimit: {{ int $values.revisionHistoryLimit }}
+  {{- end }}
+  {{- with $values.strategy }}
+  strategy:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
   selector:
     {{- toYaml $selector | nindent 4 }}
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: {{ $operator }}
-        {{- include "triad.labels" $ | nindent 8 }}
-      {{- with $.Values.podAnnotations }}
+        {{- mergeOverwrite (deepCopy $labels) ($values.podLabels | default dict) | toYaml | nindent 8 }}
+      {{- with $values.podAnnotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -33,12 +47,12 @@ spec:
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- range $field := list "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
-      {{- with index (hasKey $values $field | ternary $values $.Values) $field }}
+      {{- range $field := list "nodeSelector" "tolerations" "affinity" "priorityClassName" "dnsConfig" "hostAliases" }}
+      {{- with index $values $field }}
       {{- toYaml (dict $field .) | nindent 6 }}
       {{- end }}
       {{- end }}
-      {{- with (hasKey $values "topologySpreadConstraints" | ternary $values $.Values).topologySpreadConstraints }}
+      {{- with $values.topologySpreadConstraints }}
       topologySpreadConstraints:
         {{- range . }}
         {{- set (deepCopy .) "labelSelector" (.labelSelector | default $selector) | list | toYaml | nindent 8 }}
@@ -57,6 +71,12 @@ spec:
             - --all-namespaces
             {{- end }}
             - --leader-elect
+            {{- with $values.logLevel }}
+            - --log-level={{ . }}
+            {{- end }}
+            {{- with $values.logFormat }}
+            - --log-format={{ . }}
+            {{- end }}
           env:
             - name: POD_NAMESPACE
               valueFrom:
@@ -89,6 +109,9 @@ spec:
             - name: TRIAD_{{ $flag | upper | replace "-" "_" }}
               value: {{ kindIs "slice" $value | ternary (join "," $value) (kindIs "string" $value | ternary $value (toJson $value)) | quote }}
             {{- end }}
+            {{- with $values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
           ports:
             - name: metrics
               containerPort: 8080
@@ -113,9 +136,22 @@ spec:
           resources:
             {{- toYaml . | nindent 12 }}
           {{- end }}
+          {{- $security := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+            {{- mergeOverwrite $security ($values.containerSecurityContext | default dict) | toYaml | nindent 12 }}
+{{- if ($values.podDisruptionBudget).enabled }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $operator }}
+  namespace: {{ $.Release.Namespace | quote }}
+  labels:
+    {{- toYaml $labels | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    {{- toYaml $selector | nindent 4 }}
+{{- end }}
 {{- end }}

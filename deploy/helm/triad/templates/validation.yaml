@@ -36,6 +36,21 @@
 {{- end }}
 {{- end }}
 
+{{- range $prefix, $values := dict "" .Values "etcd." .Values.etcd "elasticsearch." .Values.elasticsearch "prometheus." .Values.prometheus }}
+{{- range $field := list "commonLabels" "podLabels" }}
+{{- range $name, $_ := index $values $field }}
+{{- if regexMatch "^(app.kubernetes.io/(name|instance|managed-by|part-of|version)|helm.sh/chart)$" $name }}
+{{- fail (printf "%s%s contains %s, which the chart sets itself. Remove it" $prefix $field $name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- range $values.extraEnv }}
+{{- if regexMatch "^(TRIAD_|POD_NAMESPACE$)" .name }}
+{{- fail (printf "%sextraEnv contains %s, which the chart derives from other values. Remove it, and see docs/helm.md" $prefix .name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- with .Values.prometheus.flags }}
 {{- $service := get . "kubelet-service" }}
 {{- if not (regexMatch (printf "^(%s/%s)?$" $label $label) $service) }}

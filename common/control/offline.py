@@ -51,6 +51,7 @@ def build_world(
     Documents that the operator does not watch are skipped, and the last of two with one name wins. Raises Refused.
     """
     world = World(operator.kinds, operator.watches, clock=time.time, offline=True)
+    world.reads_file_secrets = True
     try:
         world.registry = Registry.from_environment(os.environ)
         world.assigns_uids = bool(assigned_uids.configured_value(os.environ))

@@ -33,6 +33,8 @@ class World:
         self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of, compact=w.compact) for w in watches}
         self.offline = offline
         """True under `plan`, where the application cannot be queried."""
+        self.reads_file_secrets = False
+        """Whether an offline plan uses the values of the Secrets in the files, or placeholders."""
         self.secrets: SecretCache | None = None
         """Reads the Secrets that are needed to connect to the application; None when offline."""
         self.lookup: Lookup | None = None

@@ -19,6 +19,7 @@ from common.control.planner import compute_plan
 from common.control.status import build_status
 from common.kube.apply import Applier
 from common.kube.compare import with_applied_hash
+from common.kube.resource import SECRET
 from common.manifests.check import check_documents
 from common.manifests.document import Document, Finding
 
@@ -43,7 +44,7 @@ async def show_plan(
         if not sources:
             kinds = ", ".join(sorted({f"{k.resource.api_version} {k.resource.kind}" for k in operator.kinds}))
             raise Refused("NothingToPlan", f"The files contain no resource that {operator.name} serves: {kinds}")
-        plans = {key: await plan_for(operator, key, world) for key in sources}
+        plans = {key: await _printable_plan(operator, key, world) for key in sources}
     except Refused as refused:
         _warn(operator, findings, [refused.reason.message])
         print_error(operator, refused.reason.code, refused.reason.message)
@@ -90,6 +91,17 @@ async def plan_for(operator: Operator, key: Key, world: World) -> Plan:
     if why := operator.why_unmanaged(resource, world):
         return Plan(reasons=(Reason("NotManaged", why),))
     return await compute_plan(operator, key, resource, world)
+
+
+async def _printable_plan(operator: Operator, key: Key, world: World) -> Plan:
+    """Return the verdict on the files, with steps that have placeholders instead of the values of their Secrets."""
+    checked = await plan_for(operator, key, world)
+    if not checked.steps or not world.stores.get(SECRET):
+        return checked
+    world.reads_file_secrets = False
+    hidden = await plan_for(operator, key, world)
+    world.reads_file_secrets = True
+    return msgspec.structs.replace(checked, steps=hidden.steps if hidden.rejects_spec == checked.rejects_spec else ())
 
 
 def describe_plans(operator: Operator, plans: Mapping[Key, Plan], world: World) -> dict[str, Any]:

@@ -14,7 +14,7 @@ ReferenceKind = Literal["Secret", "ConfigMap"]
 Value = str | None
 """None means that the object or the key does not exist."""
 NOT_READ = "(read from its Secret when this is applied)"
-"""Placeholder for every value during `plan`, which reads no Secrets."""
+"""Placeholder for a value that `plan` does not have, or must not print."""
 
 
 class Reference(NamedTuple):

@@ -105,6 +105,7 @@ RELEASE = (
         "CONTROLLER_GATES=MaxUnavailableStatefulSet=true .venv/bin/python -m pytest tests/integration/prom_rollouts",
         ("tests/integration/prom_rollouts",),
     ),
+    Stage("stack-install", ".venv/bin/python -m pytest tests/integration/stack", ("tests/integration/stack",)),
     _e2e("cli-installed", "cli", "installed"),
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus"),
     _e2e("cli-commands", "cli", "backups connect doctor ready status"),

@@ -1,4 +1,4 @@
-# Values for triad's chart that replace the operator of kube-prometheus-stack. See docs/prometheus/migration.md.
+# Values for triad's chart as the operator of kube-prometheus-stack. See docs/prometheus/kube-prometheus-stack.md.
 # The names are those of a release `kube-prometheus-stack` in the namespace `monitoring`. Adjust them to yours.
 etcd:
   enabled: false

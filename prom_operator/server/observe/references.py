@@ -7,13 +7,14 @@ import binascii
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from msgspec import field
+from msgspec import Raw, field
 
 from common.control.key import Key
-from common.kube.objects import Object
+from common.kube.objects import Object, RawObject
 from common.kube.store import parse_resource_version
+from common.workload.manifests import decode_or
 from prom_operator.config.errors import ResourceRef
-from prom_operator.config.references import Reference, ReferenceKind, Value
+from prom_operator.config.references import NOT_READ, Reference, ReferenceKind, Value
 from prom_operator.server.observation.bindings import BindingState
 
 
@@ -103,6 +104,15 @@ class ReferenceCache:
     def _forget(self, object_id: ObjectId) -> None:
         for reference in [r for r in self._values if (r.source, r.namespace, r.name) == object_id]:
             del self._values[reference]
+
+
+def value_in_file(reference: Reference, found: Object | None) -> Value:
+    """Return the value from a Secret in the files of `plan`, or the placeholder if they do not have its data."""
+    if reference.source != "Secret" or not isinstance(found, RawObject) or not isinstance(found.data, Raw):
+        return NOT_READ
+    given = decode_or(bytes(found.data), dict[str, object]())
+    data = {key: text for key, text in given.items() if isinstance(text, str)}
+    return _decode_value(reference.source, data, reference.key) if data else NOT_READ
 
 
 def _decode_value(source: ReferenceKind, data: Mapping[str, str], key: str) -> Value:

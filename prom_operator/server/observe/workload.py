@@ -26,7 +26,7 @@ from common.workload.pvc_expansion import can_expand_to
 from prom_operator.config.references import NOT_READ, Reference, Value, reloader_variables
 from prom_operator.server import names
 from prom_operator.server.observation import workload
-from prom_operator.server.observe.references import ReferenceCache
+from prom_operator.server.observe.references import ReferenceCache, value_in_file
 from prom_operator.server.observe.views import find_referenced
 
 Observed = TypeVar("Observed", bound=workload.Workload)
@@ -121,6 +121,8 @@ def resolve_references(
     cache.track(key, desired, keep_previous=keep_previous)
     if len(cache) > sum(map(len, world.custom.values())):
         cache.retain(Key(k, c.metadata.namespace, c.metadata.name) for k, s in world.custom.items() for c in s.all())
+    if world.reads_file_secrets:
+        return {r: value_in_file(r, find_referenced(r.source, r.namespace, r.name, world)) for r in desired}, ()
     if world.offline:
         return dict.fromkeys(desired, NOT_READ), ()
     known: dict[Reference, Value] = {}

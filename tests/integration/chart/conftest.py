@@ -21,6 +21,7 @@ class Release:
     def __init__(self, kubeconfig, folder, cleanup):
         self.cluster = cleanup.enter_context(closing(Cluster(kubeconfig)))
         self._folder, self._cleanup = folder, cleanup
+        self._processes = []
         self._kubeconfig = f"--kubeconfig={kubeconfig}"
         self.namespace = self.create_namespace()
         cleanup.callback(self.uninstall)
@@ -70,7 +71,13 @@ class Release:
             process = subprocess.Popen(command, cwd=ROOT, env=os.environ | environment, stdout=log, stderr=log)
         self._cleanup.enter_context(process)
         self._cleanup.callback(process.kill)
+        self._processes.append(process)
         return port
+
+    def stop(self):
+        for process in self._processes:
+            process.terminate()
+            process.wait()
 
     def logs(self):
         return "".join(path.read_text() for path in self._folder.glob("*.log"))

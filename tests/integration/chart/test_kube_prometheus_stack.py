@@ -70,10 +70,7 @@ class Stack:
         self.system, self.team = release.create_namespace(), release.create_namespace()
         flags = {"kubelet-service": f"{self.system}/kubelet", "kubelet-selector": nodes.selector}
         flags |= {"kubelet-endpointslice": True, "kubelet-sync-period": "1s"}
-        # Unlike a real cluster with the stack, this one may lack the CRD of the PodMonitor.
-        without_monitor = {"prometheusOperatorAlerts": {"job": ""}}
-        values = {"prometheus": {"flags": flags}, "watchNamespaces": [self.team], "monitoring": without_monitor}
-        release.install(f"--values={VALUES}", **values)
+        release.install(f"--values={VALUES}", prometheus={"flags": flags}, watchNamespaces=[self.team])
 
     def alerts(self, *ports):
         (endpoint,) = by_name(shipped(), "PodMonitor")["prom-operator"]["spec"]["podMetricsEndpoints"]

@@ -60,3 +60,10 @@ subjects:
 {{- define "triad.monitoringLabels" -}}
 {{ merge (dict) (.Values.monitoring.labels | default dict) (include "triad.labels" . | fromYaml) | toYaml }}
 {{- end }}
+
+{{/* Not empty if the cluster is known to lack the CRD. A plain `helm template` knows no kinds, not even Deployment. */}}
+{{- define "triad.lacksPodMonitors" -}}
+{{- with .Capabilities.APIVersions }}
+{{- if and (.Has "apps/v1/Deployment") (not (.Has "monitoring.coreos.com/v1/PodMonitor")) }}true{{ end }}
+{{- end }}
+{{- end }}

@@ -1,8 +1,7 @@
 {{- $enabled := and .Values.monitoring.podMonitors.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PodMonitor") }}
 {{- range $key, $operator := include "triad.operators" . | fromYaml }}
-{{- /* Whoever has prometheus-operator's alerts also has its CRDs. */}}
 {{- $alerts := eq $key "prometheus" | ternary $.Values.monitoring.prometheusOperatorAlerts dict | default dict }}
-{{- if or $enabled $alerts.job }}
+{{- if or $enabled (and $alerts.job (not (include "triad.lacksPodMonitors" $))) }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

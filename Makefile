@@ -178,6 +178,11 @@ endef
 smoke: venv ## Test the default demo on a new local cluster
 	@$(call on_fresh_cluster,none,tests/smoke)
 
+.PHONY: production-test
+production-test: export PROFILE = production
+production-test: venv ## Test the production profile and the default demo in it, on a new local cluster (KUBERNETES)
+	@$(call on_fresh_cluster,none,tests/production tests/smoke)
+
 .PHONY: install-test
 install-test: venv ## Follow docs/installation.md on a new local cluster, with a registry
 	@$(call on_fresh_cluster,versitygw,tests/installation)
@@ -205,7 +210,7 @@ release-check: venv ## Run all tests that CI skips; SLICE="name ..." selects sli
 	@$(BIN)/python -m tests.stages release $(SLICE)
 
 .PHONY: e2e
-e2e: venv ## Run the end-to-end tests with the real applications; SHORT=1 skips the long ones
+e2e: venv ## Run the end-to-end tests in the production profile, or with PROFILE=plain; SHORT=1 skips the long ones
 	@$(call pytest_runs,$(if $(filter promises,$(E2E)),run $(SUITE_TESTS);) $(if $(filter together,$(E2E)),run $(or $(TESTS),tests/e2e) -m "not alone" -n $(E2E_WORKERS) --dist worksteal;) $(if $(filter alone,$(E2E)),run $(or $(TESTS),tests/e2e) -m alone --ignore=$(SUITE_TESTS);) true)
 
 .PHONY: chaos

@@ -1,4 +1,4 @@
-"""Cluster add-ons: DNS, StorageClasses, and an S3 server if its image is selected."""
+"""Cluster add-ons: DNS, StorageClasses, the NetworkPolicy enforcer, and an S3 server if its image is selected."""
 
 from __future__ import annotations
 
@@ -15,7 +15,8 @@ from .shell import Trouble, run
 FOLDER = SOURCE / "manifests"
 ALWAYS = ("coredns", "storage")
 BY_IMAGE = {programs.S3: "s3"}
-NEEDED = {programs.PAUSE, programs.BUSYBOX, programs.COREDNS, *BY_IMAGE}  # images of the add-on pods
+# The images of the add-on pods.
+NEEDED = {programs.PAUSE, programs.BUSYBOX, programs.COREDNS, programs.NETWORK_POLICIES, *BY_IMAGE}
 TIMEOUT = "240s"
 
 
@@ -24,6 +25,8 @@ def manifest(instance: Instance, images: Collection[str]) -> str:
     names = [*ALWAYS, *(name for image, name in BY_IMAGE.items() if image in images)]
     if instance.multi_node:
         names.append("network-storage")
+    if instance.production:
+        names.append("network-policies")
     texts = [(FOLDER / f"{name}.yaml").read_text() for name in names]
     text = "---\n".join(texts)
     if instance.multi_node:

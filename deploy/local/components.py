@@ -80,15 +80,15 @@ def _etcd(instance: Instance) -> list[str | Path]:
     ]
 
 
-def _admission_flags() -> list[str]:
-    """ADMISSION=strict checks owner references as OpenShift does, and lets tests install mutating policies."""
-    if os.environ.get("ADMISSION") != "strict":
-        return ["--enable-admission-plugins=NodeRestriction"]
-    return [
-        "--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement",
+def _admission_flags(instance: Instance) -> list[str]:
+    """The production profile checks owner references as OpenShift does. ADMISSION=strict adds mutating policies."""
+    strict = os.environ.get("ADMISSION") == "strict"
+    owners = ",OwnerReferencesPermissionEnforcement" if strict or instance.production else ""
+    policies = [
         "--feature-gates=MutatingAdmissionPolicy=true",
         "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
     ]
+    return [f"--enable-admission-plugins=NodeRestriction{owners}", *(policies if strict else [])]
 
 
 def _apiserver(instance: Instance) -> list[str | Path]:
@@ -114,7 +114,7 @@ def _apiserver(instance: Instance) -> list[str | Path]:
         f"--service-account-key-file={folder}/service-account.key",
         f"--service-account-signing-key-file={folder}/service-account.key",
         "--authorization-mode=Node,RBAC",
-        *_admission_flags(),
+        *_admission_flags(instance),
         f"--service-cluster-ip-range={instance.services}",
         "--allow-privileged=true",
         # Benchmarks create a thousand clusters at once and must not be throttled by these limits.

@@ -8,8 +8,10 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
+from .images.mirror import MIRROR, mirrored
 from .images.oci import Image, write_archive
 from .images.programs import PAUSE
 from .processes import log_tail, running, start
@@ -38,10 +40,12 @@ def start_containerd(host: Host) -> None:
 def import_images(host: Host, images: Iterable[Image]) -> list[str]:
     """Import the images that are missing or outdated, and return their references."""
     present = _present(host)
+    if host.cluster.production:
+        images = [replace(one, references=(*one.references, *map(mirrored, one.references))) for one in images]
     missing = [image for image in images if any(present.get(name) != image.digest for name in image.references)]
     if missing:
         _import(host, missing)
-    names = [name for image in missing for name in image.references]
+    names = [name for image in missing for name in image.references if not name.startswith(MIRROR)]
     for name in names:
         say(f"image {name}" if isinstance(host, Instance) else f"{host.name}: image {name}")
     return names

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import os
 import subprocess
+import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from . import cgroups
-from .settings import Host
+from .settings import TREE, Host, Instance
 from .shell import Trouble
 
 # The shell joins the cgroup before exec, so that no child process escapes it. It also raises the open file limit, which
@@ -47,6 +48,13 @@ def start(
         )
     _pid_file(host, name).parent.mkdir(exist_ok=True)
     _pid_file(host, name).write_text(f"{child.pid} {_start_time(child.pid)}\n")
+
+
+def start_module(instance: Instance, name: str, *, inside: bool) -> None:
+    """Start a module of this package as a component."""
+    command = [sys.executable, "-m", f"deploy.local.{name}", instance.name]
+    environment = {"PYTHONPATH": str(TREE), "PYTHONDONTWRITEBYTECODE": "1", "TRIAD_STATE": str(instance.folder.parent)}
+    start(instance, name, command, inside=inside, env=environment)
 
 
 def _environment() -> dict[str, str]:

@@ -3,18 +3,31 @@
 from __future__ import annotations
 
 import os
-import sys
 import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from . import addons, cgroups, components, containerd, debian, disks, machine, network, node, pki, settings, workers
+from . import (
+    addons,
+    cgroups,
+    components,
+    containerd,
+    debian,
+    disks,
+    machine,
+    network,
+    node,
+    pki,
+    production,
+    settings,
+    workers,
+)
 from .builds import BUILDS, STORE, build_all, kubernetes_build
 from .down import remove
 from .images import catalogue
 from .images.oci import Image
-from .processes import running, start
+from .processes import running, start_module
 from .progress import duration, say
 from .settings import Instance
 from .shell import Trouble
@@ -46,17 +59,18 @@ def up(parts: Sequence[str], nodes: int | None = None) -> Path:
         raise Trouble(f"NODES={nodes} cannot be combined with PARTS=control-plane; unset one of them")
     name = settings.instance_name()
     profile, release = settings.chosen(name)
-    production = profile == "production"
-    if production and nodes not in (None, 1):
+    restricted = profile == "production"
+    if restricted and nodes not in (None, 1):
         raise Trouble(f"NODES={nodes} cannot be combined with PROFILE=production; unset one of them")
     machine.check_supported(node="node" in parts)
     started = time.monotonic()
-    recipes = catalogue.named([*catalogue.NODE, *catalogue.chosen()]) if "node" in parts else []
+    required = [*catalogue.NODE, *(["kube-network-policies"] if restricted else [])]
+    recipes = catalogue.named([*required, *catalogue.chosen()]) if "node" in parts else []
     builds = [kubernetes_build(release), BUILDS[STORE], *catalogue.builds(recipes)]
     machine.check_disk(building=not all(build.built() for build in builds))
     build_all(dict.fromkeys(builds))
     if recipes:
-        debian.install(debian.NODE_PACKAGES | (disks.PACKAGES if production else {}))
+        debian.install(debian.NODE_PACKAGES | (disks.PACKAGES if restricted else {}))
     images = catalogue.make(recipes)
     with settings.locked(name):
         instance = _prepare(name, nodes, profile, release)
@@ -66,6 +80,8 @@ def up(parts: Sequence[str], nodes: int | None = None) -> Path:
                 workers.start_all(instance, nodes or 0, images)
         else:
             components.start_control_plane(instance)
+        if restricted:
+            production.start(instance)
     say(f"cluster {name}: ready in {duration(time.monotonic() - started)} ({instance.server})")
     return instance.kubeconfig
 
@@ -121,9 +137,9 @@ def _start_all(instance: Instance, images: Sequence[Image]) -> None:
         components.start_control_plane(instance)
         own_imported.result()
         node.start_node(instance)
-        provisioner = [sys.executable, "-m", "deploy.local.volumes", instance.name]
-        environment = {"PYTHONPATH": str(settings.TREE), "PYTHONDONTWRITEBYTECODE": "1"}
-        start(instance, "volumes", provisioner, inside=False, env=environment)
+        start_module(instance, "volumes", inside=False)
+        if instance.production:
+            production.queue_connections(instance)
         addons.apply(instance, names)
         node.wait_until_node_is_ready(instance)
         addons.wait(instance)

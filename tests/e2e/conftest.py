@@ -1,7 +1,7 @@
 """Fixtures for a cluster with the three operators, and a separate namespace for each test.
 
-The cluster is that of KUBECONFIG, or the local one (`make cluster`). A failed setup fails the test and never skips it.
-Diagnostics of failed tests are written to .out/.
+The cluster is that of KUBECONFIG, or the local one, which is started in the production profile unless PROFILE=plain is
+set. A failed setup fails the test and never skips it. Diagnostics of failed tests are written to .out/.
 
 With OPERATORS=outside nothing is installed. The etcd tests then run their operator from the working tree, one process
 per namespace (see tests/support/operator_process.py).
@@ -24,6 +24,7 @@ from deploy.install.kubeconfig import kubeconfig as find_kubeconfig
 from deploy.install.operators import Installation
 from deploy.install.operators import operators as all_operators
 from deploy.install.waiting import State, eventually
+from deploy.local import settings
 from tests.e2e.bucket import Bucket
 from tests.e2e.dump import dump
 from tests.support import operator_process
@@ -52,9 +53,18 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         items[:] = [item for item in items if item not in long]
 
 
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    """Say what the tests ran on, because a cluster that was already running keeps its profile."""
+    given = settings.given_kubeconfig()
+    if instance := settings.instance_of(given) if given else settings.find(settings.instance_name()):
+        terminalreporter.line(f"Cluster {instance.name}: Kubernetes {instance.kubernetes}, {instance.profile} profile")
+
+
 @pytest.fixture(scope="session")
 def kubeconfig() -> str:
     """The path of the kubeconfig, also exported as KUBECONFIG for subprocesses."""
+    if settings.find(settings.instance_name()) is None:
+        os.environ.setdefault("PROFILE", "production")
     path = find_kubeconfig()
     os.environ["KUBECONFIG"] = path
     return path

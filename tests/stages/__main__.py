@@ -19,7 +19,7 @@ CLUSTERS = (CLUSTER, "triad-it", "triad-parity", "triad-fresh")
 """The others are those that the Makefile starts."""
 IGNORED_VARIABLES = {
     *("MAKEFLAGS", "MAKELEVEL", "ARGS", "PYTEST_ADDOPTS", "SHORT", "E2E", "TESTS"),
-    *("KUBECONFIG", "PARTS", "IMAGE", "IMAGES", "TRIAD_IMAGE", "OPERATORS"),
+    *("KUBECONFIG", "PROFILE", "KUBERNETES", "PARTS", "IMAGE", "IMAGES", "TRIAD_IMAGE", "OPERATORS"),
     *("SEED", "STEPS", "DURATION", "FUZZ", "ANY_FIELD", "FAULT_SEED", "FAULT_SEEDS", "FAULT_ALONE"),
 }
 """They change which tests run, or against what."""

@@ -1,4 +1,4 @@
-"""Which tests run where. Every test file belongs to exactly one CI stage or release slice."""
+"""Which tests run where. Every test file belongs to one CI stage or release slice; only the demo is repeated."""
 
 from deploy.local.builds import (
     NEWEST_ALERTMANAGER,
@@ -14,6 +14,7 @@ NEWEST_BUILDS = (f"prometheus-{NEWEST_PROMETHEUS}", f"alertmanager-{NEWEST_ALERT
 OLDER_RELOADER = f"config-reloader-{OLDER_PROMETHEUS_OPERATOR}"
 RELEASED_BUILDS = ("prometheus-3.5.0", f"alertmanager-{OLDER_ALERTMANAGER}", OLDER_RELOADER)
 """The default versions of the release 41a4e2e."""
+ENFORCER = "kube-network-policies"
 UPSTREAM_BUILDS = ("prometheus-operator", f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}")
 
 
@@ -23,7 +24,12 @@ def _files(folder: str, subjects: str) -> tuple[str, ...]:
 
 def _e2e(name: str, folder: str, subjects: str, builds: tuple[str, ...] = ()) -> Stage:
     files = _files(f"e2e/{folder}", subjects)
-    return Stage(name, f"make e2e TESTS='{' '.join(files)}'", files, builds=builds)
+    return Stage(name, f"make e2e TESTS='{' '.join(files)}'", files, builds=(ENFORCER, *builds))
+
+
+def _production(release: str) -> Stage:
+    command, tests = f"make production-test KUBERNETES={release}", ("tests/production", "tests/smoke")
+    return Stage(f"production-{release}", command, tests, builds=(ENFORCER, f"kubernetes-{release}"))
 
 
 def _nodes(name: str, subjects: str) -> Stage:
@@ -72,7 +78,9 @@ RELEASE = (
     Stage("upgrade", "make upgrade-test", ("tests/upgrade",), builds=RELEASED_BUILDS),
     Stage("handover", "make handover-test", ("tests/handover",), builds=(*UPSTREAM_BUILDS, OLDER_RELOADER)),
     Stage("openshift", "make openshift-test", ("tests/openshift",)),
-    Stage("promises", "make e2e E2E=promises", _files("e2e", "all_three")),
+    _production("1.30"),
+    _production("1.37"),
+    Stage("promises", "make e2e E2E=promises", _files("e2e", "all_three"), builds=(ENFORCER,)),
     _e2e("etcd-clusters", "etcd", "etcd coreos_cases remediation maintenance forward"),
     _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),
     _e2e("etcd-point-in-time", "etcd", "continuous point_in_time api_server"),

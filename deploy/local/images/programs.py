@@ -27,6 +27,7 @@ PAUSE = "registry.k8s.io/pause:3.10"
 BUSYBOX = "docker.io/library/busybox:1.36"
 COREDNS = "localhost/coredns:local"  # no version: the prebuilt program and the source build differ
 S3 = "ghcr.io/versity/versitygw:v1.8.0"
+NETWORK_POLICIES = "localhost/kube-network-policies:v0.8.0"
 CERT_MANAGER = f"localhost/cert-manager:v{CERT_MANAGER_VERSION}"  # upstream has one image for each program
 DEBIAN_PROMETHEUS = "2.53.3"
 NOBODY = "65534"
@@ -56,6 +57,12 @@ def coredns() -> Image:
     """Build the cluster DNS image."""
     layers = (static_layer(), _programs(BUILDS["coredns"], {"coredns": "coredns"}))
     return Image((COREDNS,), layers, entrypoint=("/coredns",), ports=("53/udp",))
+
+
+def network_policies() -> Image:
+    """Build the image that enforces NetworkPolicies."""
+    layer = _programs(BUILDS["kube-network-policies"], {"enforcer": "cmd"})
+    return Image((NETWORK_POLICIES,), (layer,), entrypoint=("/enforcer",))
 
 
 def etcd(version: str) -> Callable[[], Image]:
@@ -197,6 +204,7 @@ RELOADERS = {
 ETCD_VERSIONS = ("3.5.21", "3.5.35", "3.6.8", "3.6.16", "3.7.3")
 
 RECIPES = (
+    Recipe("kube-network-policies", network_policies, (BUILDS["kube-network-policies"],)),
     Recipe("pause", pause, (BUILDS["pause"],)),
     Recipe("busybox", busybox),
     Recipe("coredns", coredns, (BUILDS["coredns"],)),

@@ -22,6 +22,7 @@ from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
 from deploy.local.builds import BUILDS
 from deploy.local.images.programs import CERT_MANAGER
+from deploy.local.production import UNRESTRICTED
 
 API = "cert-manager.io/v1"
 NAME = "cert-manager"
@@ -131,7 +132,7 @@ def _manifests() -> Iterator[dict[str, Any]]:
         "containers": [container],
         "volumes": [{"name": "tls", "secret": {"secretName": NAME}}],
     }
-    yield manifest("v1", "Namespace", NAME)
+    yield {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAME, "labels": {UNRESTRICTED: "true"}}}
     yield manifest("v1", "ServiceAccount", NAME)
     yield manifest(
         "rbac.authorization.k8s.io/v1",

@@ -4,6 +4,7 @@ import base64
 import secrets
 
 from deploy.install.waiting import State, eventually
+from tests.e2e.restricted import CONTAINER
 from tests.support.cli import RBAC
 from tests.support.cli.reports import Unpacked, results
 
@@ -103,6 +104,7 @@ def test_report_removes_the_secrets_that_a_crashing_container_prints(triad, clus
         "image": operator["spec"]["template"]["spec"]["containers"][0]["image"],
         "command": ["python3", "-c", script],
         "terminationMessagePolicy": "FallbackToLogsOnError",
+        "securityContext": CONTAINER,
         "volumeMounts": [{"name": "server-tls", "mountPath": "/tls"}],
         "env": [
             {"name": "STORED", "valueFrom": {"secretKeyRef": {"name": "app", "key": "value"}}},

@@ -16,6 +16,7 @@ from common.certificates.spec import KeyPair
 from deploy.install.cluster import Cluster, pod_is_ready, why_not_ready
 from deploy.install.waiting import State, eventually
 from deploy.local.images.programs import BUSYBOX
+from tests.e2e.restricted import restricted
 from tests.support.certificates import CLIENT, SERVER, certificate
 
 Manifest = dict[str, Any]
@@ -159,7 +160,7 @@ def bitnami_source(
             "serviceName": f"{name}-headless",
             "podManagementPolicy": "Parallel",
             "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": pod},
+            "template": {"metadata": {"labels": labels}, "spec": restricted(pod)},
             "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
         },
     }
@@ -221,7 +222,7 @@ def coreos_source(name: str, namespace: str, version: str, *, ca: KeyPair | None
             "volumes": [{"name": "etcd-data", "emptyDir": {}}, *_secret_volumes(mounted)],
         }
         metadata = {"name": member, "labels": {**labels, "etcd_node": member}}
-        return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
+        return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": restricted(spec)}
 
     services = [_service(f"{name}-client", labels), _service(name, labels, headless=True)]
     return Source(

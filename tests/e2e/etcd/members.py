@@ -11,6 +11,7 @@ from aetcd import rpc
 from deploy.install.waiting import State, eventually
 from etcd_operator.client.cluster import EtcdError, MemberStatus, Session, UnhealthyClusterError, session
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
+from tests.e2e.restricted import restricted
 from tests.support.clients.connection import Attempt, Dial
 from tests.support.clients.connection import Session as Connection
 
@@ -126,7 +127,9 @@ def _run_beside(etcd: Etcd, pod: str, script: str) -> None:
         "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": f"data-{pod}"}}],
         "containers": [container],
     }
-    etcd.cluster.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec}, etcd.namespace)
+    etcd.cluster.apply(
+        {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": restricted(spec)}, etcd.namespace
+    )
 
     def ended() -> State:
         found = etcd.cluster.get("v1", "Pod", etcd.namespace, name) or {}

@@ -14,6 +14,7 @@ import pytest
 import yaml
 
 from deploy.install.waiting import State, eventually
+from deploy.local.images.mirror import MIRROR
 from tests.e2e.etcd.conftest import Etcd, LocalOperator
 from tests.e2e.installed import Installed
 
@@ -76,7 +77,7 @@ def test_upgrade(etcd_v1beta2: Etcd) -> None:
     with etcd.clients():
         etcd.edit(version=NEW)
         etcd.settle(3, lambda: etcd.read()["status"]["currentVersion"] == NEW)
-    images = {p["spec"]["containers"][0]["image"] for p in etcd.pods().values()}
+    images = {p["spec"]["containers"][0]["image"].removeprefix(MIRROR) for p in etcd.pods().values()}
     assert images == {f"quay.io/coreos/etcd:v{NEW}"}
 
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from tests.e2e.restricted import restricted
+
 
 def unmanaged_manifests(name: str, version: str, storage: str) -> list[dict[str, Any]]:
     """Return the manifests, with the operator's probes and security settings. The StatefulSet comes last."""
@@ -54,10 +56,7 @@ def unmanaged_manifests(name: str, version: str, storage: str) -> list[dict[str,
             "selector": {"matchLabels": labels},
             "template": {
                 "metadata": {"labels": labels},
-                "spec": {
-                    "securityContext": {"runAsNonRoot": True, "runAsUser": 65532, "fsGroup": 65532},
-                    "containers": [container],
-                },
+                "spec": restricted({"securityContext": {"fsGroup": 65532}, "containers": [container]}),
             },
             "volumeClaimTemplates": [claim],
         },

@@ -42,7 +42,8 @@ pytestmark = [pytest.mark.long, pytest.mark.alone]
 @pytest.fixture(scope="module")
 def stack(cluster: Cluster, operators: tuple[Installation, ...], kubeconfig: str) -> Iterator[Server]:
     make_images(kubeconfig, "node-exporter", "kube-state-metrics")
-    cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+    labels = {"pod-security.kubernetes.io/enforce": "privileged"}  # for node-exporter
+    cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE, "labels": labels}})
     manifests = [manifest for file in FILES for manifest in manifests_of(file)]
     for manifest in manifests:
         assert contains(cluster.apply(manifest), manifest), f"fields of {manifest['metadata']['name']} were pruned"

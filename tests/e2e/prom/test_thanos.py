@@ -15,6 +15,7 @@ from tests.e2e.bucket import Bucket
 from tests.e2e.prom.conftest import READY_WITHIN, Server
 from tests.e2e.prom.test_alertmanager import Alertmanager
 from tests.e2e.prom.test_prom import ITSELF, STORAGE
+from tests.e2e.restricted import restricted
 
 PORT = 10902
 UPLOADED_WITHIN = (
@@ -39,13 +40,12 @@ class Querier:
         self.namespace = namespace
         labels = {"app": "query"}
         sidecars = f"--endpoint=dnssrv+_grpc._tcp.prometheus-operated.{namespace}.svc"
-        own = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
         container = {
-            "name": "query", "image": f"quay.io/thanos/thanos:{DEFAULT_VERSION}", "securityContext": own,
+            "name": "query", "image": f"quay.io/thanos/thanos:{DEFAULT_VERSION}",
             "args": ["query", sidecars, "--query.replica-label=prometheus_replica", "--store.sd-dns-interval=5s"],
             "readinessProbe": {"httpGet": {"path": "/-/ready", "port": PORT}, "periodSeconds": 1},
         }  # fmt: skip
-        pod = {"containers": [container], "terminationGracePeriodSeconds": 1}
+        pod = restricted({"containers": [container], "terminationGracePeriodSeconds": 1})
         for kind, spec in (("Pod", pod), ("Service", {"selector": labels, "ports": [{"port": PORT}]})):
             metadata = {"name": "query", "labels": labels}
             cluster.apply({"apiVersion": "v1", "kind": kind, "metadata": metadata, "spec": spec}, namespace)

@@ -88,7 +88,9 @@ def test_summary_of_many_failures_is_short():
 
 
 def test_every_test_file_is_in_exactly_one_stage():
-    assigned = sorted(file for stage in (*CI, *RELEASE) for file in stage.test_files(TREE))
+    stages = (*CI, *RELEASE)
+    repeated = {file for stage in stages if "KUBERNETES=" in stage.command for file in stage.test_files(TREE)}
+    assigned = sorted([*repeated, *(file for stage in stages for file in stage.test_files(TREE) - repeated)])
     assert assigned == sorted(str(file.relative_to(TREE)) for file in TREE.glob("tests/**/test_*.py"))
 
 

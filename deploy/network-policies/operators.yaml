@@ -1,0 +1,42 @@
+# The traffic of the three operators. Apply this in their namespace if it denies traffic by default.
+# See docs/network-policies.md.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: triad-operators
+spec:
+  podSelector:
+    matchExpressions:
+      - {key: app.kubernetes.io/name, operator: In, values: [etcd-operator, es-operator, prom-operator]}
+  policyTypes: [Ingress, Egress]
+  ingress:
+    # Metrics
+    - from:
+        - namespaceSelector: {}
+          podSelector:
+            matchExpressions:
+              - {key: app.kubernetes.io/name, operator: In, values: [prometheus, prometheus-agent]}
+      ports:
+        - port: 8080
+  egress:
+    # DNS
+    - to:
+        - namespaceSelector:
+            matchLabels: {kubernetes.io/metadata.name: kube-system}
+          podSelector:
+            matchLabels: {k8s-app: kube-dns}
+      ports:
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+    # The API server. No selector can name it; add `to` with its addresses as an ipBlock.
+    - ports:
+        - port: 443
+        - port: 6443
+    # The applications, and the source of an etcd import
+    - to:
+        - namespaceSelector: {}
+      ports:
+        - port: 2379 # etcd clients
+        - port: 2380 # etcd peers
+        - port: 8080 # the etcd streamer and the config reloader
+        - port: 9200 # Elasticsearch

@@ -27,7 +27,7 @@ spec:
       labels: {app: s3}
     spec:
       automountServiceAccountToken: false
-      securityContext: {runAsNonRoot: true, runAsUser: 65532, fsGroup: 65532}
+      securityContext: {runAsNonRoot: true, runAsUser: 65532, fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
       nodeSelector: {}
       tolerations: []
       containers:
@@ -40,6 +40,7 @@ spec:
           valueFrom: {secretKeyRef: {name: s3, key: access-key}}
         - name: ROOT_SECRET_KEY
           valueFrom: {secretKeyRef: {name: s3, key: secret-key}}
+        securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
         ports:
         - {name: s3, containerPort: 7070}
         readinessProbe:

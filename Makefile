@@ -181,7 +181,7 @@ smoke: venv ## Test the default demo on a new local cluster
 .PHONY: production-test
 production-test: export PROFILE = production
 production-test: venv ## Test the production profile and the default demo in it, on a new local cluster (KUBERNETES)
-	@$(call on_fresh_cluster,none,tests/production tests/smoke)
+	@$(call on_fresh_cluster,none,tests/production/test_profile.py tests/smoke tests/production/test_traffic.py)
 
 .PHONY: install-test
 install-test: venv ## Follow docs/installation.md on a new local cluster, with a registry

@@ -98,6 +98,7 @@ def kubelet_config(host: Host) -> dict[str, object]:
         "imageGCHighThresholdPercent": 100,
         "imageMinimumGCAge": "720h",
         "maxPods": 200,
+        "containerLogMaxSize": "500Mi",  # `kubectl logs` shows nothing from before a rotation
         # Shorter than the defaults, which suit large clusters, so that tests wait less.
         "syncFrequency": "10s",
         "nodeStatusUpdateFrequency": "5s",

@@ -44,6 +44,7 @@ spec:
       ports:
         - port: 2379
         - port: 2380
+        - port: 2381
         - port: 8080
     # The metrics of members and of the streamer
     - from:

@@ -38,5 +38,6 @@ spec:
       ports:
         - port: 2379 # etcd clients
         - port: 2380 # etcd peers
+        - port: 2381 # etcd metrics
         - port: 8080 # the etcd streamer and the config reloader
         - port: 9200 # Elasticsearch

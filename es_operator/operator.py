@@ -7,7 +7,7 @@ from common.control.operator import Operator, Reconciler, Reconcilers, owned_sta
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.informer import Watch
-from common.kube.objects import Deployment, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.objects import CronJob, Deployment, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.workload.names import MANAGED_BY
 from es_operator.act.cluster import act
 from es_operator.act.shutdown import enable_allocation_on_shutdown
@@ -42,7 +42,7 @@ OPERATOR = Operator(
         Watch(kinds.NETWORK_POLICY, RawObject, MANAGED_SELECTOR, owner_key),
         Watch(kinds.PVC, PersistentVolumeClaim, MANAGED_SELECTOR, owner_key),
         Watch(kinds.JOB, Job, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.CRON_JOB, CronJob, MANAGED_SELECTOR, owner_key),
         Watch(kinds.STORAGE_CLASS, StorageClass, fallback=informer.fallback_unknown),
         Watch(CSI_DRIVER, Object, only_metadata=True, fallback=informer.fallback_unknown),
         Watch(kinds.NODE, Object, only_metadata=True, fallback=informer.fallback_unknown),

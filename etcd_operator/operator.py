@@ -11,7 +11,7 @@ from common.control.operator import Operator, Reconciler, Reconcilers
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.informer import Watch
-from common.kube.objects import Deployment, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.objects import CronJob, Deployment, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.resources.kind import CustomResource
 from common.workload.names import MANAGED_BY
 from etcd_operator.act.cluster import act
@@ -68,7 +68,7 @@ OPERATOR = Operator(
         Watch(kinds.SERVICE, RawObject, MANAGED_SELECTOR, owner_key),
         Watch(kinds.DISRUPTION_BUDGET, RawObject, MANAGED_SELECTOR, owner_key),
         Watch(kinds.JOB, Job, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.CRON_JOB, CronJob, MANAGED_SELECTOR, owner_key),
         Watch(kinds.DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key, optional=True),  # not in the RBAC of 0.1.0
         informer.identities(kinds.SECRET, own=NAME, key_of=owner_key),
         Watch(kinds.CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, _OPTIONAL_KINDS)),

@@ -12,7 +12,7 @@ from common.control.plan import Plan
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.informer import Watch
-from common.kube.objects import Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.resource import Resource
 from common.resources.kind import Kind
 from common.workload.names import MANAGED_BY
@@ -45,6 +45,7 @@ from prom_operator.server.observe.reports import with_reports
 from prom_operator.server.observe.rule_validation import validating_rules
 from prom_operator.server.observe.versions import with_versions
 from prom_operator.server.observe.workload import Observe
+from prom_operator.server.rules.status import with_required_fields
 from prom_operator.watches import affected_alertmanagers, affected_prometheuses, affected_rulers, workload_owner
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
@@ -63,7 +64,7 @@ WATCHES: tuple[Watch[Any], ...] = (
     Watch(kinds.STATEFUL_SET, StatefulSet, label_selector=_MANAGED, key_of=workload_owner),
     Watch(kinds.POD, Pod, label_selector=_MANAGED, key_of=workload_owner),
     _owned(kinds.JOB, Job),
-    _owned(kinds.CRON_JOB, RawObject),
+    _owned(kinds.CRON_JOB, CronJob),
     Watch(kinds.PVC, PersistentVolumeClaim, label_selector=_MANAGED, key_of=workload_owner),
     _owned(kinds.SECRET, RawObject),
     _owned(kinds.CONFIG_MAP, RawObject),
@@ -107,6 +108,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         analyze=roles.analyze,
         act=roles.act,
         affected=affected,
+        shape_status=with_required_fields,
         dependents=(*SELECTABLE_KINDS, V1ALPHA1, V1BETA1),
         state=stateful_objects,
         flags=FLAGS,

@@ -5,8 +5,12 @@
       in effect. It takes its reason from another condition. The `monitoring.coreos.com` kinds do not have it.
     Reconciling: Set to `True` from the creation or an edit of a resource until it is `Ready`.
     Stalled: Set to `True` when a resource cannot become `Ready` without manual action. Flux and Helm report it as failed.
-    Accepted: Whether the spec is valid. While it is `False`, an existing cluster is still reconciled with the last
-      accepted spec, if there is one.
+    Accepted: Whether the spec is valid, and the API server admits its objects and pods. While the spec is invalid, an
+      existing cluster is still reconciled with the last accepted spec, if there is one.
+    ReconcileFailed: Set to `True` while a step fails or a pod cannot be created. The message has the object, the error
+      and the remedy. See [Quotas and admission policies](../policies.md).
+    RecordsIncomplete: Set to `True` while the operator may not write an annotation or another record that the
+      application runs without.
     Available: Whether the application serves requests. That means a quorum for etcd, green or yellow health for
       Elasticsearch, and that all desired pods are available for Prometheus, Alertmanager and ThanosRuler.
     Progressing: For etcd and Elasticsearch, `True` while the operator makes a change or waits for one. The reason says
@@ -55,8 +59,16 @@
     ManagedByOtherInstallation: Two installations of the operator watch this resource, and the one that reports this does
       not act on it (event). | Uninstall one of them, or make them watch different namespaces.
     InstallationChanged: The installation that managed the resource stopped responding, and another one took over (event).
-    Invalid: The API server rejected an object as invalid. A request that RBAC, a quota or an admission policy denies is
-      usually reported as `Forbidden`. | Fix the cause that the event names. The operator retries.
+    Invalid: The API server, or an admission policy, rejected an object as invalid. | Follow the remedy in the message.
+      The operator retries.
+    Forbidden: RBAC, a quota or an admission policy denied a request. | Follow the remedy in the message. The operator
+      retries.
+    FailedCreate: A StatefulSet, Deployment, Job or CronJob cannot create its pod, PVC or Job. | Follow the remedy in the
+      message, and see [Quotas and admission policies](../policies.md).
+    RequestFailed: The API server or an admission webhook answers with an error. | Check the one that the message names.
+      The operator retries.
+    StepFailed: A call to the application keeps failing. | Check its pods and their logs.
+    ReconcileError: Reconciliation keeps failing before or after its steps. | Read the operator's log.
 - title: Earlier backups
   text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../gitops.md#recover-a-lost-cluster).
   entries:

@@ -16,6 +16,7 @@ from typing import Annotated, Any
 import msgspec
 
 from common.control.condition import merge_conditions
+from common.control.failures import DENIALS
 from common.control.plan import Condition, Reason
 from common.resources.decode import decode_spec
 from common.resources.fields import doc
@@ -63,7 +64,8 @@ def is_rejected(resource: CustomResource, rejection: Rejection | None) -> bool:
     if resource.problem is not None or (rejection is not None and rejection.concerns(resource)):
         return True
     accepted = resource.condition("Accepted")
-    return accepted.get("status") == "False" and accepted.get("observedGeneration") == resource.metadata.generation
+    invalid = accepted.get("status") == "False" and accepted.get("reason") not in DENIALS
+    return invalid and accepted.get("observedGeneration") == resource.metadata.generation
 
 
 def fallback(resource: CustomResource) -> CustomResource | None:

@@ -14,6 +14,7 @@ from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Delete, Plan, Reason, Step
 from common.control.pvc_protection import missing_annotations
+from common.control.remedies import remedy_for
 from common.control.status import merge_patch
 from common.kube.apply import dry_run_create
 from common.kube.client import Client
@@ -28,7 +29,7 @@ log = logging.getLogger(__name__)
 
 ANNOTATIONS = frozenset({accepted_spec.ANNOTATION, inventory.ANNOTATION, one_shot.ANNOTATION})
 """The annotations that the core writes on custom resources. They must not propagate to owned objects."""
-REJECTION_TTL_SECONDS = 60.0  # an admission policy may change
+REJECTION_TTL_SECONDS = 30.0  # an admission policy may change
 
 
 def same_input(one: CustomResource, other: CustomResource, written: Collection[str] = ()) -> bool:
@@ -49,11 +50,16 @@ def _user_annotations(resource: CustomResource, written: Collection[str]) -> dic
 class Bookkeeper:
     """Writes the records. Methods that write to the resource return its new state."""
 
-    def __init__(self, operator: Operator, world: World, client: Client, requeue: Callable[[Key], None]) -> None:
+    def __init__(
+        self, operator: Operator, world: World, client: Client, requeue: Callable[[Key], None],
+        on_denied: Callable[[Key, ApiError], None] = lambda key, error: None,
+    ) -> None:  # fmt: skip
+        """`on_denied` is called for each record that cannot be written, which blocks nothing."""
         self._operator = operator
         self._world = world
         self._client = client
         self._requeue = requeue
+        self._on_denied = on_denied
 
     async def rejects(self, key: Key, resource: CustomResource, plan: Plan, steps: Sequence[Step]) -> bool:
         """Dry-run the StatefulSets of an edit. If the API server rejects one, the next plan uses the previous spec."""
@@ -64,7 +70,9 @@ class Bookkeeper:
         except Forbidden:
             return False  # quota or RBAC: unrelated to the edit, and reported when it is applied
         except Invalid as error:
-            reason = Reason("InvalidSpec", f"The API server rejects the resulting StatefulSet: {error.message}")
+            remedy = remedy_for(error.message, resource.kind.container_resources.get(STATEFUL_SET.kind, ""))
+            message = f"The API server rejects the resulting StatefulSet: {error.message.rstrip('.')}. {remedy}"
+            reason = Reason("InvalidSpec", message)
             until = self._world.now + REJECTION_TTL_SECONDS
             self._world.rejections[key] = accepted_spec.Rejection.of(resource, reason, until)
             return True
@@ -107,10 +115,16 @@ class Bookkeeper:
             patch = {"metadata": {"uid": meta.uid, "annotations": annotations}}
             try:
                 response = await self._client.merge_patch(resource, meta.namespace, meta.name, patch)
+            except (NotFound, Conflict):
+                continue
             except ApiError as error:
-                log.warning("Cannot add prune protection", extra={"object": meta.name, "error": str(error)})
+                self._denied(key, error)
                 continue
             self._world.store(resource).put(msgspec.json.decode(response, type=type(found)))
+
+    def _denied(self, key: Key, error: ApiError) -> None:
+        log.warning("Cannot write a record", extra={"key": str(key), "request": error.request, "error": str(error)})
+        self._on_denied(key, error)
 
     async def _record_spec(
         self, resource: CustomResource, plan: Plan, status: dict[str, Any]
@@ -152,8 +166,8 @@ class Bookkeeper:
                 response = await self._client.merge_patch(CONFIG_MAP, namespace, name, patch)
             else:
                 raise NameTaken(f"ConfigMap {name}", "")
-        except (Forbidden, NameTaken) as error:  # this must not keep the restore from reporting its result
-            log.warning("Cannot record the restore", extra={"object": name, "error": str(error)})
+        except (Forbidden, Invalid, NameTaken) as error:  # this must not keep the restore from reporting its result
+            self._denied(_key(resource), error)
             return
         self._world.store(CONFIG_MAP).put(msgspec.json.decode(response, type=RawObject))
 
@@ -167,7 +181,7 @@ class Bookkeeper:
         try:
             return await self._patch(resource, {"metadata": {"annotations": changed}})
         except (Forbidden, Invalid) as error:  # the RBAC of 0.1.0, or an admission policy
-            log.warning("Cannot annotate the resource", extra={"key": str(_key(resource)), "error": str(error)})
+            self._denied(_key(resource), error)
             return resource
 
     async def _patch(

@@ -4,31 +4,30 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import math
 import time
 from collections.abc import Iterable, Sequence
-from contextlib import AsyncExitStack, suppress
-from typing import Any
+from contextlib import AsyncExitStack
 
-import msgspec
-
-from common.control import accepted_spec, metrics
-from common.control.bookkeeping import Bookkeeper, same_input
-from common.control.events import EventRecorder, record_conditions, record_plan_events, record_steps
+from common.control import metrics
+from common.control.bookkeeping import Bookkeeper
+from common.control.events import EventRecorder, record_plan_events, record_steps
 from common.control.executor import Executor, needed_steps, step_batches
+from common.control.failure_log import RECONCILE, RECORD, STEP, FailureLog, Subject, subject_of
+from common.control.failures import failure_of, tolerated, with_failures
 from common.control.key import Key
-from common.control.name_taken import unresolved_conflicts, with_taken_names
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Manifest, Plan, Step
 from common.control.planner import compute_plan
+from common.control.pod_creation import PodCreation
 from common.control.preexisting import Releaser
 from common.control.queue import WorkQueue
-from common.control.status import build_status, merge_patch, unobserved_status, with_previous_generation
+from common.control.status_writer import StatusWriter
 from common.kube.apply import Applier
 from common.kube.client import Client
-from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
+from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
-from common.workload.manifests import to_unstructured
 
 log = logging.getLogger(__name__)
 
@@ -36,18 +35,23 @@ MAX_CONCURRENT_RECONCILES = 1000  # an unresponsive cluster occupies a slot unti
 MAX_CONCURRENT_PLANS = 64  # twice the limit on concurrent API requests; each plan holds a cluster's objects
 MAX_CONCURRENT_NEW_PLANS = 32  # for resources without a status; each plan sends several requests at once
 REQUEUE_AFTER_CALL_SECONDS = 1.0  # no watch reports the effect of a call
-REQUEUE_AFTER_DENIAL_SECONDS = 60.0  # no watch reports that a rejected request would now succeed
+REQUEUE_AFTER_DENIAL_SECONDS = 30.0  # no watch reports that a rejected request would now succeed
 REQUEUE_UNMANAGED_SECONDS = 60.0  # the assignment may depend on another resource
 RECONCILE_TIMEOUT_SECONDS = 300.0
 STALE_SECONDS = 60.0  # how long a status is kept while its cluster cannot be observed
+
+
+class _StepFailed(Exception):
+    """A step raised the error that is its cause, and the status already reflects that."""
 
 
 class Controller:
     """Runs an operator's reconciles, each in its own task, so that no cluster waits for another."""
 
     def __init__(
-        self, operator: Operator, world: World, client: Client, applier: Applier, recorder: EventRecorder
-    ) -> None:
+        self, operator: Operator, world: World, client: Client, applier: Applier, recorder: EventRecorder,
+        failures: FailureLog | None = None,
+    ) -> None:  # fmt: skip
         self.queue: WorkQueue[Key] = WorkQueue(operator.name)
         self._operator = operator
         self._world = world
@@ -55,11 +59,12 @@ class Controller:
         self._client = client
         self._applier = applier
         self._recorder = recorder
-        self._executor = Executor(operator, world, client, applier, self._on_skipped)
-        self._bookkeeper = Bookkeeper(operator, world, client, self.queue.add)
+        self._failures = failures or FailureLog(world, recorder)
+        self._executor = Executor(operator, world, client, applier, on_result=self._on_result)
+        self._bookkeeper = Bookkeeper(operator, world, client, self.queue.add, self._on_record_denied)
+        self._status = StatusWriter(operator, world, client, recorder, self._bookkeeper, self._failures)
+        self._pod_creation = PodCreation(world, client, self._failures)
         self._releaser = Releaser(operator.name, world, client, recorder)
-        self._taken: dict[Key, list[NameTaken]] = {}
-        """The name conflicts of each resource's latest steps."""
         self._unobserved_since: dict[Key, float] = {}
         self._blocked: dict[Key, tuple[str, ...]] = {}
         self._plan_slots = asyncio.Semaphore(MAX_CONCURRENT_PLANS)
@@ -82,12 +87,15 @@ class Controller:
                 async with asyncio.timeout(RECONCILE_TIMEOUT_SECONDS):
                     result = await self._reconcile(key)
             self.queue.reset_backoff(key)
+            self._failures.resolve(key, RECONCILE)
+            if key in self._failures:
+                self.queue.add_after(key, REQUEUE_AFTER_DENIAL_SECONDS)
         except Conflict as conflict:
             result = "requeue"
             backoff = self.queue.add_rate_limited(key)
             log.info("Requeuing after a conflict", extra={"key": str(key), "error": str(conflict), "backoff": backoff})
-        except Exception as error:
-            result = "error"
+        except Exception as failure:
+            result, error = "error", failure.__cause__ if isinstance(failure, _StepFailed) else failure
             backoff = self.queue.add_rate_limited(key)
             metrics.RECONCILE_ERRORS.labels(self._operator.name).inc()
             log.warning(
@@ -95,10 +103,23 @@ class Controller:
                 extra={"key": str(key), "error": f"{type(error).__name__}: {error}", "backoff": round(backoff, 3)},
                 exc_info=log.isEnabledFor(logging.DEBUG) or not isinstance(error, ApiError | OSError),
             )
+            if isinstance(failure, _StepFailed):
+                self._failures.resolve(key, RECONCILE)
+            else:
+                await self._report_error(key, failure, time.perf_counter() - started_at)
         finally:
             self.queue.done(key)
         metrics.RECONCILES.labels(self._operator.name, result).inc()
         metrics.RECONCILE_SECONDS.labels(self._operator.name).observe(time.perf_counter() - started_at)
+
+    async def _report_error(self, key: Key, error: Exception, seconds: float) -> None:
+        """Report an error outside the steps. If it keeps the cluster from being observed, health becomes Unknown."""
+        self._failures.record(key, RECONCILE, failure_of(error), seconds)
+        stale = self._world.now - self._unobserved_since.get(key, math.inf) >= STALE_SECONDS
+        try:
+            await self._status.report_failures(key, stale=stale)
+        except Exception as unreported:
+            log.warning("Cannot report a failure", extra={"key": str(key), "error": str(unreported)})
 
     async def _reconcile(self, key: Key) -> str:
         resource = self._world.custom[key.kind].get(key.namespace, key.name)
@@ -116,19 +137,24 @@ class Controller:
     def _forget(self, key: Key) -> None:
         self._world.rejections.pop(key, None)
         self._unobserved_since.pop(key, None)
-        self._taken.pop(key, None)
+        self._failures.forget(key)
+        self._pod_creation.forget(key)
         self._releaser.forget(key)
         self._set_blocked(key, Plan())
         metrics.CLUSTER_METRICS.update(key, {})
         self._operator.instrumentation.planned(key, None)
 
     async def _plan_and_act(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> str:
+        if (due := await self._pod_creation.check(key, resource)) is not None:
+            self.queue.add_after(key, due)
         plan = await self._compute_plan(key, resource, slot)
         await self._releaser.release(key, resource, plan.steps)
         steps = needed_steps(plan.steps, self._applier)
         if await self._bookkeeper.rejects(key, resource, plan, steps):
             self.queue.add(key)
             return "requeue"
+        self._failures.retain(key, RECORD)
+        self._failures.retain(key, STEP, map(subject_of, steps))
         resource = await self._bookkeeper.before_steps(resource, plan)
         await self._bookkeeper.protect(key)
         if recreated := self._objects_to_recreate(resource, steps):
@@ -138,36 +164,23 @@ class Controller:
         elif any(isinstance(s.action, Apply) and self._applier.adopts(s.action.object) for s in steps):
             # During a deletion with --cascade=orphan, restoring the owner reference would get the object collected.
             await self._confirm(resource)
-        taken = self._taken.pop(key, ())
-        self._set_blocked(key, with_taken_names(plan, taken))
+        self._set_blocked(key, with_failures(plan, self._failures.reported(key)))
         if not plan.refused:
             metrics.CLUSTER_METRICS.update(key, plan.metrics)
         self._operator.instrumentation.planned(key, plan)
         record_plan_events(self._recorder, resource, plan)
-        applied = called = completed = False
         try:
             applied, called = await self._act(key, resource, steps, slot)
-            completed = True
-        except (Forbidden, Invalid, NameTaken) as refused:
-            self._record_denial(key, refused)
-            # A quota can stay exhausted for months, and the backoff alone would then delay remediation too long.
-            self.queue.add_after(key, REQUEUE_AFTER_DENIAL_SECONDS)
-            raise
-        except BaseException:
-            # Another failure, or a timeout, does not show that a name has become free.
-            self._taken.setdefault(key, unresolved_conflicts(taken, needed_steps(steps, self._applier)))
-            raise
-        finally:
-            started = completed or bool(accepted_spec.stored_spec(resource))
-            outcome = with_taken_names(plan, self._taken.get(key, ()), started=started)
-            self._set_blocked(key, outcome)
-            if not applied and (completed or outcome.reasons or resource.status):
-                # After a failed step, a plan without reasons must not read as "this generation is applied".
-                await self._report(resource, plan if started else outcome, outcome, completed or bool(outcome.reasons))
+        except Exception as error:
+            self._set_blocked(key, await self._status.report(key, resource, plan, completed=False))
+            if isinstance(error, Conflict):
+                raise
+            raise _StepFailed from error
         if applied:
             # The observation is now stale, so its status would report an edit as complete before the rollout starts.
             self.queue.add(key)
             return "requeue"
+        self._set_blocked(key, await self._status.report(key, resource, plan, completed=True))
         requeue_after = REQUEUE_AFTER_CALL_SECONDS if called and plan.requeue_after is None else plan.requeue_after
         if requeue_after is None:
             return "success"
@@ -175,20 +188,10 @@ class Controller:
         return "requeue_after"
 
     async def _compute_plan(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> Plan:
-        """Compute the plan. If that keeps failing, set the health conditions to Unknown."""
         slots = self._plan_slots if resource.status else self._new_plan_slots
-        try:
-            plan = await compute_plan(
-                self._operator, key, resource, self._world, lambda: slot.enter_async_context(slots)
-            )
-        except Exception as error:
-            now = self._world.now
-            if now - self._unobserved_since.setdefault(key, now) >= STALE_SECONDS:
-                why = f"Reconciliation keeps failing with {type(error).__name__}. Check the operator's log."
-                with suppress(ApiError):
-                    await self._write_status(resource, unobserved_status(resource, why, now))
-            raise
-        self._unobserved_since.pop(key, None)
+        self._unobserved_since.setdefault(key, self._world.now)
+        plan = await compute_plan(self._operator, key, resource, self._world, lambda: slot.enter_async_context(slots))
+        del self._unobserved_since[key]
         return plan
 
     def _objects_to_recreate(self, resource: CustomResource, steps: Iterable[Step]) -> list[Manifest]:
@@ -210,7 +213,7 @@ class Controller:
         meta, kind = resource.metadata, resource.kind
         raw = await self._client.get(kind.resource, meta.namespace, meta.name)
         if raw is None:
-            self._evict(resource)
+            self._world.evict(resource)
             raise Conflict(409, "Gone", f"{kind.resource.kind} {meta.name} was deleted")
         live = decode(kind, raw)
         self._world.custom[kind.key].put(live)
@@ -219,18 +222,6 @@ class Controller:
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
         if why := self._operator.why_unmanaged(live, self._world):
             raise Conflict(409, "Changed", why)
-
-    def _evict(self, resource: CustomResource) -> None:
-        """Remove a deleted resource from the cache, unless another one of the same name has replaced it.
-
-        Its deletion event will then be ignored, so the resources that wait for its name are enqueued here.
-        """
-        meta, store = resource.metadata, self._world.custom[resource.kind.key]
-        cached = store.get(meta.namespace, meta.name)
-        if cached is not None and cached.metadata.uid == meta.uid:
-            store.discard(meta.namespace, meta.name)
-            for key in self._world.keys_to_enqueue(resource.kind.key, meta.namespace, meta.name):
-                self.queue.add(key)
 
     async def _act(
         self, key: Key, resource: CustomResource, steps: Sequence[Step], slot: AsyncExitStack
@@ -267,66 +258,19 @@ class Controller:
             raise refused
         return applied, any(isinstance(s.action, Call) for s in steps)
 
-    def _on_skipped(self, key: Key, refused: NameTaken | Invalid) -> None:
-        self._record_denial(key, refused)
-        self.queue.add_after(key, REQUEUE_AFTER_DENIAL_SECONDS)
+    def _on_result(self, key: Key, step: Step, error: Exception | None) -> None:
+        if error is None:
+            self._failures.resolve(key, subject_of(step))
+        elif not isinstance(error, Conflict):
+            self._failures.record(key, subject_of(step), failure_of(error, step))
 
-    def _record_denial(self, key: Key, refused: ApiError) -> None:
-        if isinstance(refused, NameTaken):
-            self._taken.setdefault(key, []).append(refused)
-        if (resource := self._world.resource(key)) is not None:
-            message = f"A reconcile step was rejected: {refused.message}"
-            self._recorder.record(resource, "Warning", refused.reason, "Act", message)
+    def _on_record_denied(self, key: Key, error: ApiError) -> None:
+        self._failures.record(key, Subject(RECORD, error.request), tolerated(error))
 
     def _record_steps(self, key: Key, resource: CustomResource, executed: Sequence[Step]) -> None:
         if executed:
             log.info("Executed steps", extra={"key": str(key), "steps": list(dict.fromkeys(s.why for s in executed))})
             record_steps(self._recorder, resource, executed)
-
-    async def _report(self, resource: CustomResource, plan: Plan, outcome: Plan, settled: bool) -> None:
-        """Write the status of `outcome`, which is the plan with the name conflicts of its steps."""
-        record_conditions(self._recorder, resource, outcome)
-        status = build_status(self._operator, resource, outcome, self._world.now)
-        if settled:
-            resource, status = await self._bookkeeper.before_status(resource, plan, status)
-        elif resource.kind.one_shot is None:
-            status = with_previous_generation(resource, status)
-        else:
-            return  # a final phase would keep the failed step from being retried
-        await self._write_status(resource, status)
-
-    async def _write_status(self, resource: CustomResource, status: dict[str, Any]) -> None:
-        """Write the status if it has changed, and cache the response."""
-        patch = merge_patch(resource.status, status)
-        if not patch:
-            return
-        meta, kind = resource.metadata, resource.kind
-        key, body = Key(kind.key, meta.namespace, meta.name), {"metadata": {"uid": meta.uid}, "status": patch}
-        try:
-            with self._operator.instrumentation.status_update(key):
-                written = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, body, "status")
-        except NotFound:
-            await self._cache_status(resource, status)
-            return
-        response = decode(kind, written)
-        self._world.custom[kind.key].put(response)
-        if not same_input(resource, response):
-            # The response includes an edit, whose watch event will be ignored as already cached.
-            self.queue.add(key)
-
-    async def _cache_status(self, resource: CustomResource, status: dict[str, Any]) -> None:
-        """Handle a 404 on a status write: the resource is gone, or its CRD has no status subresource.
-
-        In the second case the status is kept in the cache, so that its events are not repeated.
-        """
-        meta, kind = resource.metadata, resource.kind
-        if await self._client.get(kind.resource, meta.namespace, meta.name) is None:
-            self._evict(resource)
-            return
-        store = self._world.custom[kind.key]
-        if store.get(meta.namespace, meta.name) is resource:
-            store.discard(meta.namespace, meta.name)
-            store.put(msgspec.structs.replace(resource, status=to_unstructured(status)))
 
     def _set_blocked(self, key: Key, plan: Plan) -> None:
         """Export the reasons that block the cluster as metrics."""

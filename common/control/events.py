@@ -12,6 +12,7 @@ from functools import partial
 from typing import Any, Literal
 
 from common.control.condition import changed_conditions, timestamp
+from common.control.failures import DENIALS, REQUEST_FAILED, STEP_FAILED
 from common.control.plan import Apply, Call, Condition, Delete, Plan, Step
 from common.control.status import plan_conditions
 from common.kube.client import Client
@@ -116,6 +117,7 @@ NEGATIVE_POLARITY = frozenset(
 """Condition types that report a problem when True. All others do so when False."""
 OUTAGE_CONDITIONS = ("DataLost", "QuorumLost", "Available", "Degraded")
 """Conditions that describe the same incident, the most severe first."""
+_HAVE_OWN_EVENT = frozenset({*DENIALS, REQUEST_FAILED, STEP_FAILED})
 
 
 def step_reason(step: Step) -> str:
@@ -152,14 +154,14 @@ def record_steps(recorder: EventRecorder, resource: CustomResource, group: Seque
 
 
 def record_conditions(recorder: EventRecorder, resource: CustomResource, plan: Plan) -> None:
-    """Record an event for each changed condition, except Accepted=True."""
+    """Record an event for each changed condition, except Accepted=True and those that repeat a failure."""
     known = resource.status.get("conditions") or []
     before = {c.get("type"): c.get("status") for c in known}
     changed = changed_conditions(known, plan_conditions(plan))
     worsened = {c.type for c in changed if is_warning(c, before.get(c.type)) and before.get(c.type) != c.status}
     most_severe = next((type_ for type_ in OUTAGE_CONDITIONS if type_ in worsened), None)
     for condition in changed:
-        if condition.type == "Accepted" and condition.status == "True":
+        if (condition.type == "Accepted" and condition.status == "True") or condition.reason in _HAVE_OWN_EVENT:
             continue
         bad = is_warning(condition, before.get(condition.type))
         if condition.type in OUTAGE_CONDITIONS:  # one Warning when an incident begins or gets worse

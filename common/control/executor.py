@@ -9,7 +9,7 @@ from itertools import groupby
 from common.control import preexisting
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.plan import Action, Apply, Call, Delete, Manifest, Step
+from common.control.plan import Action, Apply, Call, Delete, Manifest, Step, Tolerated
 from common.kube.apply import Applier, dry_run_create
 from common.kube.client import Client
 from common.kube.errors import Conflict, Invalid, NameTaken
@@ -70,14 +70,16 @@ class Executor:
 
     def __init__(
         self, operator: Operator, world: World, client: Client, applier: Applier,
-        on_skipped: Callable[[Key, NameTaken | Invalid], None],
+        on_skipped: Callable[[Key, NameTaken | Invalid], None] = lambda key, error: None,
+        on_result: Callable[[Key, Step, Exception | None], None] = lambda key, step, error: None,
     ) -> None:  # fmt: skip
-        """`on_skipped` is called for each optional object that cannot be applied."""
+        """`on_result` is called after each step, and `on_skipped` for each optional object that cannot be applied."""
         self._operator = operator
         self._world = world
         self._client = client
         self._applier = applier
         self._on_skipped = on_skipped
+        self._on_result = on_result
 
     async def execute(self, key: Key, group: Sequence[Step]) -> tuple[Step, ...]:
         """Run every lane of a batch, then raise the first failure or return the steps that changed something."""
@@ -90,7 +92,20 @@ class Executor:
         return tuple(executed)
 
     async def _execute_lane(self, key: Key, lane: Sequence[Step]) -> list[Step]:
-        return [step for step in lane if await self._execute_step(key, step)]
+        executed = []
+        for step in lane:
+            try:
+                if await self._execute_step(key, step):
+                    executed.append(step)
+            except Exception as error:
+                self._on_result(key, step, error)
+                if isinstance(error, NameTaken | Invalid) and _is_optional(step.action, error):
+                    self._on_skipped(key, error)
+                elif not isinstance(error, Tolerated):
+                    raise
+            else:
+                self._on_result(key, step, None)
+        return executed
 
     async def confirm_missing(self, manifest: Manifest) -> None:
         """Check with a live read that an object is missing. If it exists, cache it and raise Conflict.
@@ -127,19 +142,17 @@ class Executor:
             case Apply(object=manifest, replicas_seen=replicas):
                 if replicas is not None:
                     await self._confirm_replicas(manifest, replicas)
-                try:
-                    return await self._applier.apply(manifest)
-                except (NameTaken, Invalid) as refused:
-                    optional = OPTIONAL_KINDS if isinstance(refused, NameTaken) else {DISRUPTION_BUDGET.kind}
-                    if manifest["kind"] not in optional:
-                        raise
-                    self._on_skipped(key, refused)
-                    return False
+                return await self._applier.apply(manifest)
             case Delete() as delete:
                 return await execute_delete(self._client, delete, self._operator.name)
             case Call() as call:
                 await self._operator.act(call, key, self._world, self._client)
                 return True
+
+
+def _is_optional(action: Action, error: NameTaken | Invalid) -> bool:
+    optional = OPTIONAL_KINDS if isinstance(error, NameTaken) else {DISRUPTION_BUDGET.kind}
+    return isinstance(action, Apply) and action.object["kind"] in optional
 
 
 async def execute_delete(client: Client, delete: Delete, field_manager: str) -> bool:

@@ -16,10 +16,12 @@ from dataclasses import dataclass
 
 from common.control.condition import timestamp
 from common.control.events import EventRecorder
+from common.control.failure_log import FailureLog, Subject
+from common.control.failures import tolerated
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.kube.client import Client
-from common.kube.errors import ApiError, Conflict, NotFound, TooManyRequests, Unauthorized, Unreachable
+from common.kube.errors import ApiError, Conflict, Forbidden, NotFound, TooManyRequests, Unauthorized, Unreachable
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 
@@ -34,7 +36,8 @@ PROBE_SECONDS = 30.0  # between the probes of one holder in one namespace
 TAKEOVER_SECONDS = 45.0  # longer than a restart of the holder, including the expiry of its Lease
 DEFER_SECONDS = 15.0  # how long a new resource is left to the installation that holds its neighbors
 REPORT_SECONDS = 1800.0  # events expire after an hour
-RETRY_DENIED_SECONDS = 600.0
+RETRY_DENIED_SECONDS = 45.0
+_SUBJECT = Subject("installation")
 
 
 def holder_of(resource: CustomResource) -> str:
@@ -60,7 +63,7 @@ class Installation:
 
     def __init__(
         self, namespace: str, operator: Operator, world: World, client: Client, recorder: EventRecorder,
-        clock: Callable[[], float] = time.monotonic,
+        clock: Callable[[], float] = time.monotonic, failures: FailureLog | None = None,
     ) -> None:  # fmt: skip
         self._namespace = namespace
         self._operator = operator
@@ -68,6 +71,7 @@ class Installation:
         self._client = client
         self._recorder = recorder
         self._clock = clock
+        self._failures = failures or FailureLog(world, recorder)
         self._timers: dict[str, _Timers] = defaultdict(_Timers)
         self._deferred_namespaces: set[str] = set()
         self._writes: dict[str, asyncio.Task[bool]] = {}
@@ -136,6 +140,7 @@ class Installation:
         holder, timers, now = holder_of(resource), self._timers[resource.metadata.uid], self._clock()
         if holder:
             timers.unheld_since = timers.denied_at = None
+            self._failures.resolve(_key(resource), _SUBJECT)
         if self._operator.why_unmanaged(resource, self._world):
             # Only once, since a process with other flags may run in the same namespace.
             if holder == self._namespace and not timers.out_of_scope:
@@ -210,19 +215,21 @@ class Installation:
         """Write annotations unless the resource has changed, and return whether they were stored."""
         meta, kind, key = resource.metadata, resource.kind, _key(resource)
         patch = {"metadata": {"resourceVersion": meta.resource_version, "annotations": annotations}}
-        denial = ""
+        denial: ApiError | None = None
         try:
             written = decode(kind, await self._client.merge_patch(kind.resource, meta.namespace, meta.name, patch))
         except (Conflict, NotFound, TooManyRequests, Unauthorized, Unreachable, OSError, TimeoutError):
             return False
         except ApiError as error:
-            denial = str(error)
+            denial = error
         else:
             self._world.custom[kind.key].put(written)
             if any(written.metadata.annotations.get(name) != value for name, value in annotations.items()):
-                denial = "an admission webhook reverted the annotation"
-        if denial:
-            log.warning("Cannot record which installation manages a resource", extra={"key": str(key), "error": denial})
+                denial = Forbidden(403, "Forbidden", f"An admission webhook reverts the annotation {HOLDER}")
+        if denial is not None:
+            log.warning("Cannot record the installation", extra={"key": str(key), "error": str(denial)})
+            if not holder_of(resource):
+                self._failures.record(key, _SUBJECT, tolerated(denial))
             self._timers[meta.uid].denied_at = self._clock()
         elif annotations.get(HOLDER) and (previous := holder_of(resource)):
             message = (
@@ -232,7 +239,7 @@ class Installation:
             self._recorder.record(resource, "Normal", "InstallationChanged", "Acquire", message)
         if HOLDER in annotations and self._world.enqueue is not None:
             self._world.enqueue(key)
-        return not denial
+        return denial is None
 
 
 def _key(resource: CustomResource) -> Key:

@@ -19,6 +19,7 @@ from typing import Any
 from common.control import metrics
 from common.control.controller import Controller
 from common.control.events import EventRecorder
+from common.control.failure_log import FailureLog
 from common.control.health import HealthServer
 from common.control.installation import Installation
 from common.control.key import Key
@@ -72,9 +73,11 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         await register(client, publish(crds, os.environ, assigned_uids=world.assigns_uids), operator.name)
         recorder = EventRecorder(client, operator.name)
         stack.push_async_callback(recorder.close)
-        installation = Installation(own_namespace, operator, world, client, recorder)
+        failures = FailureLog(world, recorder)
+        installation = Installation(own_namespace, operator, world, client, recorder, failures=failures)
         operator = replace(operator, why_unmanaged=installation.why_unmanaged)
-        controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
+        applier = Applier(client, operator.name, world.stores)
+        controller = Controller(operator, world, client, applier, recorder, failures)
         stack.callback(controller.queue.close)
         manager = _Manager(operator, world, client, controller, namespaces, installation)
         health = HealthServer(options.metrics_bind_address, lambda: manager.ready and bool(manager.watched.accessible))

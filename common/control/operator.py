@@ -100,6 +100,23 @@ class World:
             if other == kind or store.get(namespace, name) is not None
         ]
 
+    def evict(self, resource: CustomResource) -> None:
+        """Remove a deleted resource from the cache, unless another one of the same name has replaced it.
+
+        Its deletion event will then be ignored, so the resources that wait for its name are enqueued here.
+        """
+        meta, store = resource.metadata, self.custom[resource.kind.key]
+        cached = store.get(meta.namespace, meta.name)
+        if cached is not None and cached.metadata.uid == meta.uid:
+            store.discard(meta.namespace, meta.name)
+            for key in self.keys_to_enqueue(resource.kind.key, meta.namespace, meta.name):
+                self.requeue(key)
+
+    def requeue(self, key: Key) -> None:
+        """Request a reconcile, if a controller is running."""
+        if self.enqueue is not None:
+            self.enqueue(key)
+
     def rival(self, key: Key) -> Key | None:
         """Return the key of an older resource of another kind that owns the object names that this one needs.
 

@@ -7,7 +7,7 @@ import logging
 import msgspec
 
 from common.control.operator import World
-from common.control.plan import Manifest
+from common.control.plan import Manifest, Tolerated
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden
 from common.kube.lookup import Lookup, LookupForbidden
@@ -31,7 +31,7 @@ async def write_object(manifest: Manifest, field_manager: str, world: World, cli
 async def set_secret_owner(
     name: str, resource_version: str, resource: CustomResource, world: World, client: Client, *, owned: bool
 ) -> None:
-    """Add or remove the resource as an owner, and keep other owners. Raises Conflict if the Secret has changed."""
+    """Add or remove the resource as an owner, and keep other owners. Raises Conflict or Tolerated."""
     meta, store = resource.metadata, world.store(SECRET)
     found = store.get(meta.namespace, name)
     if found is None or found.metadata.resource_version != resource_version:
@@ -44,7 +44,7 @@ async def set_secret_owner(
         response = await client.merge_patch(SECRET, meta.namespace, name, patch)
     except Forbidden as error:  # OwnerReferencesPermissionEnforcement also requires the right to delete Secrets
         log.warning("Cannot change the owner of a Secret", extra={"object": name, "error": str(error)})
-        return
+        raise Tolerated from error
     store.put(msgspec.json.decode(response, type=Object))
 
 

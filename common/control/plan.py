@@ -152,6 +152,10 @@ class Refused(Exception):
         self.requeue_after = requeue_after
 
 
+class Tolerated(Exception):
+    """Raised by a call whose request was denied, if later steps do not depend on it. Its cause is reported."""
+
+
 def remediation_steps(plan: Plan) -> tuple[Step, ...]:
     """Return the plan's steps, marked to run even if a bad podTemplate or a policy gets other objects rejected."""
     return tuple(msgspec.structs.replace(step, healing=True) for step in plan.steps)

@@ -11,8 +11,8 @@ from common.control.metrics import QUEUE_ADDS, QUEUE_DEPTH, QUEUE_RETRIES
 
 K = TypeVar("K", bound=Hashable)
 
-INITIAL_BACKOFF_SECONDS = 0.005  # both values are those of client-go's DefaultControllerRateLimiter
-MAX_BACKOFF_SECONDS = 1000.0
+INITIAL_BACKOFF_SECONDS = 0.005  # as in client-go's DefaultControllerRateLimiter
+MAX_BACKOFF_SECONDS = 30.0  # no watch reports that a request would now succeed, and remediation waits meanwhile
 
 
 class WorkQueue(Generic[K]):

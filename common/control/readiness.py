@@ -12,6 +12,7 @@ from typing import Any
 
 from common.control import accepted_spec
 from common.control.condition import merge_conditions
+from common.control.failures import FAILED
 from common.control.outcome import format_names
 from common.control.plan import Condition, Plan
 from common.resources.kind import CustomResource, Readiness
@@ -71,7 +72,7 @@ def _of_cluster(
         return _not_ready(stalled, STALLED)
     applying = unfinished or resource.status.get("observedGeneration") != resource.metadata.generation
     busy = progress.get("status") == "True" and (applying or progress["reason"] not in rules.routine)
-    cause = progress if busy else fault
+    cause = (progress if busy else fault) or conditions.get(FAILED)
     if cause is None and applying and unready_pods:
         cause = {"reason": "PodsNotReady", "message": f"Waiting for {format_names(unready_pods)} to become ready"}
     if cause is None:
@@ -95,6 +96,8 @@ def _of_run(rules: Readiness, status: Mapping[str, Any], conditions: _Conditions
     """A schedule is Ready whatever its last run did: otherwise the edit that fixes it could never become Ready."""
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)
+    if FAILED in conditions and not _find(conditions, "Succeeded", "True", "False"):
+        return _not_ready(conditions[FAILED], RECONCILING)
     if rules.scheduled(status):
         return [Condition(READY, "True", "Scheduled", "The schedule is in effect")]
     if (succeeded := _find(conditions, "Succeeded", "True")) is not None:

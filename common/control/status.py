@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from common.control import accepted_spec, one_shot
 from common.control.condition import merge_conditions
+from common.control.failures import CONDITIONS as FAILURE_CONDITIONS
+from common.control.failures import Failure, failure_conditions
 from common.control.operator import Operator
 from common.control.plan import Condition, Plan
 from common.control.readiness import READY, RECONCILING, STALLED, after_failed_step, with_readiness
@@ -16,6 +18,7 @@ ACCEPTED = Condition("Accepted", "True", "Valid")
 HEALTH_CONDITIONS = frozenset({"Available", "Degraded", "Progressing", READY})
 """Conditions that become Unknown when the cluster is not observed, whoever wrote them."""
 NOT_OBSERVED = "NotObserved"
+_KEEPS_FAILING = "Reconciliation keeps failing; see the ReconcileFailed condition."
 _RECORDS = {
     **dict.fromkeys(
         ("Accepted", RECONCILING, STALLED, accepted_spec.CONDITION, "EarlierBackupsIgnored"),
@@ -28,7 +31,9 @@ _RECORDS = {
 """The conditions, with their statuses, that record what has happened. Later reconciles depend on them."""
 
 
-def build_status(operator: Operator, resource: CustomResource, plan: Plan, now: float) -> dict[str, Any]:
+def build_status(
+    operator: Operator, resource: CustomResource, plan: Plan, now: float, failures: Sequence[Failure] = ()
+) -> dict[str, Any]:
     """Return the whole status of a resource after a reconcile, in the format of its API version.
 
     A refused plan keeps the rest of the previous status, except for the findings that it did not check.
@@ -38,12 +43,42 @@ def build_status(operator: Operator, resource: CustomResource, plan: Plan, now: 
     conditions = merge_conditions(before, plan_conditions(plan), now, generation)
     kept: Mapping[str, Any] = {}
     if plan.refused:
-        kept = unobserved_status(resource, "The spec is not accepted; see the Accepted condition.", now)
+        rejected = any(c.type == "Accepted" for c in plan.conditions)
+        why = "The spec is not accepted; see the Accepted condition." if rejected else _KEEPS_FAILING
+        kept = unobserved_status(resource, why, now)
         reported = {c["type"] for c in conditions}
         conditions += [c for c in kept.get("conditions") or [] if c.get("type") not in reported]
     status = {**kept, **plan.status, "conditions": conditions, "observedGeneration": generation}
+    status = with_failure_conditions(resource, status, failures, now)
     status = with_readiness(resource, plan, status, now)
     return accepted_spec.carry_over_record(resource, operator.shape_status(resource, status))
+
+
+def with_failure_conditions(
+    resource: CustomResource, status: Mapping[str, Any], failures: Sequence[Failure], now: float
+) -> dict[str, Any]:
+    """Return the status with the conditions of these failures, and without those of earlier ones."""
+    others = [c for c in status.get("conditions") or () if c.get("type") not in FAILURE_CONDITIONS]
+    before, generation = resource.status.get("conditions") or (), resource.metadata.generation
+    return {**status, "conditions": others + merge_conditions(before, failure_conditions(failures), now, generation)}
+
+
+def unplanned_status(
+    operator: Operator, resource: CustomResource, failures: Sequence[Failure], now: float, *, stale: bool
+) -> dict[str, Any]:
+    """Return the previous status with the failures of a reconcile that could not report a plan.
+
+    It keeps its observedGeneration. If it is `stale`, the health conditions become Unknown.
+    """
+    status = unobserved_status(resource, _KEEPS_FAILING, now) if stale else resource.status
+    status = with_failure_conditions(resource, {"observedGeneration": 0, **status}, failures, now)
+    return reshaped(operator, resource, status if stale else with_readiness(resource, Plan(), status, now))
+
+
+def reshaped(operator: Operator, resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
+    """Return a status in the format of its API version again, after conditions were added."""
+    shaped = operator.shape_status(resource, status)
+    return {**shaped, **status, "conditions": shaped["conditions"]}
 
 
 def unobserved_status(resource: CustomResource, why: str, now: float) -> dict[str, Any]:

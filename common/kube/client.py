@@ -106,6 +106,11 @@ class Client:
         listing = await self.listing(resource, namespace, codec_for(type_), label_selector, only_metadata)
         return listing.items, listing.resource_version
 
+    async def select(self, resource: Resource, namespace: str, type_: type[T], field_selector: str) -> list[T]:
+        """Return the objects that match a field selector, which must be few."""
+        found = await self._transport.request("GET", resource, namespace, query={"fieldSelector": field_selector})
+        return codec_for(type_).page(found)[0]
+
     async def listing(
         self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str = "",
         only_metadata: bool = False,

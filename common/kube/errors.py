@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import msgspec
 
 
@@ -13,6 +15,8 @@ class ApiError(Exception):
         self.status = status
         self.reason = reason
         self.message = message
+        self.request = ""
+        """What was attempted, such as `write Service db`, if the API server answered."""
 
 
 class NotFound(ApiError):
@@ -96,12 +100,20 @@ TYPE_ERROR_PREFIXES = ("failed to create typed patch object", "failed to convert
 them as a 500 without a reason, although the object is invalid (kubernetes/kubernetes#122480).
 """
 MAX_MESSAGE_LENGTH = 1000  # the error for a rejected CRD can quote its whole schema
+_SECRET_SAFE = re.compile(
+    r'(secrets( "[^"]*")? is forbidden: )?('
+    r'(exceeded quota: |status unknown for quota: |User "[^"]*" cannot |unable to create new content in namespace ).*'
+    r"|ValidatingAdmissionPolicy '[^']*' with binding '[^']*' denied request"
+    r'|admission webhook "[^"]*" denied the request'
+    r'|Internal error occurred: failed calling webhook "[^"]*")'
+)
+"""The beginnings of messages that cannot quote a Secret. The explanation that follows a policy's name can."""
 
 
 def error_from_response(code: int, body: bytes | msgspec.Raw, *, secret: bool = False) -> ApiError:
     """Return the exception for an error response.
 
-    The API server quotes rejected values, so with `secret` only field paths and reasons are kept.
+    The API server quotes rejected values, so with `secret` only field paths, reasons and who denied it are kept.
     """
     try:
         status = _STATUS.decode(body)
@@ -113,6 +125,8 @@ def error_from_response(code: int, body: bytes | msgspec.Raw, *, secret: bool = 
     if secret:
         causes = (status.details and status.details.causes) or ()
         message = ", ".join(f"{c.field}: {c.reason}" for c in causes) or "details hidden to protect Secret data"
+        if safe := _SECRET_SAFE.match(status.message):
+            message = safe[0][:MAX_MESSAGE_LENGTH]
     else:
         message = status.message[:MAX_MESSAGE_LENGTH]
     error_class = _BY_STATUS.get(code, ApiError)

@@ -273,6 +273,8 @@ class JobStatus(Struct, rename="camel", frozen=True):
     completion_time: str = ""
     conditions: tuple[JobCondition, ...] = ()
     active: int = 0
+    succeeded: int = 0
+    failed: int = 0
 
 
 class Job(RawObject, kw_only=True):
@@ -287,6 +289,19 @@ class Job(RawObject, kw_only=True):
 
 
 _FINAL_JOB_CONDITIONS = frozenset({"Complete", "Failed"})
+
+
+class CronJobStatus(Struct, rename="camel", frozen=True):
+    """When a CronJob last created a Job, and its running Jobs."""
+
+    last_schedule_time: str | None = None
+    active: tuple[dict[str, Any], ...] = ()
+
+
+class CronJob(RawObject, kw_only=True):
+    """A CronJob with its status."""
+
+    status: CronJobStatus = CronJobStatus()
 
 
 class Requests(Struct, frozen=True):

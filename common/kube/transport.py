@@ -82,7 +82,9 @@ class Transport:
                     return response
                 last = attempt == MAX_ATTEMPTS - 1
                 if last or not (status == 429 or (status >= 500 and wait is not None)):
-                    raise error_from_response(status, response, secret=secret)
+                    failure = error_from_response(status, response, secret=secret)
+                    failure.request = _describe(method, resource, name, subresource, body)
+                    raise failure
                 delay = min(1.0 if wait is None else wait, MAX_RETRY_AFTER_SECONDS)
                 await asyncio.sleep(delay * random.uniform(1, 1.2))  # noqa: S311
         raise AssertionError("The last attempt always returns or raises")
@@ -158,6 +160,14 @@ def open_session(access: ClientConfig, on_retry: Callable[[str], None] = lambda 
         )
 
     return Session(access, connect, on_retry)
+
+
+def _describe(method: str, resource: Resource, name: str | None, subresource: str | None, body: Any) -> str:
+    if method == "POST" and isinstance(body, Mapping):
+        name = body.get("metadata", {}).get("name")
+    verb = {"GET": "read", "POST": "create", "DELETE": "delete"}.get(method, "write")
+    subject = f"{resource.kind} {name}" if name else resource.plural
+    return f"{verb} the {subresource} of {subject}" if subresource else f"{verb} {subject}"
 
 
 def is_secret_resource(resource: Resource) -> bool:

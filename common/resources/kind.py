@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Literal
 
 import msgspec
@@ -178,6 +178,8 @@ class Kind:
     one_shot: OneShot | None = None
     legacy: LegacyAPI | None = None
     readiness: Readiness | None = None
+    container_resources: Mapping[str, str] = field(default_factory=dict)
+    """By the kind of a workload, the fields that set the requests and limits of its containers."""
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:

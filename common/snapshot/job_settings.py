@@ -8,6 +8,9 @@ from msgspec import Meta, Struct
 
 from common.resources.fields import Embedded, doc
 
+JOB_RESOURCES = {"Job": "spec.jobs.podTemplate, for the container named job"}
+CLUSTER_JOB_RESOURCES = {"Job": "the cluster's spec.jobs.podTemplate, for the container named job"}
+"""`Kind.container_resources` of a kind that has `spec.jobs`, and of one whose cluster has it."""
 JOB_CONTAINER = "job"
 """In `podTemplate`, this name stands for every container that runs the operator image."""
 

@@ -13,8 +13,8 @@ from common.resources.fields import go_duration
 from common.snapshot.api import S3Location
 from common.snapshot.job_pods import fit_job_pod
 from common.snapshot.job_settings import JobSettings
-from common.snapshot.schedule import DEFAULT_TIME_ZONE
 from common.workload.manifests import container_security, pod_security
+from common.workload.schedule import DEFAULT_TIME_ZONE
 from common.workload.templates import Templates
 
 JOB_USER_ID = 65532

@@ -22,7 +22,7 @@ from common.snapshot.observation import (
     ObservedSnapshots,
     T,
 )
-from common.snapshot.schedule import schedule_error
+from common.workload.schedule import schedule_error
 
 STUCK_SECONDS = 120.0
 """How long a pod may fail to start before that is reported."""

@@ -238,6 +238,7 @@ KIND = Kind(
     ),
     doc="An Elasticsearch cluster with client, master and data nodes, in the legacy API.",
     revision=7,
+    container_resources={"StatefulSet": "spec.resources"},
     accepted_spec="status",
     live_status=("state", "message", "health", "nodes", "ready"),
     readiness=CLUSTER_READINESS,

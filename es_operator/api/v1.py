@@ -24,7 +24,7 @@ from common.resources.fields import (
 )
 from common.resources.kind import AGE, Column, CustomResource, Kind, ValidationRule
 from common.snapshot.api import DrillStatus, LastSnapshotTime
-from common.snapshot.job_settings import JobSettings
+from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 from es_operator.api.auxiliary import DisruptionBudget, HttpService, Kibana
 from es_operator.api.distribution import DistributionName
 from es_operator.api.readiness import CLUSTER_READINESS
@@ -236,6 +236,11 @@ KIND = Kind(
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
     revision=11,
+    container_resources={
+        "StatefulSet": "spec.nodeSets[].resources",
+        "Deployment": "spec.kibana.resources",
+        **JOB_RESOURCES,
+    },
     accepted_spec="status",
     live_status=("phase", "health", "nodes", "ready", "nodeSets", "pendingNodes"),
     spec_rules=(

@@ -17,6 +17,7 @@ from common.resources.fields import (
     doc,
 )
 from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
+from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
 from es_operator.api.snapshots import FeatureStates, IncludeGlobalState, Indices, RestoreSource
 from es_operator.api.v1 import ElasticsearchClusterSpec
 
@@ -81,6 +82,7 @@ KIND = Kind(
     ),
     family="restore",
     revision=6,
+    container_resources=CLUSTER_JOB_RESOURCES,
     one_shot=OneShot(overwrites=lambda resource: resource.spec.cluster_name),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",
     readiness=Readiness(),

@@ -10,6 +10,7 @@ from common.kube.resource import Resource
 from common.resources.fields import CompletionTime, Conditions, Label, ObservedGeneration, StartTime, StatusMessage, doc
 from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
 from common.snapshot.api import Destination, SnapshotPhase, StatusBucket
+from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
 from es_operator.api.snapshots import Indices
 
 
@@ -56,6 +57,7 @@ KIND = Kind(
         AGE,
     ),
     family="snapshot",
+    container_resources=CLUSTER_JOB_RESOURCES,
     one_shot=OneShot(),
     doc="An on-demand snapshot of an Elasticsearch cluster.",
     revision=4,

@@ -15,7 +15,7 @@ from common.snapshot.rules import (
     require_snapshot,
     snapshot_condition,
 )
-from common.snapshot.schedule import schedule_error
+from common.workload.schedule import schedule_error
 from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
 from es_operator.api.versions import Version
 from es_operator.objects.backup import snapshot_cron_job, snapshot_cron_job_name, snapshot_job, verification_job

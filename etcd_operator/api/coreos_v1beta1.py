@@ -289,6 +289,7 @@ KIND = Kind(
     to_hub=to_hub,
     preserve_unknown=True,
     legacy=CLUSTER_API,
+    container_resources={"StatefulSet": "spec.pod.resources"},
     accepted_spec="status",
     live_status=("size", "members"),
     doc="An etcd cluster in the original API of coreos/etcd-operator.",

@@ -183,6 +183,7 @@ KIND = Kind(
     revision=4,
     preserve_unknown=True,
     legacy=CLUSTER_API,
+    container_resources={"StatefulSet": "spec.pod.resources"},
     accepted_spec="status",
     live_status=("size", "members"),
     doc="An etcd cluster in the v1beta2 API of coreos/etcd-operator.",

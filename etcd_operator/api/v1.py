@@ -37,7 +37,7 @@ from common.snapshot.api import (
     SnapshotTime,
     reject_source_with_optional,
 )
-from common.snapshot.job_settings import JobSettings
+from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1_import import ImportFrom, ImportStatus
 from etcd_operator.api.v1_security import TLS, Auth
@@ -343,6 +343,7 @@ KIND = Kind(
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
     revision=7,
+    container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",
     live_status=("phase", "size", "readyMembers", "members", "alarms"),
     readiness=CLUSTER_READINESS,

@@ -9,6 +9,7 @@ from msgspec import Struct
 from common.kube.resource import Resource
 from common.resources.fields import CompletionTime, Conditions, Label, ObservedGeneration, StartTime, doc
 from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
+from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 
 
@@ -65,6 +66,7 @@ KIND = Kind(
     ),
     family="restore",
     revision=7,
+    container_resources=CLUSTER_JOB_RESOURCES,
     one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
     readiness=Readiness(),

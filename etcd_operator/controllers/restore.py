@@ -7,7 +7,7 @@ from typing import Any
 
 import msgspec
 
-from common.control import accepted_spec, name_taken
+from common.control import accepted_spec, failures
 from common.control.condition import timestamp
 from common.control.key import Key
 from common.control.one_shot import block
@@ -287,7 +287,7 @@ def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: C
     accepted, progressing = cluster.condition("Accepted"), cluster.condition("Progressing")
     continues = cluster.submitted is not None and progressing.get("reason") != accepted.get("reason")
     # A running cluster can be restored although a user's object has the name of its Service or disruption budget.
-    lacks_object = accepted.get("reason") == name_taken.REASON and accepted_spec.stored_spec(cluster)
+    lacks_object = accepted.get("reason") == failures.NAME_TAKEN and accepted_spec.stored_spec(cluster)
     if accepted.get("status") == "False" and not (continues or lacks_object):
         return f"Cluster {key.name} must be fixed first: {accepted.get('message', '')}"
     if deleted := [pvc.metadata.name for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp]:

@@ -10,7 +10,6 @@ import msgspec
 from common.control.key import Key
 from common.control.pvc_protection import template_annotations
 from common.kube.quantity import QuantityError, parse, to_bytes
-from common.resources.fields import Resources
 from common.snapshot.job_pods import container_user, with_job_access
 from common.workload.manifests import container_security, disruption_budget, owner_reference, pod_security
 from common.workload.pod_template import merge_pod_template
@@ -21,6 +20,7 @@ from etcd_operator.api.versions import Version
 from etcd_operator.objects import flags, names, quota, restore_containers
 from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.flags import etcd_env
+from etcd_operator.objects.resources import restore_resources, spec_resources
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
 from etcd_operator.observation.recovery import ActiveRestore
@@ -28,7 +28,6 @@ from etcd_operator.observation.state import ClusterRecord, MaintenanceState, enc
 from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, TLS_OFF, encode_tls_config
 from etcd_operator.observation.v2_log import with_frequent_snapshots
 
-DEFAULT_RESOURCES = Resources(requests={"cpu": "100m", "memory": "128Mi"})
 """Without requests, members on a busy node miss heartbeats and are restarted by their probes."""
 _EMPTY_DIR = {"name": names.DATA_VOLUME, "emptyDir": {}}
 
@@ -237,7 +236,7 @@ class ClusterObjects:
             mounts=tls_objects.member_mounts(observed.tls),
             volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
             health=flags.health_endpoints(self._version, secured=bool(tls.server)),
-            resources=observed.spec.resources if observed.spec.resources != Resources() else DEFAULT_RESOURCES,
+            resources=spec_resources(observed.spec),
             pod_security=pod_security(names.RUN_AS_USER),
             container_security=container_security(),
         )
@@ -247,7 +246,9 @@ class ClusterObjects:
                 restoring, restore_containers.FETCH_CONTAINER, observed.spec.jobs, active.destination
             )
         if restore_containers.cleans_up_at_start(observed, self._record.recovery):
-            generated = restore_containers.with_cleanup_container(generated, self._restore_image(), self._member_user)
+            generated = restore_containers.with_cleanup_container(
+                generated, self._restore_image(), self._member_user, self._restore_resources()
+            )
         return merge_pod_template(generated, user)
 
     def _with_restore(self, pod: names.Manifest, active: ActiveRestore) -> names.Manifest:
@@ -256,7 +257,7 @@ class ClusterObjects:
         return restore_containers.with_restore_containers(
             pod, active, name=observed.key.name, image=self._image, operators_image=self._restore_image(),
             version=self._version, urls=urls, own_url=urls[0].replace(observed.pod_name(0), "$(POD_NAME)", 1),
-            user=self._restore_user(),
+            user=self._restore_user(), resources=self._restore_resources(),
         )  # fmt: skip
 
     @property
@@ -269,6 +270,13 @@ class ClusterObjects:
         if self._record.recovery.restoring is None and live is not None and live.restore_image:
             return user if is_superset(live.restore_security, user) else {}
         return user
+
+    def _restore_resources(self) -> dict[str, Any]:
+        """A finished restore keeps its resources, for the same reason as its image."""
+        live = self._observed.stateful_set
+        if self._record.recovery.restoring is None and live is not None and live.restore_resources:
+            return live.restore_resources
+        return restore_resources(self._observed.spec)
 
     def _restore_image(self) -> str:
         """A finished restore keeps its image, or every operator upgrade would replace the ephemeral members."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from msgspec import Struct
+from msgspec import Struct, field
 
 from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
@@ -16,11 +16,11 @@ from common.snapshot.job_pods import fit_job_pod, with_container_user
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
-from common.snapshot.schedule import DEFAULT_TIME_ZONE
 from common.snapshot.target import RecoveryTarget
 from common.workload import names
 from common.workload.manifests import container_security, owner_reference, pod_security
 from common.workload.registry import Registry
+from common.workload.schedule import DEFAULT_TIME_ZONE
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.backup import DEFAULT_TIMEOUT_SECONDS
@@ -33,6 +33,7 @@ from etcd_operator.objects.names import (
     Manifest,
     image_for_version,
 )
+from etcd_operator.objects.resources import HELPER_RESOURCES, job_etcd_resources
 from etcd_operator.objects.restore_args import (
     DATA_DIR,
     check_args,
@@ -44,7 +45,6 @@ from etcd_operator.objects.restore_args import (
     standalone_etcd_args,
     subcommand_args,
 )
-from etcd_operator.objects.restore_containers import HELPER_RESOURCES
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import ActiveRebuild
 from etcd_operator.observation.restore import ObservedRestoreJob, RestoreJobType, RestoreRequest, RestoreSource
@@ -71,6 +71,7 @@ class JobContext(Struct, frozen=True):
     pod_template: Mapping[str, Any]
     registry: Registry = Registry()
     settings: JobSettings = JobSettings()
+    etcd_resources: Mapping[str, Any] = field(default_factory=lambda: HELPER_RESOURCES)
 
     @property
     def deadline(self) -> int:
@@ -83,8 +84,9 @@ def job_context(observed: Observation) -> JobContext:
     owner = owner_reference(observed.resource, observed.meta)
     key, spec, restores = observed.key, observed.spec, observed.restores
     return JobContext(
-        key.kind, key.namespace, key.name, restores.image, owner, spec.pod_template, restores.registry, spec.jobs
-    )
+        key.kind, key.namespace, key.name, restores.image, owner, spec.pod_template, restores.registry, spec.jobs,
+        job_etcd_resources(spec),
+    )  # fmt: skip
 
 
 def cluster_selection_job(observed: Observation, request: RestoreRequest, source: RestoreSource) -> Manifest:
@@ -219,6 +221,7 @@ def _pod_template(
         image=context.image,
         **({"beside": "", "etcd": None, "steps": []} | pod),
         resources=HELPER_RESOURCES,
+        etcd_resources=context.etcd_resources,
         pod_security=pod_security(RUN_AS_USER),
         container_security=container_security(),
     )

@@ -20,14 +20,13 @@ from etcd_operator.objects.restore_args import (
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
 
-HELPER_RESOURCES = {"requests": {"cpu": "50m", "memory": "96Mi"}}
 FETCH_CONTAINER = "restore-fetch"
 CLEANUP_CONTAINER = "restore-tidy"
 
 
 def with_restore_containers(
     pod: dict[str, Any], active: ActiveRestore, *, name: str, image: str, operators_image: str, version: Version,
-    urls: list[str], own_url: str, user: Mapping[str, Any],
+    urls: list[str], own_url: str, user: Mapping[str, Any], resources: Mapping[str, Any],
 ) -> dict[str, Any]:  # fmt: skip
     """Add the restore init containers to a pod template. Each restore gets a new cluster token and cluster ID."""
     token = f"{name}-{active.id}"
@@ -41,7 +40,7 @@ def with_restore_containers(
         restore=snapshot_restore_args(active, urls, own_url, token, version),
         swap=swap_args(active),
         s3_secret=active.destination.secret_name or "",
-        resources=HELPER_RESOURCES,
+        resources=resources,
         container_security={**container_security(), **user},
     )
     spec = dict(pod["spec"])
@@ -51,14 +50,16 @@ def with_restore_containers(
     return {**pod, "spec": spec}
 
 
-def with_cleanup_container(pod: dict[str, Any], operators_image: str, user: Mapping[str, Any]) -> dict[str, Any]:
+def with_cleanup_container(
+    pod: dict[str, Any], operators_image: str, user: Mapping[str, Any], resources: Mapping[str, Any]
+) -> dict[str, Any]:
     """Add the init container that deletes the data from before a restore."""
     container = TEMPLATES.render(
         "tidy_container",
         name=CLEANUP_CONTAINER,
         image=operators_image,
         arguments=subcommand_args("tidy", f"--folder={DATA_DIR}"),
-        resources=HELPER_RESOURCES,
+        resources=resources,
         container_security={**container_security(), **user},
     )
     return {**pod, "spec": {**pod["spec"], "initContainers": [container]}}
@@ -79,6 +80,11 @@ def restore_image(pod: dict[str, Any]) -> str:
 def restore_security(pod: dict[str, Any]) -> dict[str, Any]:
     """Return the securityContext of a pod template's restore or cleanup container."""
     return _operator_container(pod).get("securityContext") or {}
+
+
+def restore_container_resources(pod: dict[str, Any]) -> dict[str, Any]:
+    """Return the resources of a pod template's restore or cleanup container."""
+    return _operator_container(pod).get("resources") or {}
 
 
 def _operator_container(pod: dict[str, Any]) -> dict[str, Any]:

@@ -176,6 +176,7 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     """Identifies the CAs that its pod template trusts."""
     settled: bool = True
     """True if its controller has observed the current template, so that `ObservedPod.outdated` is reliable."""
+    restore_resources: dict[str, Any] = {}
     restore_security: dict[str, Any] = {}
     """The securityContext of its restore init containers, if it has any."""
     default_quota: int = 0

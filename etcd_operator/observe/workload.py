@@ -19,7 +19,12 @@ from etcd_operator.objects.names import (
     QUOTA_ANNOTATION,
     VERSION_ANNOTATION,
 )
-from etcd_operator.objects.restore_containers import cleanup_succeeded, restore_image, restore_security
+from etcd_operator.objects.restore_containers import (
+    cleanup_succeeded,
+    restore_container_resources,
+    restore_image,
+    restore_security,
+)
 from etcd_operator.objects.tls import TRUST_ANNOTATION
 from etcd_operator.observation.members import ObservedPod, ObservedPvc, ObservedStatefulSet
 from etcd_operator.observation.state import parse_count
@@ -42,6 +47,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
         version=parse_version(annotations.get(VERSION_ANNOTATION, "")),
         image=annotations.get(IMAGE_ANNOTATION, ""),
         restore_image=restore_image(spec.get("template", {})),
+        restore_resources=restore_container_resources(spec.get("template", {})),
         restore_security=restore_security(spec.get("template", {})),
         claim_spec=templates[0].get("spec") if templates else None,
         asked=_requested_pvc_spec(annotations.get(PVC_SPEC_ANNOTATION, "")),

@@ -12,7 +12,7 @@ from common.snapshot.api import Destination
 from common.snapshot.arguments import default_destination, key_prefix
 from common.snapshot.jobs import build_job, cron_job_name, job_name
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
-from common.snapshot.schedule import schedule_error
+from common.workload.schedule import schedule_error
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.objects.backup import SnapshotOptions, observed_source, snapshot_cron_job, snapshot_task
 from etcd_operator.objects.restore import drill_cron_job

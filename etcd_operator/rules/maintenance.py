@@ -8,7 +8,7 @@ from common.control.condition import timestamp
 from common.control.outcome import proceed
 from common.control.plan import Plan, Reason
 from common.kube.quantity import to_bytes
-from common.snapshot.schedule import is_due, schedule_error
+from common.workload.schedule import is_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES
 from etcd_operator.observation.calls import Compact, Defragment, Disarm

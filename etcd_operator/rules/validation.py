@@ -5,8 +5,8 @@ from __future__ import annotations
 from common.control.plan import Refused
 from common.kube.quantity import QuantityError
 from common.resources.kind import InvalidResource
-from common.snapshot.schedule import schedule_error
 from common.workload.names import check_name
+from common.workload.schedule import schedule_error
 from etcd_operator.api.versions import OLDEST_SUPPORTED, parse_version
 from etcd_operator.objects.cluster import pvc_size, pvc_spec
 from etcd_operator.objects.flags import RESERVED_VARIABLES, etcd_env

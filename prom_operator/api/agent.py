@@ -9,6 +9,7 @@ from msgspec.structs import fields
 from common.kube.resource import Resource
 from common.resources.fields import doc
 from common.resources.kind import Column, Kind, Scale
+from prom_operator.api.shared import CONTAINER_RESOURCES
 from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, CommonSpec, PrometheusSpec, PrometheusStatus
 
 PROMETHEUS_AGENT = Resource("monitoring.coreos.com", "v1alpha1", "PrometheusAgent", "prometheusagents")
@@ -41,6 +42,7 @@ KIND = Kind(
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
     revision=5,
     family="agent",
+    container_resources={"StatefulSet": CONTAINER_RESOURCES},
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

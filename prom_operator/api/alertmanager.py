@@ -12,6 +12,7 @@ from common.resources.kind import Column, Kind, Scale
 from prom_operator.api.notifiers import HttpConfig, SecretUrl
 from prom_operator.api.pods import PodSettings
 from prom_operator.api.shared import (
+    CONTAINER_RESOURCES,
     Argument,
     LabelSelector,
     SafeTlsConfig,
@@ -241,6 +242,7 @@ KIND = Kind(
     revision=3,
     scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),
     family="alertmanager",
+    container_resources={"StatefulSet": CONTAINER_RESOURCES},
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

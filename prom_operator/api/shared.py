@@ -11,6 +11,10 @@ from msgspec import Struct, field
 
 from common.resources.fields import SCHEMALESS, doc
 
+CONTAINER_RESOURCES = (
+    "spec.resources, in spec.containers for config-reloader, in spec.initContainers for init-config-reloader"
+)
+
 
 class SpecStruct(Struct, rename="camel", frozen=True, kw_only=True):
     """Base class of the immutable, camelCase spec types."""

@@ -95,6 +95,7 @@ KIND = Kind(
     preserve_unknown=True,
     revision=3,
     family="ruler",
+    container_resources={"StatefulSet": "spec.resources, and in spec.containers for config-reloader"},
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

@@ -31,7 +31,7 @@ from prom_operator.api.scraping import (
     ShardingStrategy,
     Tracing,
 )
-from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, check_number
+from prom_operator.api.shared import CONTAINER_RESOURCES, Argument, LabelSelector, SecretKey, SpecStruct, check_number
 from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.api.web import HttpServer, ServerTls
 
@@ -353,6 +353,7 @@ KIND = Kind(
     preserve_unknown=True,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
     revision=6,
+    container_resources={"StatefulSet": f"{CONTAINER_RESOURCES}, and spec.thanos.resources for a sidecar"},
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

@@ -21,7 +21,7 @@ from common.resources.fields import (
 )
 from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
 from common.snapshot.api import Destination
-from common.snapshot.job_settings import JobSettings
+from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
@@ -87,6 +87,7 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
+    container_resources=JOB_RESOURCES,
     one_shot=OneShot(overwrites=lambda restore: str(restore.spec.prometheus_name)),
     doc="A one-time restore of a snapshot in S3 into a new Prometheus.",
     revision=5,

@@ -29,7 +29,7 @@ from common.snapshot.api import (
     StatusBucket,
     TimeZone,
 )
-from common.snapshot.job_settings import JobSettings
+from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 
 
 class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -96,6 +96,7 @@ KIND = Kind(
         AGE,
     ),
     family="snapshot",
+    container_resources=JOB_RESOURCES,
     one_shot=OneShot(),
     doc="On-demand or scheduled snapshots of a Prometheus to S3.",
     revision=4,

@@ -14,7 +14,7 @@ from common.control.condition import timestamp
 from common.control.events import event_manifest
 from common.control.key import Key
 from common.control.operator import World
-from common.control.plan import Call
+from common.control.plan import Call, Tolerated
 from common.control.storage import GrowClaim
 from common.kube.client import Client, annotate_pod
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
@@ -74,8 +74,10 @@ async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Clie
     if cached is not None and finalizer in live.get("finalizers", ()):
         others = [name for name in live["finalizers"] if name != finalizer]
         patch = {"metadata": {"resourceVersion": live["resourceVersion"], "finalizers": others}}
-        with suppress(Forbidden):  # the role of 0.1.0; adoption does not depend on this
+        try:
             await client.merge_patch(cached.kind.resource, key.namespace, key.name, patch)
+        except Forbidden as error:  # the role of 0.1.0; adoption does not depend on this
+            raise Tolerated from error
 
 
 async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None:

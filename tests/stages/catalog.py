@@ -127,6 +127,8 @@ RELEASE = (
     _nodes("nodes", "cluster etcd prometheus"),
     _nodes("es-nodes", "elasticsearch"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),
+    Stage("denials", ".venv/bin/python -m pytest tests/integration/denials", ("tests/integration/denials",)),
+    _e2e("denied-writes", "denials", "each_write"),
     Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),
     _simulations("etcd-simulations", 5000, "etcd"),
     _simulations("etcd-migration-simulations", 500, "etcd-import", "etcd-tls"),

@@ -97,6 +97,8 @@ def progress(status: Object, elapsed: float) -> str:
     conditions = {condition.get("type"): condition for condition in status.get("conditions") or ()}
     if conditions.get("Accepted", {}).get("status") == "False":
         return f"Blocked: {conditions['Accepted'].get('message', '')}"
+    if "ReconcileFailed" in conditions:
+        return f"Failing: {conditions['ReconcileFailed'].get('message', '')}"
     if not status.get("phase"):
         return "No operator has picked it up. Run `triad doctor`." if elapsed > SILENT_OPERATOR_SECONDS else ""
     message = status.get("message") or conditions.get("Succeeded", {}).get("message", "")

@@ -14,7 +14,16 @@ from common.cli.status import causes
 from common.cli.status.causes import Cause, Events, event_time, is_member
 from common.cli.status.facts import known, status_module
 from common.cli.status.overview import Data, Reader
-from common.cli.status.state import EDIT_PENDING, NOT_RECONCILED, Finding, State, cluster_state, run_state, warnings
+from common.cli.status.state import (
+    EDIT_PENDING,
+    NOT_RECONCILED,
+    Finding,
+    State,
+    cluster_state,
+    conditions,
+    run_state,
+    warnings,
+)
 from common.cli.status.values import mappings, seconds, value
 from common.kube.errors import Forbidden
 from common.kube.resource import CORE_EVENT, JOB, POD, PVC, STATEFUL_SET
@@ -133,7 +142,8 @@ def _causes(
         pods, stateful_sets, jobs, claims = pool.map(lambda query: reader.list_(*query) or [], queries)
     job_pods = (p for p in pods if not is_member(p) and (failed_jobs or p["status"].get("phase") != "Failed"))
     pods = [*(reader.members(owner) or ()), *job_pods]
-    yield from causes.denials(str(owner), owner.object, events, now)
+    if "ReconcileFailed" not in conditions(owner):  # earlier releases report a denial only as an event
+        yield from causes.denials(str(owner), owner.object, events, now)
     for kind, workloads in (("statefulset", stateful_sets), ("job", jobs)):
         yield from (cause for workload in workloads for cause in causes.creation_causes(kind, workload, events))
     mounted = {name for pod in pods for name in causes.claim_names(pod)}

@@ -22,9 +22,11 @@ _AT_REST = frozenset({"Settled", "Running"})
 """The reasons of Progressing=False with nothing left to do."""
 _DERIVED = frozenset({"Ready", "Reconciling", "Stalled"})
 _STATE_TYPES = frozenset({"Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", *_DERIVED})
-_BAD_WHEN_TRUE = frozenset(
-    {"AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored"}
-)
+_FAILED = "ReconcileFailed"
+_BAD_WHEN_TRUE = frozenset({
+    "AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored",
+    "RecordsIncomplete", _FAILED,
+})  # fmt: skip
 
 
 class Finding(NamedTuple):
@@ -85,7 +87,8 @@ def run_state(run: Cluster) -> State:
         return stale
     if (accepted := by_type.get("Accepted", _TRUE)).status == "False":
         return State("Rejected", (accepted,))
-    failing = [c for type_ in ("Possible", "SnapshotsSucceed") if (c := by_type.get(type_, _TRUE)).status == "False"]
+    failing = [by_type[_FAILED]] if _FAILED in by_type else []
+    failing += (c for type_ in ("Possible", "SnapshotsSucceed") if (c := by_type.get(type_, _TRUE)).status == "False")
     if failing:
         return State("Degraded", _distinct(failing))
     if periodic or value(run.object, str, "status", "phase") == "Scheduled":
@@ -131,6 +134,8 @@ def _not_current(resource: Cluster, by_type: dict[str, Finding]) -> State | None
     # prometheus-operator records the generation only in conditions.
     places = [value(resource.object, dict, "status"), *mappings(resource.object, "status", "conditions")]
     observed = next((value(p, int, "observedGeneration") for p in places if "observedGeneration" in p), 0)
+    if observed != metadata["generation"] and _FAILED in by_type:
+        return State("Degraded", (by_type[_FAILED],))
     if not by_type or not observed:
         return State("Stale", (Finding(NOT_RECONCILED, "No operator has reconciled this resource yet"),))
     if observed != metadata["generation"]:  # an imported status can be ahead
@@ -146,7 +151,9 @@ def _problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[S
     yield from (problem for problem in found if problem[0] == "Unavailable")
     if accepted.status == "False":
         yield "Rejected", accepted
-    if available is None and accepted.status != "False":
+    if _FAILED in by_type:
+        yield "Degraded", by_type[_FAILED]
+    elif available is None and accepted.status != "False":
         yield "Unknown", Finding("NotObserved", "The status has no Available condition")
     if available is not None and available.status == "Unknown":
         yield "Unknown", available

@@ -27,7 +27,7 @@ from common.snapshot.rules import (
     snapshot_metrics,
     snapshot_status,
 )
-from common.snapshot.schedule import schedule_error
+from common.workload.schedule import schedule_error
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.snapshot.objects import snapshot_task

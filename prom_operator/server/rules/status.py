@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan, Step
 from common.control.pvc_protection import terminating_pvcs_condition
+from common.resources.kind import CustomResource
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.server.observation.bindings import BindingState, binding_changes
 from prom_operator.server.observation.calls import TellVerdicts
@@ -47,6 +48,14 @@ def workload_status(observed: Workload, selector: Mapping[str, str]) -> dict[str
         **{name: sum(s[name] for s in shards) for name in shards[0]},
         "selector": ",".join(f"{k}={v}" for k, v in selector.items()),
     }
+
+
+def with_required_fields(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
+    """Fill in what the CRDs of prometheus-operator 0.85 require, which a status without an observation lacks."""
+    if resource.kind.one_shot is not None:
+        return status
+    counts = dict.fromkeys(("replicas", "updatedReplicas", "availableReplicas", "unavailableReplicas"), 0)
+    return {"paused": False, **counts, **status}
 
 
 def available_condition(observed: Workload) -> Condition:

@@ -9,7 +9,6 @@ from aiohttp import web
 from common.control import accepted_spec, one_shot
 from common.control import controller as loop
 from common.control.plan import Plan, Step
-from common.kube.errors import Forbidden
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP
 from common.resources.decode import decode
@@ -119,7 +118,7 @@ async def test_an_imported_result_does_not_create_the_history_before_the_import_
 
 async def test_a_failing_step_does_not_freeze_the_status():
     async def act(*_):
-        raise Forbidden(403, "Forbidden", "exceeded quota")
+        raise ConnectionRefusedError
 
     api = ApiServer()
     async with running_controller(api, one_call(act)) as (controller, world):

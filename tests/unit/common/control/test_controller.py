@@ -167,7 +167,6 @@ def reject_kind(kind: str, written: dict[str, Any]) -> None:
 
 
 async def test_a_rejected_object_emits_one_warning() -> None:
-    """The status does not change, so the event is the only report of a typo in a podTemplate."""
     api = ApiServer()
     api.mutate = partial(reject_kind, "ConfigMap")
     async with running_controller(api) as (controller, world):
@@ -190,6 +189,7 @@ async def test_remediation_runs_after_an_object_is_rejected() -> None:
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
         controller.queue.add(KEY)
         await until(lambda: "Invalid" in {event["reason"] for event in api.objects["events"].values()})
+        await until(lambda: len(rung) > 1)
         assert set(rung) == {7}
 
 
@@ -305,26 +305,26 @@ async def test_no_call_is_made_for_a_stale_spec() -> None:
 
 async def test_eviction_removes_a_deleted_resource_but_not_its_successor() -> None:
     api = ApiServer()
-    async with running_controller(api) as (controller, world):
+    async with running_controller(api) as (_, world):
         observed = decode(BOX, await api.put("boxes", box()))
         world.custom[BOX.key].put(observed)
-        controller._evict(observed)
+        world.evict(observed)
         assert world.resource(KEY) is None
         successor = decode(BOX, await api.put("boxes", box() | {"metadata": {**box()["metadata"], "uid": "other"}}))
         world.custom[BOX.key].put(successor)
-        controller._evict(observed)
+        world.evict(observed)
         assert world.resource(KEY) is successor
 
 
 async def test_eviction_enqueues_resources_that_wait_for_the_name() -> None:
     """The deletion event arrives after the eviction and is ignored."""
     api = ApiServer()
-    async with running_controller(api) as (controller, world):
+    async with running_controller(api) as (_, world):
         holder = decode(BOX, json.dumps(await api.put("boxes", box())).encode())
         world.custom[BOX.key].put(holder)
         younger = box() | {"metadata": box()["metadata"] | {"creationTimestamp": "2026-01-02T00:00:00Z"}}
         world.custom[OLD_BOX.key].put(decode(OLD_BOX, json.dumps(await api.put("boxes", younger)).encode()))
-        controller._evict(holder)
+        world.evict(holder)
         await until(lambda: config_maps(api) == ["x-contents"])
         assert api.objects["configmaps"]["a", "x-contents"]["metadata"]["labels"]["triad.dev/kind"] == OLD_BOX.key
 

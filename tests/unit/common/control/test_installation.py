@@ -136,5 +136,7 @@ async def test_a_resource_that_cannot_be_annotated_is_still_managed(code):
     async with installations("x") as (api, first, _):
         api.answers.append(failure(code, "Denied"))
         await first.sweep()
-        await first.sweep(60)
+        await first.sweep(30)
         assert (first.acts_on(), patches(api)) == ({"x"}, 1)
+        await first.sweep(30)
+        assert patches(api) == 2

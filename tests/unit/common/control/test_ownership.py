@@ -4,6 +4,7 @@ import msgspec
 import pytest
 
 from common.control.ownership import set_secret_owner
+from common.control.plan import Tolerated
 from common.kube.errors import Conflict, Forbidden
 from common.kube.objects import Object
 from common.kube.resource import SECRET
@@ -51,7 +52,7 @@ async def test_a_secret_that_changed_since_the_plan_is_not_patched():
     assert owners(api) == ["other"]
 
 
-async def test_a_forbidden_change_does_not_fail_the_reconcile(monkeypatch, caplog):
+async def test_a_forbidden_change_is_tolerated(monkeypatch):
     async def forbidden(*_):
         raise Forbidden(403, "Forbidden", "cannot set an ownerRef on a resource you can't delete")
 
@@ -59,5 +60,5 @@ async def test_a_forbidden_change_does_not_fail_the_reconcile(monkeypatch, caplo
     async with api.client() as client:
         world = await world_with_secret(api)
         monkeypatch.setattr(client, "merge_patch", forbidden)
-        await set_secret_owner("db-ca", version(world), DB, world, client, owned=True)
-    assert "Cannot change the owner of a Secret" in caplog.text
+        with pytest.raises(Tolerated):
+            await set_secret_owner("db-ca", version(world), DB, world, client, owned=True)

@@ -42,6 +42,27 @@ def condition(observed: Observation) -> tuple[str, str]:
     return found.status, found.reason
 
 
+def test_etcd_of_a_drill_gets_the_resources_of_a_member_if_the_job_has_some() -> None:
+    member, job = {"limits": {"cpu": "2", "memory": "4Gi"}}, {"limits": {"cpu": "1", "memory": "256Mi"}}
+
+    def limits(**jobs: Any) -> dict[str, Any]:
+        schedules = msgspec.to_builtins(drilled().spec.snapshots)
+        observed = cluster("abc", snapshots=schedules, resources=member, jobs=jobs)
+        (drill,) = (
+            step.action.object
+            for step in analyze(msgspec.structs.replace(observed, restores=drilled().restores)).steps
+            if step.action.object["kind"] == "CronJob" and "drill" in step.action.object["metadata"]["name"]
+        )
+        pod = drill["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+        return {c["name"]: c["resources"].get("limits") for c in (*pod["initContainers"], *pod["containers"])}
+
+    assert not any(limits().values())
+    assert limits(podTemplate={"spec": {"containers": [{"name": "job", "resources": job}]}}) == {
+        **dict.fromkeys(("bring", "restore"), job["limits"]),
+        **dict.fromkeys(("put", "etcd"), member["limits"]),
+    }
+
+
 def test_the_newest_snapshot_is_restored_by_the_version_of_the_cluster_and_compared() -> None:
     spec = applied(drilled(), "CronJob", ["db-drill-snapshot-h"])["spec"]
     assert spec["schedule"] == "@daily"

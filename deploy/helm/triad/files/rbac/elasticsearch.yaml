@@ -65,4 +65,4 @@ namespaced:
     verbs: [get, list, watch, create, patch]
   - apiGroups: [events.k8s.io]
     resources: [events]
-    verbs: [create]
+    verbs: [create, list]

@@ -74,4 +74,4 @@ namespaced:
     verbs: [get, create, patch]
   - apiGroups: [events.k8s.io]
     resources: [events]
-    verbs: [create]
+    verbs: [create, list]

@@ -90,7 +90,7 @@ namespaced:
     verbs: [get, list, watch, create, patch]
   - apiGroups: [events.k8s.io]
     resources: [events]
-    verbs: [create]
+    verbs: [create, list]
 # A Role can grant access to its own Namespace object, whose labels namespace selectors need.
 roleOnly:
   - apiGroups: [""]

@@ -92,3 +92,16 @@ def test_warnings_follow_the_polarity_of_each_condition():
 )
 def test_a_malformed_status_is_not_healthy(kind, status):
     assert cluster_state(live(kind, {"spec": [], "status": status})).name in ("Stale", "Unknown")
+
+
+@pytest.mark.parametrize("kind", ["etcd", "es", "prometheus"])
+@pytest.mark.parametrize("generation", [1, 2])
+def test_a_failing_step_is_shown_even_if_the_status_is_behind(kind, generation):
+    failing = manifest(kind, "ReconcileFailed=True RequestFailed Cannot write Service db")
+    assert str(cluster_state(live(kind, failing, generation=generation))) == "Degraded: Cannot write Service db"
+
+
+def test_a_denied_record_is_only_a_warning():
+    cluster = sample("etcd", "RecordsIncomplete=True Forbidden")
+    state = cluster_state(cluster)
+    assert (state.name, [found.type for found in warnings(cluster, state)]) == ("Ready", ["RecordsIncomplete"])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from common.snapshot.schedule import every_seconds, schedule_error
+from common.workload.schedule import every_seconds, schedule_error
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from common.snapshot.schedule import is_due
+from common.workload.schedule import is_due
 
 HOUR = 3600.0
 

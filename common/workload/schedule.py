@@ -129,7 +129,7 @@ _DESCRIPTORS = {
 }  # fmt: skip
 
 
-def is_due(schedule: str, now: float, last: float, within: float) -> bool:
+def is_due(schedule: str, now: float, last: float, within: float, time_zone: str | None = None) -> bool:
     """Whether a valid schedule was due after `last` (seconds since the epoch) and in the past `within` seconds.
 
     Older runs are skipped, as with a CronJob's `startingDeadlineSeconds`.
@@ -141,8 +141,9 @@ def is_due(schedule: str, now: float, last: float, within: float) -> bool:
     sets = [_expand_field(text, field) for text, field in zip(fields, CRON_FIELDS, strict=True)]
     either_day = not (_is_any(fields[2]) or _is_any(fields[4]))
     minute = now // MINUTE_SECONDS * MINUTE_SECONDS
+    zone = ZoneInfo(time_zone) if time_zone and _in_database(time_zone) else UTC
     while minute > max(last, now - within):
-        if _matches(sets, minute, either_day=either_day):
+        if _matches(sets, datetime.fromtimestamp(minute, zone), either_day=either_day):
             return True
         minute -= MINUTE_SECONDS
     return False
@@ -153,9 +154,8 @@ def _is_any(days: str) -> bool:
     return any(part in ("*", "?", "*/1", "?/1") for part in days.split(","))
 
 
-def _matches(sets: list[frozenset[int]], at: float, *, either_day: bool) -> bool:
+def _matches(sets: list[frozenset[int]], when: datetime, *, either_day: bool) -> bool:
     """As in cron, either day field may match if both are restricted."""
-    when = datetime.fromtimestamp(at, UTC)
     minutes, hours, days, months, weekdays = sets
     if when.minute not in minutes or when.hour not in hours or when.month not in months:
         return False

@@ -1,0 +1,44 @@
+"""What to do about a request that the API server rejected. Pure.
+
+A Status has no field that tells the admission plugins apart, so this reads their messages. It only selects advice.
+Source: kubernetes/kubernetes, the plugins ResourceQuota, LimitRanger, PodSecurity and ServiceAccount.
+"""
+
+from __future__ import annotations
+
+import re
+
+WEBHOOK_FAILED = "failed calling webhook"
+_CONTAINER_RESOURCES = re.compile(
+    r"failed quota: .*must specify|(usage|ratio) per (Container|Pod) is|resources\.(requests|limits)\S*: Invalid value"
+)
+_COMPUTE_QUOTA = re.compile(r"exceeded quota: [^,]*, requested: \S*(cpu|memory|ephemeral-storage)=")
+_REMEDIES = {
+    WEBHOOK_FAILED: "Ask an administrator to fix that admission webhook.",
+    "exceeded quota": "Raise the ResourceQuota, or free some of it.",
+    "status unknown for quota": "Wait until the ResourceQuota has a status.",
+    "usage per PersistentVolumeClaim": "Request a volume size that the LimitRange allows.",
+    "violates PodSecurity": "Change the pod's settings in the spec to meet the namespace's Pod Security level.",
+    "error looking up service account": "Create the ServiceAccount, or name another one in the spec.",
+    "because it is being terminated": "The namespace is being deleted.",
+    "denied the request": "Change the spec to satisfy the webhook, or ask its administrator for an exemption.",
+    "denied request": "Change the spec to satisfy the policy, or ask its administrator for an exemption.",
+    " in API group ": "Grant the operator's ServiceAccount this permission.",
+    "updates to statefulset spec for fields other than": (
+        "If an admission policy changes volumeClaimTemplates, limit it to CREATE requests, or delete the StatefulSet "
+        "with --cascade=orphan so that the operator recreates it."
+    ),
+    "Invalid value": "Correct the field of the spec that results in this value.",
+}
+
+
+def remedy_for(message: str, resources_field: str = "") -> str:
+    """Return the advice for an error message. `resources_field` sets the resources of the rejected pod's containers."""
+    if _CONTAINER_RESOURCES.search(message):
+        if not resources_field:
+            return "Ask an administrator for a LimitRange whose defaults admit these containers."
+        return f"Set requests and limits that the namespace's LimitRange and ResourceQuota allow in {resources_field}."
+    if resources_field and _COMPUTE_QUOTA.search(message):
+        return f"Raise the ResourceQuota, or lower the requests and limits in {resources_field}."
+    fallback = "Correct the spec, or ask an administrator about the policy."
+    return next((remedy for text, remedy in _REMEDIES.items() if text in message), fallback)

@@ -1,0 +1,112 @@
+"""A failure stays in the status while its cause lasts, and clears without an edit once the cause is gone."""
+
+import time
+
+import pytest
+
+from tests.integration.chart.applications import NODE_SET, SCHEDULES
+from tests.support.denials import is_green
+from tests.support.webhook import Outage, deny, webhook
+
+pytestmark = pytest.mark.timeout(360)
+BACKOFF_SECONDS = 90
+"""After this long, a backoff that doubles from 5 ms next retries more than 60 s later."""
+
+
+def is_operator(request):
+    return request["userInfo"]["username"].endswith("-operator")
+
+
+def stays_reported(applications):
+    end = time.monotonic() + BACKOFF_SECONDS
+    while time.monotonic() < end:
+        assert all(applications.conditions("ReconcileFailed").values())
+        assert not any(map(is_green, applications.resources().values()))
+        time.sleep(0.5)
+
+
+def test_webhook_that_answers_500(applications):
+    def review(request):
+        if is_operator(request) and request["kind"]["kind"] == "StatefulSet":
+            raise Outage
+
+    with webhook(applications.cluster, applications.namespace, review):
+        applications.apply()
+        applications.await_failure(
+            "Cannot write StatefulSet", 'failed calling webhook "policy.example.com"', "fix that"
+        )
+        assert not any(applications.conditions("Stalled").values())
+        stays_reported(applications)
+    applications.await_recovery()
+
+
+def test_pod_quota_that_is_raised_late(applications):
+    applications.restrict("ResourceQuota", hard={"pods": "0"})
+    applications.apply()
+    applications.await_failure("StatefulSet", "requested: pods=1")
+    stays_reported(applications)
+    applications.restrict("ResourceQuota", hard={"pods": "10"})
+    applications.await_recovery()
+
+
+def test_pvc_quota(applications):
+    applications.restrict("ResourceQuota", hard={"persistentvolumeclaims": "0"})
+    applications.apply()
+    applications.await_failure("StatefulSet", "requested: persistentvolumeclaims=1", "Raise the ResourceQuota")
+    applications.restrict("ResourceQuota", hard={"persistentvolumeclaims": "10"})
+    applications.await_recovery()
+
+
+def test_job_quota_that_stops_a_schedule(applications):
+    applications.apply()
+    applications.await_recovery()
+    applications.restrict("ResourceQuota", hard={"count/jobs.batch": "0"})
+    often = {"snapshots": [SCHEDULES[0] | {"schedule": "@every 20s"}]}
+    applications.apply(db=often, logs=often)
+
+    def reported():
+        found = applications.conditions("ReconcileFailed")
+        expected = ("CronJob", "cannot create a Job", "requested: count/jobs.batch=1")
+        return all(text in found[name].get("message", "") for name in ("db", "logs") for text in expected)
+
+    applications.eventually(reported)
+    assert {c["status"] for c in applications.conditions("Accepted").values()} == {"True"}
+    applications.restrict("ResourceQuota", hard={"count/jobs.batch": "10"})
+    applications.await_recovery()
+
+
+def test_missing_permission(applications):
+    cluster, rbac = applications.cluster, "rbac.authorization.k8s.io/v1"
+    roles = cluster.list_(rbac, "ClusterRole", selector="app.kubernetes.io/instance=triad")
+    for role in roles:
+        rules = [
+            rule | {"verbs": ["get", "list", "watch"]} if "secrets" in rule["resources"] else rule
+            for rule in role["rules"]
+        ]
+        cluster.patch(rbac, "ClusterRole", None, role["metadata"]["name"], {"rules": rules})
+    applications.apply()
+    applications.await_failure("Secret", 'resource "secrets"', "Grant the operator's ServiceAccount this permission")
+    for role in roles:
+        cluster.patch(rbac, "ClusterRole", None, role["metadata"]["name"], {"rules": role["rules"]})
+    applications.await_recovery()
+
+
+def test_new_resource_with_an_invalid_stateful_set(applications):
+    invalid = {"tolerations": [{"operator": "Sometimes"}]}
+    template = {"podTemplate": {"spec": invalid}}
+    applications.apply(db=template, logs={"nodeSets": [NODE_SET | template]}, main=invalid)
+    applications.await_failure("Cannot write StatefulSet", "tolerations[0].operator")
+    assert {c["reason"] for c in applications.conditions("Accepted").values()} == {"Invalid"}
+    applications.apply()
+    applications.await_recovery()
+
+
+def test_denied_status_is_reported_as_an_event(applications):
+    def review(request):
+        return deny("frozen") if is_operator(request) and request.get("subResource") == "status" else None
+
+    with webhook(applications.cluster, applications.namespace, review):
+        applications.apply()
+        applications.eventually(lambda: applications.events("Forbidden").keys() == {"db", "logs", "main"})
+        assert all(note.startswith("Cannot write the status of") for note in applications.events("Forbidden").values())
+    applications.await_recovery()

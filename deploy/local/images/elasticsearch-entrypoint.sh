@@ -7,10 +7,10 @@ case ${1:-eswrapper} in
 elasticsearch | eswrapper) shift || true ;;
 *) exec "$@" ;;
 esac
-# Volumes of the local cluster are folders of the machine's disk. Where that is 85 % full, no replica would ever be placed,
-# though there is room by the gigabyte; so what has to stay free is said in bytes, unless the settings say it.
+# A volume that is a directory shares the machine's disk, so percentages would block allocation with gigabytes still
+# free. The disks of the production profile keep the default watermarks.
 disk=cluster.routing.allocation.disk.watermark
-if ! grep -qs 'watermark' config/elasticsearch.yml; then
+if ! grep -qs 'watermark' config/elasticsearch.yml && ! grep -qs '^/dev/loop[0-9]* [^ ]*/data ' /proc/self/mounts; then
   set -- "$@" "-E$disk.low=2gb" "-E$disk.high=1gb" "-E$disk.flood_stage=500mb"
 fi
 # The deprecation API answers 500 if machine learning is enabled but its module is missing.

@@ -20,9 +20,10 @@ elif [[ ${DISABLE_INSTALL_DEMO_CONFIG:-} != true ]]; then
   bash plugins/opensearch-security/tools/install_demo_configuration.sh -y -i -s
 fi
 
-# Local volumes share the machine's disk, so percentages would block allocation with gigabytes still free.
+# A volume that is a directory shares the machine's disk, so percentages would block allocation with gigabytes still
+# free. The disks of the production profile keep the default watermarks.
 disk=cluster.routing.allocation.disk.watermark
-if ! grep -qs watermark config/opensearch.yml; then
+if ! grep -qs watermark config/opensearch.yml && ! grep -qs '^/dev/loop[0-9]* [^ ]*/data ' /proc/self/mounts; then
   set -- "$@" "-E$disk.low=2gb" "-E$disk.high=1gb" "-E$disk.flood_stage=500mb"
 fi
 exec bin/opensearch "$@"

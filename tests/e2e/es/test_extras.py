@@ -80,7 +80,7 @@ def test_nodes_load_the_current_secure_settings(search: Search, bucket: Bucket) 
 
 
 def test_full_volume_expands_up_to_max_size(search: Search) -> None:
-    """No volume fills up here, so the test lowers the watermark."""
+    """The test lowers the watermark, so that it need not fill the volume."""
     storage = {"size": "256Mi", "maxSize": "500Mi", "whenDeleted": "Delete"}
     search.create({**ONE, "storage": storage}, config={"cluster.routing.allocation.disk.watermark.low": "0%"})
     await_message(search, "DisksHaveRoom", "Increase storage.maxSize")

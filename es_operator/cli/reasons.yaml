@@ -133,6 +133,7 @@
       with `POST`.
     OlderThanTested: The version is older than the oldest tested one. | Upgrade when you can.
     LowWatermark: A volume is nearly full and cannot grow. | Raise `storage.maxSize`, add nodes, or delete indices.
+    VolumeFull: A node's volume has no space left. Its data is kept. | Raise `storage.size`.
     FloodStage: Indices are read-only because a disk was nearly full. | Raise `storage.size`, add nodes, or delete
       indices. Writes then resume automatically.
     VolumesDoNotGrow: A volume expansion failed. | Check the events of the PVC.

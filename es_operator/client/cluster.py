@@ -175,6 +175,13 @@ class Client:
             if d["node"] != "UNASSIGNED"
         )
 
+    async def disk_space(self, nodes: str) -> dict[str, tuple[int, int]]:
+        """Return the unavailable and the total bytes of each responding node's volume. `_local` needs no master."""
+        fields = "nodes.*.name,nodes.*.fs.total.available_in_bytes,nodes.*.fs.total.total_in_bytes"
+        body = await self.request("GET", f"/_nodes/{nodes}/stats/fs?timeout=2s&filter_path={fields}")
+        found = {node["name"]: node["fs"]["total"] for node in body.get("nodes", {}).values() if "fs" in node}
+        return {n: (fs["total_in_bytes"] - fs["available_in_bytes"], fs["total_in_bytes"]) for n, fs in found.items()}
+
     async def least_copies(self) -> dict[str, int]:
         """Return the minimum number of shard copies of each index that uses auto-expanding replicas."""
         name = "index.auto_expand_replicas"

@@ -21,7 +21,7 @@ from es_operator.api.versions import (
 )
 from es_operator.observation.auth import NO_AUTH, AuthObservation
 from es_operator.observation.backup import BackupObservation
-from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState
+from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState, FullDisks
 from es_operator.observation.environment import AuxiliaryObject, Environment, LegacyOptions
 from es_operator.observation.layout import Layout, NodeGroup
 from es_operator.observation.s3 import S3Observation
@@ -75,6 +75,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     backup_search: BackupSearch = BackupSearch()
     reported_version: Version | None = None
     """The newest version in the status."""
+    full_disks: FullDisks = FullDisks()
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""

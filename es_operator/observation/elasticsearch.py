@@ -129,6 +129,14 @@ class ShardCopy(Struct, frozen=True):
     """When it became unassigned, in seconds since the epoch."""
 
 
+class FullDisks(Struct, frozen=True):
+    """The names of the nodes that are short of disk space."""
+
+    exhausted: tuple[str, ...] = ()
+    flooded: tuple[str, ...] = ()
+    """Data nodes above the flood-stage watermark."""
+
+
 class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
     """The state that Elasticsearch reports."""
 

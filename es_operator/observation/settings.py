@@ -17,8 +17,8 @@ EXCLUSION_MARKER = "triad.dev"
 """A fake node name in the exclusion list. The names after it belong to the operator, so no other state is needed."""
 DISK_SETTINGS_PREFIX = "cluster.routing.allocation.disk"
 DISK_THRESHOLD_SETTING = f"{DISK_SETTINGS_PREFIX}.threshold_enabled"
-WatermarkLevel = Literal["low", "high"]
-DEFAULT_WATERMARKS: dict[WatermarkLevel, str] = {"low": "85%", "high": "90%"}
+WatermarkLevel = Literal["low", "high", "flood_stage"]
+DEFAULT_WATERMARKS: dict[WatermarkLevel, str] = {"low": "85%", "high": "90%", "flood_stage": "95%"}
 _SIZE = re.compile(r"(\d+(?:\.\d+)?)(b|kb?|mb?|gb?|tb?|pb?)", re.IGNORECASE)
 _POWERS = "bkmgtp"
 

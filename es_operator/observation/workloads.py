@@ -84,6 +84,8 @@ class Pod(Struct, frozen=True):
     """The annotation that says what it has for S3."""
     master: bool = False
     """Whether it was created with the master role."""
+    out_of_space: bool = False
+    """Whether Elasticsearch last exited on a full volume, and is not ready again."""
 
     @property
     def ordinal(self) -> int:

@@ -30,6 +30,7 @@ from es_operator.observation.workloads import Pod
 from es_operator.observe.auth import observe_auth as users_of
 from es_operator.observe.auth import read_credentials, with_security_index
 from es_operator.observe.cache import observe_cached
+from es_operator.observe.disks import observe_full_disks
 from es_operator.observe.eck import with_eck_pvcs
 from es_operator.observe.elasticsearch import observe_elasticsearch
 from es_operator.observe.metrics import HEALTH_METRICS
@@ -77,6 +78,10 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
                 cluster = await _with_s3_plugin(client, cluster, observed)
             if cluster is not None and cluster.formed:
                 observed = await with_security_index(client, observed)
+            if cluster is not None and observed.cluster_uuid:
+                ready = {pod.name: _address(observed, pod, world) for pod in observed.pods if pod.ready}
+                full = await observe_full_disks(client, cluster, ready, known)
+                observed = msgspec.structs.replace(observed, full_disks=full)
             observed = with_handshake_errors(observed, client.handshake_errors)
         if cluster is not None and not cluster.uuid:
             cluster = await _ask_initial_masters(observed, known, world)

@@ -11,6 +11,7 @@ from common.control.condition import epoch
 from common.control.pvc_protection import template_annotations
 from common.kube import objects as kube
 from common.workload import volume_refresh
+from common.workload.full_volumes import exited_on_full_volume
 from es_operator.api.versions import image_tag, parse_version
 from es_operator.objects import workloads
 from es_operator.objects.names import CONTAINER, FILES_ANNOTATION, GROUP_LABEL, MASTER_LABEL
@@ -144,6 +145,7 @@ def parse_pod(found: kube.Pod) -> Pod:
         old_defaults=workloads.DEFAULTS_ANNOTATION not in meta.annotations,
         s3_access=meta.annotations.get(ACCESS_ANNOTATION, ""),
         master=meta.labels.get(MASTER_LABEL) == "true",
+        out_of_space=not found.ready and exited_on_full_volume(found, CONTAINER),
     )
 
 

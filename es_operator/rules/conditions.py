@@ -18,7 +18,8 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import ECK_CONDITION
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.rules.bootstrap import initial_masters
-from es_operator.rules.storage import pvcs_at_max_size, unexpandable_pvc
+from es_operator.rules.disks import disk_condition
+from es_operator.rules.storage import unexpandable_pvc
 from es_operator.rules.storage_classes import unavailable_storage_class
 from es_operator.rules.tls import handshake_failure
 from es_operator.rules.tls_mode import tls_change_error, tls_not_default_reason
@@ -40,7 +41,7 @@ def advisory_conditions(observed: Observation) -> Iterator[Condition]:
         too_few_masters,
         unavailable_zones,
         unavailable_storage_class,
-        flood_stage,
+        disk_condition,
         manual_exclusions,
         unexpandable_volumes,
         unbounded_memory,
@@ -134,27 +135,6 @@ def unavailable_zones(observed: Observation) -> Condition | None:
         "ZonesFound", "False", "NoMachineInZone",
         f"No Kubernetes node has the label topology.kubernetes.io/zone with the value {format_names(absent)}. The "
         f"affected pods {outcome}, and shard copies are spread across zones in name only.",
-    )  # fmt: skip
-
-
-def flood_stage(observed: Observation) -> Condition | None:
-    """Report indices that are read-only because of a full disk. Writes fail while the health stays green."""
-    if observed.cluster is None or not observed.cluster.full:
-        return _low_watermark(observed)
-    return Condition(
-        "DisksHaveRoom", "False", "FloodStage",
-        f"Writes to {format_names(observed.cluster.full)} are blocked because a disk was nearly full. Increase "
-        "storage.size, add nodes or delete indices. The block is then removed automatically.",
-    )  # fmt: skip
-
-
-def _low_watermark(observed: Observation) -> Condition | None:
-    if not (pvcs := pvcs_at_max_size(observed)):
-        return None
-    return Condition(
-        "DisksHaveRoom", "False", "LowWatermark",
-        f"PVC {format_names(pvcs)} is nearly full and cannot be expanded. Increase storage.maxSize if its "
-        "StorageClass has allowVolumeExpansion, add nodes or delete indices.",
     )  # fmt: skip
 
 

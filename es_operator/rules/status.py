@@ -19,7 +19,8 @@ from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules import remediation
 from es_operator.rules.backup import schedules_condition
-from es_operator.rules.conditions import advisory_conditions, flood_stage
+from es_operator.rules.conditions import advisory_conditions
+from es_operator.rules.disks import flood_stage, volume_full
 from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.overrides import skipped_rules_condition
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
@@ -34,7 +35,7 @@ _EXPECTED_REASONS = frozenset({
     "PreparingShutdown", "Restoring", "StatefulSetPending",
 })  # fmt: skip
 """Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
-HEALTH_POLL_SECONDS = 60.0  # each poll of a healthy cluster makes up to five requests
+HEALTH_POLL_SECONDS = 45.0  # so that a full disk is reported within a minute; a poll makes up to six requests
 RECOVERY_POLL_SECONDS = 5.0  # while shards are recovering or moving
 
 
@@ -169,6 +170,8 @@ def _available(observed: Observation) -> Condition:
         return Condition("Available", "Unknown", "NotLetIn", "The nodes respond but reject the operator's password")
     if health in ("green", "yellow"):
         return Condition("Available", "True", "Answering", "Every shard has a started copy")
+    if (full := volume_full(observed)) is not None:
+        return Condition("Available", "False", full.code, full.message)
     if health == "red":
         return Condition("Available", "False", "Red", "Some shards have no started copy; other indices are available")
     if observed.cluster is None and (failure := handshake_failure(observed)) is not None:
@@ -188,6 +191,8 @@ def _progressing(observed: Observation, plan: Plan) -> Condition:
 
 def _degraded(observed: Observation, plan: Plan) -> Condition:
     """Report problems that are not part of a requested change."""
+    if (full := volume_full(observed)) is not None:  # the cause of whatever else is wrong
+        return Condition("Degraded", "True", full.code, full.message)
     first = next((r for r in plan.reasons if r.code not in _EXPECTED_REASONS), None)
     if first is not None and observed.cluster_uuid:
         return Condition("Degraded", "True", first.code, first.message)
@@ -196,8 +201,8 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
         return Condition("Degraded", "True", available.reason, available.message)
     if (down := _nodes_down(observed)) is not None:
         return Condition("Degraded", "True", down.code, down.message)
-    if observed.cluster is not None and observed.cluster.full and (full := flood_stage(observed)) is not None:
-        return Condition("Degraded", "True", full.reason, full.message)
+    if (flood := flood_stage(observed)) is not None:
+        return Condition("Degraded", "True", flood.code, flood.message)
     if cluster_health(observed) == "yellow":
         return Condition("Degraded", "True", "Yellow", "Some replicas are not allocated")
     return Condition("Degraded", "False", "AsExpected")

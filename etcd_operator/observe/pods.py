@@ -14,6 +14,7 @@ from msgspec import Struct
 
 from common.control.condition import epoch
 from common.kube.objects import ContainerState, ContainerStatus, Pod
+from common.workload.full_volumes import OUT_OF_SPACE
 from etcd_operator.api.versions import MinorVersion
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS, DataFault
 
@@ -24,7 +25,6 @@ _MAX_MESSAGE_LENGTH = 300
 MIN_RESTARTS = 2
 """The number of restarts after which a crashing member is not expected to recover by itself."""
 PANIC_EXIT_CODE = 2
-_VOLUME_FULL = re.compile(r"no space left on device|disk quota exceeded")
 _VOLUME_UNUSABLE = re.compile(r"read-only file system|input/output error|structure needs cleaning")
 _DATA_CORRUPT = re.compile(
     r"found data inconsistency with peers"  # the initial corruption check, since 3.6
@@ -109,7 +109,7 @@ class _LogLine(Struct):
 def data_fault(pod: Pod) -> DataFault:
     """Return the data or volume fault that a crash-looping member reports."""
     text, exit_code = _crash_output(pod)
-    if _VOLUME_FULL.search(text):
+    if OUT_OF_SPACE.search(text):
         return DataFault.FULL
     if _VOLUME_UNUSABLE.search(text):
         return DataFault.UNUSABLE
@@ -124,11 +124,6 @@ def data_fault(pod: Pod) -> DataFault:
 def last_start_found_no_data(pod: Pod) -> bool:
     """Whether the member's last exit reported an empty volume, also if the kubelet is starting it again right now."""
     return _VOLUME_EMPTY.search(_last_termination_message(pod)) is not None
-
-
-def last_start_found_no_space(pod: Pod) -> bool:
-    """Whether the member's last exit reported a full volume, also if the kubelet is starting it again right now."""
-    return _VOLUME_FULL.search(_last_termination_message(pod)) is not None
 
 
 def _last_termination_message(pod: Pod) -> str:

@@ -10,6 +10,7 @@ from msgspec import UnsetType
 
 from common.control.pvc_protection import template_annotations
 from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
+from common.workload.full_volumes import exited_on_full_volume
 from common.workload.pvc import observe_pvc as volume_claim
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.names import (
@@ -96,7 +97,7 @@ def observe_pod(pod: Pod, stateful_set: StatefulSet | None, now: float) -> Obser
         resource_version=pod.metadata.resource_version,
         sign=pods.data_fault(pod),
         found_no_data=pods.last_start_found_no_data(pod),
-        found_no_space=pods.last_start_found_no_space(pod),
+        found_no_space=exited_on_full_volume(pod, "etcd"),
         tidied=cleanup_succeeded(pod),
         needs=pods.required_minor(pod),
         trust=pod.metadata.annotations.get(TRUST_ANNOTATION, ""),

@@ -71,6 +71,8 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
 def _available(observed: Observation, plan: Plan) -> Condition:
     if observed.leader is not None and (not observed.importing or any(m.alive for m in observed.own_voters)):
         return Condition("Available", "True", "QuorumAnswers", "The cluster has a quorum")
+    if (full := warn_volume_full(observed)) is not None and not any(r.code in _FAILED_REASONS for r in plan.reasons):
+        return Condition("Available", "False", full.code, f"No quorum. {full.message}")
     reason = plan.reasons[0].code if plan.reasons else "NoLeader"
     message = plan.reasons[0].message if plan.reasons else "No leader is responding"
     return Condition("Available", "Unknown" if observed.denying else "False", reason, message)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from common.control.outcome import join_names
 from common.control.plan import Reason
 from common.kube.quantity import QuantityError
+from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from etcd_operator.api import v1
 from etcd_operator.objects import quota
 from etcd_operator.objects.cluster import pvc_size, pvc_spec
@@ -122,13 +123,9 @@ def warn_volume_full(observed: Observation) -> Reason | None:
         return None
     if observed.ephemeral:
         message = f"The emptyDir of {join_names(full)} is full. Free space on the node, or raise the volume's sizeLimit"
-        return Reason("VolumeFull", message)
+        return Reason(VOLUME_FULL, message)
     pvcs = [pvc.name for pvc in observed.claims if pvc.pod in full]
-    return Reason(
-        "VolumeFull",
-        f"PVC {join_names(pvcs or full)} is full, and its data is kept. Increase {size_field(observed)}; the kubelet "
-        "restarts the member within five minutes of the expansion",
-    )
+    return Reason(VOLUME_FULL, full_volume_message(pvcs or full, size_field(observed)))
 
 
 def size_field(observed: Observation) -> str:

@@ -47,6 +47,13 @@
     NothingLeftOut: Every selected resource is part of the configuration.
     SomeLeftOut: Selected resources were skipped for different reasons. | See the message, and the events of those
       resources.
+    VolumeFull: A server cannot write to its volume, or has exited because it is full. Its data is kept. | Raise the
+      size in `spec.storage`. See [Full volumes](../prometheus/failure-modes.md#full-volumes).
+    NoWriteFails: No pod reports failing writes any longer.
+    WritesNotChecked: The operator cannot read a Prometheus's metrics, so a full volume would go unnoticed. | Allow it
+      to connect to port 9090 of the pods.
+    WALDamaged: Writes have failed, and Prometheus may discard the samples that followed when it next starts. | Delete
+      the pod soon, if its data is on a PVC.
     NoPVCTerminating: No PVC is being deleted.
     NotActedOn: The fields that the message lists have no effect. | Remove them. See
       [Ignored fields](../prometheus/ignored-fields.md).

@@ -124,6 +124,11 @@ RELEASE = (
         ".venv/bin/python -m pytest tests/integration/namespaces",
         ("tests/integration/namespaces",),
     ),
+    Stage(
+        "full-disks",
+        "make e2e PROFILE=production E2E=alone TESTS=tests/e2e/full_disks",
+        ("tests/e2e/full_disks",),
+    ),
     _nodes("nodes", "cluster etcd prometheus"),
     _nodes("es-nodes", "elasticsearch"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),

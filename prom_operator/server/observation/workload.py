@@ -23,6 +23,7 @@ from prom_operator.config.references import Reference, Value
 from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
 from prom_operator.server.observation.reloads import PodReload
+from prom_operator.server.observation.writes import PodWrites
 
 INPUT_HASH = "prometheus-operator-input-hash"
 """prometheus-operator's annotation: a digest of its inputs. It rewrites the pod template when the digest changes."""
@@ -179,6 +180,10 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The paths of the fields of `spec` that are set but have no effect."""
     reloads: tuple[PodReload, ...] | None = None
     """The last reload of each pod that has been ready; None if pods are not checked, as under `plan`."""
+    writes: tuple[PodWrites, ...] | None = None
+    """The WAL writes of each ready Prometheus pod; None if pods are not checked."""
+    out_of_space: tuple[str, ...] = ()
+    """The pods whose server last exited on a full volume, and is not ready again."""
     versions_record: str | None = None
     """The desired value of VERSIONS_ANNOTATION; None if the submitted spec names all versions."""
     status_of_0_1_0: bool = False

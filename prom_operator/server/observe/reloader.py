@@ -18,7 +18,7 @@ from prom_operator.server.observation.reloads import Reading
 
 CONTAINER = "config-reloader"
 TIMEOUT_SECONDS = 3.0
-MAX_RESPONSE_BYTES = 1 << 20  # a reloader sends about 10 KiB
+MAX_RESPONSE_BYTES = 4 << 20  # a reloader sends about 10 KiB, and Prometheus from 100 KiB
 _LOOPBACK = ("localhost", "127.0.0.1", "[::1]")
 _METRICS = (
     b"last_reload_successful",
@@ -73,24 +73,26 @@ def find_listener(stateful_set: StatefulSet, *, tls: bool) -> Listener | None:
 
 
 async def read_reloader(address: str, listener: Listener) -> Reading:
-    """Return the metrics of the reloader at a pod's IP address, or raise Unreachable.
-
-    During a rollout, a pod may still use the other scheme.
-    """
-    host = f"[{address}]:{listener.port}" if ":" in address else f"{address}:{listener.port}"
-    first, second = ("https", "http") if listener.tls else ("http", "https")
-    try:
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            body = await _get(f"{first}://{host}/metrics") or await _get(f"{second}://{host}/metrics")
-    except TimeoutError:
-        raise Unreachable(f"no answer on port {listener.port}") from None
-    except (aiohttp.ClientError, OSError):
-        raise Unreachable(f"cannot connect to port {listener.port}") from None
+    """Return the metrics of the reloader at a pod's IP address, or raise Unreachable."""
+    body = await read_metrics(address, listener)
     samples = dict(_SAMPLE.findall(body))
     if not samples.keys() >= set(_METRICS):
         raise Unreachable(f"no reloader metrics on port {listener.port}")
     succeeded, *counters = (float(samples[name]) for name in _METRICS)
     return Reading(succeeded == 1, *counters)
+
+
+async def read_metrics(address: str, listener: Listener, path: str = "/metrics") -> bytes:
+    """Return the metrics of a container, or raise Unreachable. During a rollout, it may still use the other scheme."""
+    host = f"[{address}]:{listener.port}" if ":" in address else f"{address}:{listener.port}"
+    first, second = ("https", "http") if listener.tls else ("http", "https")
+    try:
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            return await _get(f"{first}://{host}{path}") or await _get(f"{second}://{host}{path}")
+    except TimeoutError:
+        raise Unreachable(f"no answer on port {listener.port}") from None
+    except (aiohttp.ClientError, OSError):
+        raise Unreachable(f"cannot connect to port {listener.port}") from None
 
 
 async def _get(url: str) -> bytes:

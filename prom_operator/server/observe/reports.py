@@ -10,30 +10,37 @@ from msgspec.structs import replace
 from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
+from common.kube.resource import POD
 from common.resources.kind import CustomResource, Kind
+from common.workload.full_volumes import exited_on_full_volume
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.managed_pods import MANAGED_PODS
 from prom_operator.server.observe.reloads import ReloadChecks
 from prom_operator.server.observe.workload import Observe
+from prom_operator.server.observe.writes import WriteChecks
 
 SPEC_CACHE_SIZE = 1024
 
 
 def with_reports(observe: Observe) -> Observe:
-    """Extend `observe` with the ignored fields of the spec in effect, and the reloads of the pods."""
-    checks = ReloadChecks()
+    """Extend `observe` with the ignored fields of the spec in effect, and the reloads and writes of the pods."""
+    checks, writes = ReloadChecks(), WriteChecks()
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
         MANAGED_PODS.record(key, world)
         observed = await observe(key, resource, world)
         always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind)
         explained = {text.partition(" (")[0] for text in observed.ignored_fields}
-        web = observed.spec.web
+        tls = observed.spec.web is not None and observed.spec.web.tls_config is not None
+        server = observed.names.application.removesuffix("-agent")
+        unready = (pod for pod in world.owned(key, POD) if not pod.ready)
         return replace(
             observed,
             ignored_fields=(*(path for path in always if path not in explained), *observed.ignored_fields),
-            reloads=checks.observe(key, world, tls=web is not None and web.tls_config is not None),
+            reloads=checks.observe(key, world, tls=tls),
+            writes=writes.observe(observed, world, tls=tls) if server == "prometheus" else (),
+            out_of_space=tuple(pod.metadata.name for pod in unready if exited_on_full_volume(pod, server)),
         )
 
     return observe_all

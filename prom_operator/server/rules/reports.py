@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from common.control.plan import Condition
 from prom_operator.server.observation.reloads import Outcome, PodReload
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.disks import disk_condition
 
 IGNORED = "FieldsNotActedOn"
 NOT_ACTED_ON = "NotActedOn"
@@ -32,7 +33,7 @@ def ignored_message(*lists: str) -> str:
 
 
 def report_conditions(observed: Workload, *, refused: bool = False) -> Iterator[Condition]:
-    """Yield both conditions, where they apply. A `refused` plan cannot remove one, so it sets it to False."""
+    """Yield these and DisksHaveRoom, where they apply. A `refused` plan cannot remove one, so it sets it to False."""
     reported = {condition.type: condition for condition in observed.reported}
     if (ignored := _ignored_condition(observed)) is not None:
         yield ignored
@@ -40,6 +41,8 @@ def report_conditions(observed: Workload, *, refused: bool = False) -> Iterator[
         yield Condition(IGNORED, "False", "NothingIgnored", "No field is ignored")
     if (reloaded := _reload_condition(observed, reported.get(RELOADED))) is not None:
         yield reloaded
+    if (disks := disk_condition(observed)) is not None:
+        yield disks
 
 
 def _ignored_condition(observed: Workload) -> Condition | None:

@@ -15,13 +15,13 @@ from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.server.observation.bindings import BindingState, binding_changes
 from prom_operator.server.observation.calls import TellVerdicts
 from prom_operator.server.observation.workload import Workload
-from prom_operator.server.rules import reports
+from prom_operator.server.rules import disks, reports
 
 COMPLETE = "ConfigurationComplete"
 PODS_KEPT = "PodsKept"
 """The only reason that leaves Reconciled True: the spec is in effect, with pods that prometheus-operator created."""
 MAX_BINDING_UPDATES = 100  # per reconcile; another reconcile follows every call
-_ALWAYS_OBSERVED = ("Available", "AtRisk", reports.IGNORED, reports.RELOADED)
+_ALWAYS_OBSERVED = ("Available", "AtRisk", reports.IGNORED, reports.RELOADED, disks.DISKS)
 
 
 def shard_counts(observed: Workload, number: int) -> dict[str, int]:
@@ -59,7 +59,12 @@ def with_required_fields(resource: CustomResource, status: dict[str, Any]) -> di
 
 
 def available_condition(observed: Workload) -> Condition:
-    """Return the Available condition. As in prometheus-operator, it is True if all desired pods are available."""
+    """Return the Available condition. As in prometheus-operator, it is True if all desired pods are available.
+
+    A pod that stores no samples is still ready, so a full volume takes precedence.
+    """
+    if (full := disks.disk_condition(observed)) is not None and full.status == "False":
+        return Condition("Available", "False", full.reason, full.message)
     desired = observed.spec.replicas * observed.shard_count
     existing = sum(shard_counts(observed, number)["availableReplicas"] for number in range(observed.shard_count))
     if existing >= desired:
@@ -69,8 +74,9 @@ def available_condition(observed: Workload) -> Condition:
 
 
 def at_risk_conditions(observed: Workload) -> tuple[Condition, ...]:
-    """Return the AtRisk condition: True while a PVC is being deleted, and False afterwards."""
-    if (condition := terminating_pvcs_condition(observed.terminating_claims)) is not None:
+    """Return the AtRisk condition: True while a PVC is being deleted or a WAL is damaged, and False afterwards."""
+    condition = terminating_pvcs_condition(observed.terminating_claims) or disks.damaged_wal(observed)
+    if condition is not None:
         return (condition,)
     reported = any(c.type == "AtRisk" for c in observed.reported)
     return (Condition("AtRisk", "False", "NoPVCTerminating", "No PVC is being deleted."),) if reported else ()

@@ -34,6 +34,8 @@ class Api:
         """Return the status and the body. A node without a master reports only its cluster UUID."""
         if path.startswith("/_cluster/state/version?local=true"):
             return 200, {"cluster_uuid": node.disk.uuid or "_na_"}
+        if "/stats/fs?" in path:
+            return 200, {}  # no simulated disk fills up
         if not self.es.joined(node):
             return error(503, "master_not_discovered_exception", "null")
         path, _, query = path.partition("?")

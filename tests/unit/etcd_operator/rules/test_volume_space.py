@@ -53,6 +53,11 @@ def test_full_volume_is_expanded_first_with_or_without_a_quorum(state):
     assert [step.action.claim for step in non_apply_steps(analyze(observed))] == ["data-db-2"]
 
 
+def test_full_volumes_are_the_reason_of_an_outage():
+    observed = full(sized(down="abc", known=False), "db-0", "db-1", "db-2")
+    assert condition(observed, "Available").reason == "VolumeFull"
+
+
 def test_member_that_has_recovered_is_not_reported():
     observed = full(sized(), "db-1", running=True)
     recovered = replace(observed, pods=tuple(replace(pod, ready=True) for pod in observed.pods))

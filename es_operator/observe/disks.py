@@ -1,0 +1,44 @@
+"""Asks the nodes how much room their volumes have. This works without a master, which a full disk can depose."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping
+from contextlib import suppress
+
+from es_operator.client.cluster import Client, RequestFailed, Unreachable, connect
+from es_operator.client.credentials import Credentials
+from es_operator.observation.elasticsearch import ClusterState, FullDisks
+
+MIN_FREE_BYTES = 1 << 20  # a file system can refuse writes before the last block is used
+NEARLY_FULL_RATIO = 0.9  # below this, the flood-stage watermark is not worth a request
+BLOCKED_ROLE_LETTERS = frozenset("dhwcs")  # the watermark does not block a node of only the frozen tier
+
+
+async def observe_full_disks(
+    client: Client, cluster: ClusterState, addresses: Mapping[str, str], credentials: Credentials | None
+) -> FullDisks:
+    """Ask the cluster, and each of the ready pods at `addresses` that it does not list.
+
+    A node that cannot write to its disk leaves the cluster. One hung node must not fail the observation.
+    """
+    space: dict[str, tuple[int, int]] = {}
+
+    async def ask_alone(address: str) -> None:
+        with suppress(Unreachable, RequestFailed):
+            async with connect([address], credentials) as own:
+                space.update(await own.disk_space("_local"))
+
+    if cluster.formed:
+        with suppress(Unreachable, RequestFailed):
+            space.update(await client.disk_space("_all"))
+    await asyncio.gather(*(ask_alone(address) for pod, address in addresses.items() if cluster.node(pod) is None))
+    holders = {node.name for node in cluster.nodes if BLOCKED_ROLE_LETTERS.intersection(node.roles)}
+    tight = [node for node, (used, total) in space.items() if node in holders and used > NEARLY_FULL_RATIO * total]
+    flooded: list[str] = []
+    if tight:
+        with suppress(Unreachable, RequestFailed):
+            watermark = await client.watermark("flood_stage")
+            flooded = [node for node in tight if not watermark.free_bytes(*space[node])]
+    exhausted = (node for node, (used, total) in space.items() if total - used < MIN_FREE_BYTES)
+    return FullDisks(tuple(sorted(exhausted)), tuple(sorted(flooded)))

@@ -1,0 +1,72 @@
+"""Prometheus on full volumes. Samples are pushed with OTLP, because it acknowledges those and not scraped ones."""
+
+import time
+
+import pytest
+from kubernetes.client.exceptions import ApiException
+from urllib3.exceptions import HTTPError
+
+from deploy.install.waiting import State, eventually
+from tests.e2e.full_disks import scenario
+from tests.e2e.prom.conftest import GROUP, PORT, Server, account
+
+PADDING_SERIES = 300  # so that each write needs new blocks in the write-ahead log
+
+
+def storage(size):
+    return {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": size}}}}}
+
+
+class PrometheusApplication(scenario.Application):
+    """A write counts as acknowledged when every replica has acknowledged it."""
+
+    api_version, kind, name = GROUP, "Prometheus", "p"
+    errors = (ApiException, HTTPError)
+
+    def __init__(self, cluster, namespace):
+        super().__init__(cluster, namespace)
+        self.pvcs = {f"prometheus-p-{n}": f"prometheus-p-db-prometheus-p-{n}" for n in range(2)}
+        self.server = Server(cluster, namespace)
+        account(cluster, namespace)
+        self.server.create(replicas=2, storage=storage("300Mi"), enableOTLPReceiver=True)
+        self.server.wait(2)
+
+    def write(self, number):
+        point = {"timeUnixNano": str(time.time_ns()), "asInt": str(number)}
+        names = ("item", *(f"padding_{n}" for n in range(PADDING_SERIES)))
+        metrics = [{"name": name, "gauge": {"dataPoints": [point]}} for name in names]
+        failures = []
+        for pod in self.pvcs:
+            path = f"/api/v1/namespaces/{self.namespace}/pods/{pod}:{PORT}/proxy/api/v1/otlp/v1/metrics"
+            try:
+                body = {"resourceMetrics": [{"scopeMetrics": [{"metrics": metrics}]}]}
+                self.cluster.request("POST", path, body, timeout=5)
+            except self.errors as error:
+                failures.append(error)
+        if failures:
+            raise failures[0]
+
+    def stored(self):
+        replicas = (self.server.query("item[1h]", pod) for pod in self.pvcs)
+        return set.intersection(*({int(value) for one in found for _, value in one["values"]} for found in replicas))
+
+    def expand(self):
+        self.server.edit(storage=storage(scenario.LARGER))
+
+
+@pytest.fixture
+def application(cluster, namespace):
+    return PrometheusApplication(cluster, namespace)
+
+
+def test_one_prometheus_replica(application):
+    scenario.one_volume_fills_until_a_file_is_deleted(application, "prometheus-p-1")
+    risk = application.conditions()["AtRisk"]
+    assert (risk["status"], risk["reason"], "prometheus-p-1" in risk["message"]) == ("True", "WALDamaged", True)
+
+    application.cluster.delete("v1", "Pod", application.namespace, "prometheus-p-1")
+    eventually(lambda: State(application.conditions()["AtRisk"]["status"] == "False", "at risk"), 120)
+
+
+def test_all_prometheus_replicas(application):
+    scenario.all_volumes_fill_until_they_are_expanded(application)

@@ -1,0 +1,52 @@
+"""Full volumes are reported with their PVC, whatever else they cause."""
+
+import pytest
+from msgspec.structs import replace
+
+from es_operator.analyze import analyze
+from es_operator.client.cluster import Client
+from es_operator.observation.elasticsearch import ClusterState, FullDisks
+from es_operator.observe.disks import observe_full_disks
+from tests.support.es.observations import next_calls
+from tests.unit.es_operator.client.test_cluster import Transport
+from tests.unit.es_operator.rules.test_storage import growing
+
+GIB = 1 << 30
+
+
+def healthy():
+    return growing(10, (10, 10), (10, 10), (10, 10))
+
+
+def conditions(observed):
+    return {c.type: c for c in analyze(observed).conditions}
+
+
+def test_full_volume_degrades_a_green_cluster():
+    pvc = healthy().claims[0]
+    observed = replace(healthy(), full_disks=FullDisks(exhausted=(pvc.node,)))
+    found = conditions(observed)
+    assert (found["Available"].status, found["Degraded"].reason) == ("True", "VolumeFull")
+    assert f"PVC {pvc.name} is full" in found["Degraded"].message
+    assert next_calls(observed) == []
+
+
+@pytest.mark.parametrize("exited", [False, True])
+def test_full_volumes_are_the_reason_of_an_outage(exited):
+    up = healthy()
+    if exited:
+        observed = replace(up, cluster=None, pods=tuple(replace(p, ready=False, out_of_space=True) for p in up.pods))
+    else:
+        observed = replace(up, cluster=ClusterState(uuid=""), full_disks=FullDisks(tuple(p.name for p in up.pods)))
+    found = conditions(observed)
+    assert [found[type_].reason for type_ in ("Available", "Degraded", "DisksHaveRoom")] == ["VolumeFull"] * 3
+    assert next_calls(observed) == []
+
+
+@pytest.mark.parametrize(("free", "reason"), [(0, "VolumeFull"), (0.04, "FloodStage"), (0.06, "AsExpected")])
+async def test_disk_is_reported_before_the_master_blocks_an_index(free, reason):
+    up = healthy()
+    fs = {"total": {"total_in_bytes": GIB, "available_in_bytes": int(free * GIB)}}
+    client = Client(Transport({"nodes": {"id": {"name": up.claims[0].node, "fs": fs}}}))
+    degraded = conditions(replace(up, full_disks=await observe_full_disks(client, up.cluster, {}, None)))["Degraded"]
+    assert (degraded.reason, up.claims[0].name in degraded.message) == (reason, reason != "AsExpected")

@@ -1,0 +1,62 @@
+"""The conditions for a Prometheus that cannot write. tests/e2e/full_disks fills the volumes of real ones."""
+
+import asyncio
+
+import pytest
+from msgspec.structs import replace
+
+from common.control.key import Key
+from common.control.plan import Condition
+from prom_operator.api.v1 import KIND
+from prom_operator.controllers.prometheus.analyze import analyze
+from prom_operator.server.observation.writes import PodWrites, WalCounters
+from tests.support.prom.observations import Cluster, prometheus
+
+POD = "prometheus-p-0"
+STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
+FULL = Condition("DisksHaveRoom", "False", "VolumeFull", "as reported")
+
+
+def after(*readings):
+    writes = PodWrites(POD)
+    for reading in readings:
+        writes = writes.unanswered("no answer") if reading is None else writes.answered(WalCounters(*reading))
+    return (writes,)
+
+
+def conditions(**fields):
+    cluster, key = Cluster(prometheus(storage=STORAGE)), Key(KIND.key, "default", "p")
+    observed = asyncio.run(cluster.operator.observe(key, cluster.world.resource(key), cluster.world))
+    return {c.type: c for c in analyze(replace(observed, **fields)).conditions}
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"writes": after((0, 5), (2, 7))},
+        {"writes": after((0, 5), (2, 7), (2, 7))},  # nothing tried to write since
+        {"writes": after((0, 5), (2, 7), None, None, None)},
+        {"writes": (), "out_of_space": (POD,)},
+    ],
+)
+def test_server_that_cannot_write_is_not_available(fields):
+    available = conditions(**fields)["Available"]
+    assert (available.status, available.reason) == ("False", "VolumeFull")
+    assert f"PVC prometheus-p-db-{POD}" in available.message
+
+
+def test_successful_writes_end_the_report_and_warn_of_the_damaged_log():
+    found = conditions(writes=after((0, 5), (2, 7), (2, 9)), reported=(FULL,))
+    assert (found["DisksHaveRoom"].status, found["AtRisk"].reason) == ("True", "WALDamaged")
+    restarted = conditions(writes=after((0, 1)), reported=tuple(found.values()))
+    assert restarted["AtRisk"].status == "False"
+
+
+@pytest.mark.parametrize("readings", [(), ((2, 7),)])
+def test_restart_of_the_operator_keeps_the_report(readings):
+    assert conditions(writes=after(*readings), reported=(FULL,))["DisksHaveRoom"] == FULL
+
+
+def test_pod_that_cannot_be_checked_is_reported():
+    assert "DisksHaveRoom" not in conditions(writes=after(None, None))
+    assert conditions(writes=after(None, None, None))["DisksHaveRoom"].reason == "WritesNotChecked"

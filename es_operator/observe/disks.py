@@ -11,7 +11,6 @@ from es_operator.client.credentials import Credentials
 from es_operator.observation.elasticsearch import ClusterState, FullDisks
 
 MIN_FREE_BYTES = 1 << 20  # a file system can refuse writes before the last block is used
-NEARLY_FULL_RATIO = 0.9  # below this, the flood-stage watermark is not worth a request
 BLOCKED_ROLE_LETTERS = frozenset("dhwcs")  # the watermark does not block a node of only the frozen tier
 
 
@@ -33,12 +32,11 @@ async def observe_full_disks(
         with suppress(Unreachable, RequestFailed):
             space.update(await client.disk_space("_all"))
     await asyncio.gather(*(ask_alone(address) for pod, address in addresses.items() if cluster.node(pod) is None))
-    holders = {node.name for node in cluster.nodes if BLOCKED_ROLE_LETTERS.intersection(node.roles)}
-    tight = [node for node, (used, total) in space.items() if node in holders and used > NEARLY_FULL_RATIO * total]
+    holders = [n.name for n in cluster.nodes if n.name in space and BLOCKED_ROLE_LETTERS.intersection(n.roles)]
     flooded: list[str] = []
-    if tight:
+    if holders:
         with suppress(Unreachable, RequestFailed):
             watermark = await client.watermark("flood_stage")
-            flooded = [node for node in tight if not watermark.free_bytes(*space[node])]
+            flooded = [node for node in holders if not watermark.free_bytes(*space[node])]
     exhausted = (node for node, (used, total) in space.items() if total - used < MIN_FREE_BYTES)
     return FullDisks(tuple(sorted(exhausted)), tuple(sorted(flooded)))

@@ -78,9 +78,9 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
                 cluster = await _with_s3_plugin(client, cluster, observed)
             if cluster is not None and cluster.formed:
                 observed = await with_security_index(client, observed)
-            if cluster is not None and observed.cluster_uuid:
+            if observed.cluster_uuid:
                 ready = {pod.name: _address(observed, pod, world) for pod in observed.pods if pod.ready}
-                full = await observe_full_disks(client, cluster, ready, known)
+                full = await observe_full_disks(client, cluster or ClusterState(uuid=""), ready, known)
                 observed = msgspec.structs.replace(observed, full_disks=full)
             observed = with_handshake_errors(observed, client.handshake_errors)
         if cluster is not None and not cluster.uuid:

@@ -23,6 +23,8 @@ def disk_condition(observed: Workload) -> Condition | None:
             f"{unchecked[0].problem}. Allow the operator to read /metrics on port 9090 without credentials"
         )
         return Condition(DISKS, "Unknown", "WritesNotChecked", message)
+    if reported is not None and observed.writes is not None and not any(pod.ready for pod in observed.pods):
+        return Condition(DISKS, "Unknown", "NoPodReady", "No pod is ready")
     if reported is None or _is_undecided(observed):
         return reported
     return Condition(DISKS, "True", "NoWriteFails", "No pod reports failing writes")

@@ -1,13 +1,13 @@
-"""Prometheus on full volumes. Samples are pushed with OTLP, because it acknowledges those and not scraped ones."""
+"""Prometheus on full volumes. Samples are pushed with remote write: its OTLP receiver acknowledges failed writes."""
 
-import time
+from contextlib import closing
+from http.client import HTTPConnection
 
 import pytest
-from kubernetes.client.exceptions import ApiException
-from urllib3.exceptions import HTTPError
 
 from deploy.install.waiting import State, eventually
 from tests.e2e.full_disks import scenario
+from tests.e2e.nodes.remote_write import HEADERS, request_body
 from tests.e2e.prom.conftest import GROUP, PORT, Server, account
 
 PADDING_SERIES = 300  # so that each write needs new blocks in the write-ahead log
@@ -21,27 +21,28 @@ class PrometheusApplication(scenario.Application):
     """A write counts as acknowledged when every replica has acknowledged it."""
 
     api_version, kind, name = GROUP, "Prometheus", "p"
-    errors = (ApiException, HTTPError)
+    errors = (OSError,)
 
     def __init__(self, cluster, namespace):
         super().__init__(cluster, namespace)
         self.pvcs = {f"prometheus-p-{n}": f"prometheus-p-db-prometheus-p-{n}" for n in range(2)}
         self.server = Server(cluster, namespace)
         account(cluster, namespace)
-        self.server.create(replicas=2, storage=storage("300Mi"), enableOTLPReceiver=True)
+        self.server.create(replicas=2, storage=storage("300Mi"), enableRemoteWriteReceiver=True)
         self.server.wait(2)
 
     def write(self, number):
-        point = {"timeUnixNano": str(time.time_ns()), "asInt": str(number)}
-        names = ("item", *(f"padding_{n}" for n in range(PADDING_SERIES)))
-        metrics = [{"name": name, "gauge": {"dataPoints": [point]}} for name in names]
-        failures = []
+        body, failures = request_body(number, "item", *(f"padding_{n}" for n in range(PADDING_SERIES))), []
+        addresses = {pod["metadata"]["name"]: pod["status"].get("podIP") for pod in self.server.pods()}
         for pod in self.pvcs:
-            path = f"/api/v1/namespaces/{self.namespace}/pods/{pod}:{PORT}/proxy/api/v1/otlp/v1/metrics"
             try:
-                body = {"resourceMetrics": [{"scopeMetrics": [{"metrics": metrics}]}]}
-                self.cluster.request("POST", path, body, timeout=5)
-            except self.errors as error:
+                if not addresses.get(pod):
+                    raise ConnectionError(pod)
+                with closing(HTTPConnection(addresses[pod], PORT, timeout=5)) as connection:
+                    connection.request("POST", "/api/v1/write", body, HEADERS)
+                    if (status := connection.getresponse().status) != 204:
+                        raise ConnectionError(status)
+            except OSError as error:
                 failures.append(error)
         if failures:
             raise failures[0]

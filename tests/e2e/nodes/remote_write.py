@@ -26,7 +26,7 @@ class RemoteWriter(Writer):
         """Every request opens its own connection, so that all replicas receive samples."""
 
     async def write(self, number: int) -> None:
-        body = _snappy(_write_request(self._metric, number, time.time_ns() // 1_000_000))
+        body = request_body(number, self._metric)
         async with aiohttp.request("POST", self._url, data=body, headers=HEADERS, raise_for_status=True):
             pass
 
@@ -38,6 +38,11 @@ class RemoteWriter(Writer):
 
     async def close(self) -> None:
         """No connection is kept."""
+
+
+def request_body(value: float, *metrics: str) -> bytes:
+    """A request with one sample of the current time for each metric."""
+    return _snappy(b"".join(_write_request(metric, value, time.time_ns() // 1_000_000) for metric in metrics))
 
 
 def _write_request(metric: str, value: float, timestamp_ms: int) -> bytes:
@@ -56,5 +61,6 @@ def _varint(value: int) -> bytes:
 
 
 def _snappy(content: bytes) -> bytes:
-    """A snappy block with one uncompressed literal of up to 256 bytes."""
-    return _varint(len(content)) + bytes([60 << 2, len(content) - 1]) + content
+    """A snappy block of uncompressed literals, each of up to 256 bytes."""
+    literals = (content[start : start + 256] for start in range(0, len(content), 256))
+    return _varint(len(content)) + b"".join(bytes([60 << 2, len(literal) - 1]) + literal for literal in literals)

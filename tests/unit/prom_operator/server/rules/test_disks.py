@@ -9,6 +9,7 @@ from common.control.key import Key
 from common.control.plan import Condition
 from prom_operator.api.v1 import KIND
 from prom_operator.controllers.prometheus.analyze import analyze
+from prom_operator.server.observation.workload import RunningPod
 from prom_operator.server.observation.writes import PodWrites, WalCounters
 from tests.support.prom.observations import Cluster, prometheus
 
@@ -27,7 +28,12 @@ def after(*readings):
 def conditions(**fields):
     cluster, key = Cluster(prometheus(storage=STORAGE)), Key(KIND.key, "default", "p")
     observed = asyncio.run(cluster.operator.observe(key, cluster.world.resource(key), cluster.world))
-    return {c.type: c for c in analyze(replace(observed, **fields)).conditions}
+    return {
+        c.type: c
+        for c in analyze(
+            replace(observed, **{"pods": (RunningPod(name=POD, uid="1", ready=True),), **fields})
+        ).conditions
+    }
 
 
 @pytest.mark.parametrize(
@@ -55,6 +61,10 @@ def test_successful_writes_end_the_report_and_warn_of_the_damaged_log():
 @pytest.mark.parametrize("readings", [(), ((2, 7),)])
 def test_restart_of_the_operator_keeps_the_report(readings):
     assert conditions(writes=after(*readings), reported=(FULL,))["DisksHaveRoom"] == FULL
+
+
+def test_pods_that_are_down_are_no_evidence_of_room():
+    assert conditions(pods=(), writes=(), reported=(FULL,))["DisksHaveRoom"].status == "Unknown"
 
 
 def test_pod_that_cannot_be_checked_is_reported():

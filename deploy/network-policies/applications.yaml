@@ -104,7 +104,7 @@ spec:
     - from:
         - podSelector:
             matchLabels: {app.kubernetes.io/managed-by: prometheus-operator}
-    # The operator checks that the configuration was reloaded.
+    # The operator checks that the configuration was reloaded, and that Prometheus can write.
     - from:
         - namespaceSelector:
             matchLabels: {kubernetes.io/metadata.name: default} # the operator's namespace
@@ -112,6 +112,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: prom-operator}
       ports:
         - port: 8080
+        - port: 9090
   egress:
     - to:
         - podSelector:

@@ -40,4 +40,5 @@ spec:
         - port: 2380 # etcd peers
         - port: 2381 # etcd metrics
         - port: 8080 # the etcd streamer and the config reloader
+        - port: 9090 # Prometheus
         - port: 9200 # Elasticsearch

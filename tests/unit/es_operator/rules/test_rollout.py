@@ -274,7 +274,7 @@ def test_starting_pod_is_not_broken() -> None:
     assert waits_for(replaced(observed, pods=starting, cluster=None)) == "WaitingForPods"
 
 
-def test_healthy_cluster_is_polled_once_a_minute() -> None:
+def test_healthy_cluster_is_polled_within_a_minute() -> None:
     plan = analyze(running())
-    assert plan.requeue_after == 60.0
+    assert plan.requeue_after == 45.0
     assert plan.reasons == ()

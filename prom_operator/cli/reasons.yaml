@@ -7,6 +7,8 @@
     Configured: Whether an Alertmanager runs with a base configuration that you supplied.
     ReloadSucceeded: Whether the last reload succeeded in every ready pod. See
       [Failed reloads](../prometheus/failure-modes.md#failed-reloads).
+    DisksHaveRoom: Appears when a server cannot write to its volume, or that cannot be checked. See
+      [Full volumes](../prometheus/failure-modes.md#full-volumes).
     SpecRecorded: Holds a digest of the last accepted spec, which is stored in the annotation
       `triad.dev/last-accepted-spec`.
     Possible: Whether a PrometheusSnapshot can be taken from its Prometheus.

@@ -10,6 +10,7 @@ import pytest
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.observation.settings import EXCLUDE_SETTING
+from es_operator.rules.status import HEALTH_POLL_SECONDS
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
@@ -214,10 +215,11 @@ def test_allocation_exclusion_of_the_user_is_kept(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_healthy_cluster_gets_at_most_five_requests_a_minute(seed: int) -> None:
+def test_healthy_cluster_gets_at_most_seven_requests_a_poll(seed: int) -> None:
     """A request that is added to every reconcile is multiplied by hundreds of clusters.
 
     The fifth finds shutdown records that a killed operator left behind, of which Kubernetes may show no trace.
+    The last two find full disks.
     """
 
     async def case() -> None:
@@ -228,7 +230,7 @@ def test_healthy_cluster_gets_at_most_five_requests_a_minute(seed: int) -> None:
                 world.pass_time(1.0)
                 if world.operator.reconcile_due():
                     await world.reconcile()
-        assert 0 < world.network.requests - before <= 5 * minutes
+        assert 0 < world.network.requests - before <= 7 * minutes * 60 / HEALTH_POLL_SECONDS
 
     asyncio.run(case())
 

@@ -23,6 +23,16 @@ async def restarting(reconciles, replicas=1):
     return world
 
 
+async def with_allocation_restricted():
+    world = await restarting(0)
+    with world.connected():
+        for _ in range(20):
+            if ALLOCATION_SETTING in world.es.persistent:
+                return world
+            await run_reconciles(world, 1)
+    raise AssertionError("the restart did not begin")
+
+
 async def shut_down(world):
     with world.connected():
         await OPERATOR.on_shutdown(world.operator.world)
@@ -42,7 +52,7 @@ async def test_allocation_is_enabled_wherever_the_restart_is_interrupted(replica
 
 
 async def test_allocation_is_enabled_before_the_status_reports_the_restart():
-    world = await restarting(3)
+    world = await with_allocation_restricted()
     assert world.es.persistent[ALLOCATION_SETTING] == "primaries"
     cached = world.operator.world.resource(world.definition.key)
     cached.status["conditions"] = (await converged(0)).api.get(v1.KIND.resource, NAME).status["conditions"]
@@ -51,14 +61,14 @@ async def test_allocation_is_enabled_before_the_status_reports_the_restart():
 
 
 async def test_allocation_that_the_user_disabled_stays_disabled():
-    world = await restarting(3)
+    world = await with_allocation_restricted()
     world.es.persistent[ALLOCATION_SETTING] = "none"
     await shut_down(world)
     assert world.es.persistent[ALLOCATION_SETTING] == "none"
 
 
 async def test_a_paused_cluster_is_not_changed():
-    world = await restarting(3)
+    world = await with_allocation_restricted()
     world.edit_spec(paused=True)
     with world.connected():
         await world.reconcile()
@@ -74,7 +84,7 @@ async def test_converged_cluster_gets_no_request(monkeypatch):
 
 
 async def test_only_elasticsearch_pods_get_requests():
-    world = await restarting(3)
+    world = await with_allocation_restricted()
     pods = world.operator.world.store(POD)
     ready = next(pod for pod in pods if pod.ready)
     labels = {**ready.metadata.labels, names.APPLICATION: "kibana"}

@@ -175,12 +175,18 @@ class Client:
             if d["node"] != "UNASSIGNED"
         )
 
-    async def disk_space(self, nodes: str) -> dict[str, tuple[int, int]]:
-        """Return the unavailable and the total bytes of each responding node's volume. `_local` needs no master."""
+    async def disk_space(self) -> dict[str, tuple[int, int]]:
+        """Return the unavailable and the total bytes of each responding node's volume."""
         fields = "nodes.*.name,nodes.*.fs.total.available_in_bytes,nodes.*.fs.total.total_in_bytes"
-        body = await self.request("GET", f"/_nodes/{nodes}/stats/fs?timeout=2s&filter_path={fields}")
+        body = await self.request("GET", f"/_nodes/stats/fs?timeout=2s&filter_path={fields}")
         found = {node["name"]: node["fs"]["total"] for node in body.get("nodes", {}).values() if "fs" in node}
         return {n: (fs["total_in_bytes"] - fs["available_in_bytes"], fs["total_in_bytes"]) for n, fs in found.items()}
+
+    async def own_disk_space(self) -> tuple[int, int]:
+        """Return the same for the node that answers. Unlike node statistics in 8.19, this needs no master."""
+        body = await self.request("GET", "/_cluster/stats/nodes/_local?timeout=2s&filter_path=nodes.fs")
+        fs = body.get("nodes", {}).get("fs", {})
+        return fs.get("total_in_bytes", 0) - fs.get("available_in_bytes", 0), fs.get("total_in_bytes", 0)
 
     async def least_copies(self) -> dict[str, int]:
         """Return the minimum number of shard copies of each index that uses auto-expanding replicas."""

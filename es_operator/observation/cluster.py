@@ -76,6 +76,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     reported_version: Version | None = None
     """The newest version in the status."""
     full_disks: FullDisks = FullDisks()
+    reported_full: bool = False
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""

@@ -56,6 +56,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         reported_uuid=str(resource.status.get("clusterUUID") or ""),
         reported_nodes=resource.status.get("nodes") or 0,
         reported_degraded=resource.condition("Degraded").get("status") == "True",
+        reported_full=resource.condition("DisksHaveRoom").get("reason") in ("VolumeFull", "FloodStage"),
         record=_parse_record(world.store(kinds.CONFIG_MAP).get(key.namespace, layout.config_map)),
         workloads=tuple(workloads),
         pods=tuple(map(parse_pod, node_pods(key, world))),

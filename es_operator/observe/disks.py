@@ -23,20 +23,20 @@ async def observe_full_disks(
     """
     space: dict[str, tuple[int, int]] = {}
 
-    async def ask_alone(address: str) -> None:
+    async def ask_alone(pod: str, address: str) -> None:
         with suppress(Unreachable, RequestFailed):
             async with connect([address], credentials) as own:
-                space.update(await own.disk_space("_local"))
+                space[pod] = await own.own_disk_space()
 
     if cluster.formed:
         with suppress(Unreachable, RequestFailed):
-            space.update(await client.disk_space("_all"))
-    await asyncio.gather(*(ask_alone(address) for pod, address in addresses.items() if cluster.node(pod) is None))
+            space.update(await client.disk_space())
+    await asyncio.gather(*(ask_alone(pod, at) for pod, at in addresses.items() if cluster.node(pod) is None))
     holders = [n.name for n in cluster.nodes if n.name in space and BLOCKED_ROLE_LETTERS.intersection(n.roles)]
     flooded: list[str] = []
     if holders:
         with suppress(Unreachable, RequestFailed):
             watermark = await client.watermark("flood_stage")
             flooded = [node for node in holders if not watermark.free_bytes(*space[node])]
-    exhausted = (node for node, (used, total) in space.items() if total - used < MIN_FREE_BYTES)
+    exhausted = (node for node, (used, total) in space.items() if total and total - used < MIN_FREE_BYTES)
     return FullDisks(tuple(sorted(exhausted)), tuple(sorted(flooded)))

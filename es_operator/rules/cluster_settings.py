@@ -116,7 +116,9 @@ def retry_failed_allocations(observed: Observation) -> Plan | None:
     fails. Source: Elasticsearch, "Cluster reroute", retry_failed; index.allocation.max_retries.
     """
     copies = observed.cluster.copies if observed.cluster else None
-    given_up = [c for c in copies or () if c.why == ALLOCATION_FAILED and _retry_is_due(c, observed.now)]
+    has_room_again = observed.reported_full and not (observed.full_disks.exhausted or observed.full_disks.flooded)
+    failed = (c for c in copies or () if c.why == ALLOCATION_FAILED)
+    given_up = [c for c in failed if has_room_again or _retry_is_due(c, observed.now)]
     if not given_up or _primaries_only(observed):
         return None
     shards = sorted({f"{c.index}[{c.shard}]" for c in given_up})

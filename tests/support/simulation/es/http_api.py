@@ -36,8 +36,9 @@ class Api:
             return 200, {"cluster_uuid": node.disk.uuid or "_na_"}
         if "/stats/fs?" in path:
             free = {"total": {"total_in_bytes": 1 << 40, "available_in_bytes": 1 << 39}}  # no simulated disk fills up
-            asked = [node] if "/_local/" in path else self.es.members.values()
-            return 200, {"nodes": {n.id: {"name": n.name, "fs": free} for n in asked}}
+            return 200, {"nodes": {n.id: {"name": n.name, "fs": free} for n in self.es.members.values()}}
+        if path.startswith("/_cluster/stats/nodes/_local"):
+            return 200, {}
         if not self.es.joined(node):
             return error(503, "master_not_discovered_exception", "null")
         path, _, query = path.partition("?")

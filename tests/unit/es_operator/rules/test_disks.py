@@ -5,9 +5,10 @@ from msgspec.structs import replace
 
 from es_operator.analyze import analyze
 from es_operator.client.cluster import Client
-from es_operator.observation.elasticsearch import ClusterState, FullDisks
+from es_operator.observation.calls import RetryAllocation
+from es_operator.observation.elasticsearch import ClusterState, FullDisks, ShardCopy
 from es_operator.observe.disks import observe_full_disks
-from tests.support.es.observations import next_calls
+from tests.support.es.observations import next_calls, with_cluster
 from tests.unit.es_operator.client.test_cluster import Transport
 from tests.unit.es_operator.rules.test_storage import growing
 
@@ -50,3 +51,11 @@ async def test_disk_is_reported_before_the_master_blocks_an_index(free, reason):
     client = Client(Transport({"nodes": {"id": {"name": up.claims[0].node, "fs": fs}}}))
     degraded = conditions(replace(up, full_disks=await observe_full_disks(client, up.cluster, {}, None)))["Degraded"]
     assert (degraded.reason, up.claims[0].name in degraded.message) == (reason, reason != "AsExpected")
+
+
+@pytest.mark.parametrize("still_full", [False, True])
+def test_replica_that_failed_on_a_full_disk_is_retried_once_there_is_room(still_full):
+    failed = ShardCopy("logs", "0", "UNASSIGNED", why="ALLOCATION_FAILED", since=healthy().now)
+    disks = FullDisks(exhausted=("c-es-all-0",) * still_full)
+    observed = replace(with_cluster(healthy(), copies=(failed,)), reported_full=True, full_disks=disks)
+    assert next_calls(observed) == [RetryAllocation()] * (not still_full)

@@ -35,7 +35,7 @@ _EXPECTED_REASONS = frozenset({
     "PreparingShutdown", "Restoring", "StatefulSetPending",
 })  # fmt: skip
 """Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
-HEALTH_POLL_SECONDS = 50.0  # so that a full disk is reported within a minute; a poll makes up to seven requests
+HEALTH_POLL_SECONDS = 40.0  # so that a full disk is reported within a minute; a poll makes up to seven requests
 RECOVERY_POLL_SECONDS = 5.0  # while shards are recovering or moving
 
 

@@ -34,7 +34,7 @@ TEXT = 75_000  # random bytes, which are 100,000 characters
 EXCLUDED = "cluster.routing.allocation.exclude._name"
 
 RECONCILES = 3
-REQUEUE_SECONDS = 50  # between two reconciles of a healthy cluster
+REQUEUE_SECONDS = 40  # between two reconciles of a healthy cluster
 LARGEST = 20_000  # bytes
 
 

@@ -276,5 +276,5 @@ def test_starting_pod_is_not_broken() -> None:
 
 def test_healthy_cluster_is_polled_within_a_minute() -> None:
     plan = analyze(running())
-    assert plan.requeue_after == 50.0
+    assert plan.requeue_after == 40.0
     assert plan.reasons == ()

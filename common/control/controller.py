@@ -26,6 +26,7 @@ from common.control.status_writer import StatusWriter
 from common.kube.apply import Applier
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken
+from common.kube.resource import STATEFUL_SET
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 
@@ -190,9 +191,17 @@ class Controller:
     async def _compute_plan(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> Plan:
         slots = self._plan_slots if resource.status else self._new_plan_slots
         self._unobserved_since.setdefault(key, self._world.now)
+        existing = self._stateful_set_uids(key)
         plan = await compute_plan(self._operator, key, resource, self._world, lambda: slot.enter_async_context(slots))
         del self._unobserved_since[key]
+        if not existing <= self._stateful_set_uids(key):
+            # The plan keeps its immutable fields, so it would undo a deletion that was meant to change them.
+            raise Conflict(409, "Changed", "A StatefulSet was deleted during the observation")
         return plan
+
+    def _stateful_set_uids(self, key: Key) -> set[str]:
+        store = self._world.stores.get(STATEFUL_SET)
+        return set() if store is None else {found.metadata.uid for found in store.unsorted(key)}
 
     def _objects_to_recreate(self, resource: CustomResource, steps: Iterable[Step]) -> list[Manifest]:
         """Return the objects that are missing from the cache although the cluster is not new.

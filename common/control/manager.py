@@ -110,7 +110,15 @@ class _Manager:
         self._reconciles: asyncio.Task[None] | None = None
         self._source = ResourceSource(world, operator.kinds, controller.queue.add)
         self._informers = create_informers(operator, client, world, namespaces)
-        self.watched = WatchedNamespaces(namespaces, world, client, self._source, self._informers, controller.queue.add)
+        self.watched = WatchedNamespaces(
+            namespaces,
+            world,
+            client,
+            self._source,
+            self._informers,
+            controller.queue.add,
+            operator.instrumentation.synced,
+        )
 
     async def run(self, access: ClientConfig, election: LeaderElection | None) -> int:
         """Sync the caches, then reconcile until a signal arrives or a task fails."""
@@ -125,7 +133,6 @@ class _Manager:
                 informer.on_change.append(partial(self._on_change, informer.watch))
             gc.freeze()  # startup objects are long-lived, so the garbage collector can skip them
             self.ready = True
-            instrumentation.synced()
             log.info("Caches are filled", extra={"operator": self._operator.name, "namespaces": self._namespaces})
             self._start(self._source.resync_forever(self._client, self._namespaces), "resync")
             self._start(self.watched.run(), "namespaces")

@@ -29,10 +29,11 @@ class WatchedNamespaces:
 
     def __init__(
         self, names: Sequence[str | None], world: World, client: Client, source: ResourceSource,
-        informers: Sequence[Informer[Any]], enqueue: Callable[[Key], None],
+        informers: Sequence[Informer[Any]], enqueue: Callable[[Key], None], on_synced: Callable[[], None],
     ) -> None:  # fmt: skip
+        """`on_synced` is called once the caches of at least one namespace are filled."""
         self._names, self._world, self._client, self._source = names, world, client, source
-        self._informers, self._enqueue = informers, enqueue
+        self._informers, self._enqueue, self._on_synced = informers, enqueue, on_synced
         self.changed = asyncio.Event()
         """Set when `accessible` changes."""
         source.on_denied = self._skip
@@ -50,6 +51,8 @@ class WatchedNamespaces:
         """Wait until the caches of each namespace are filled, or it is skipped."""
         answers = (informer.answered.wait() for informer in self._informers)
         await asyncio.gather(*answers, self._source.resync(self._client, self._names))
+        if self.accessible:
+            self._on_synced()
 
     async def run(self) -> None:
         """Resume each skipped namespace when its caches are filled, until cancelled."""
@@ -86,6 +89,7 @@ class WatchedNamespaces:
     def _resume(self, name: str) -> None:
         log.info(f"Managing namespace {name} again")
         self._world.inaccessible.discard(name)
+        self._on_synced()
         metrics.NAMESPACE_ACCESSIBLE.labels(name).set(1)
         self.changed.set()
         for kind, store in self._world.custom.items():

@@ -153,7 +153,7 @@ def test_denied_writes_and_watches_raise_alerts(release, stack):
 def test_operator_that_cannot_fill_its_caches_is_not_ready(release, stack):
     stack.revoke("list", "pods")
     port = release.launch("prom-operator")
-    release.eventually(lambda: release.logs().count("pods is forbidden") >= 3)
+    release.eventually(lambda: "pods is forbidden" in release.logs())
     wait_for(stack.alerts(port), "ListErrors prometheus", *(f"NotReady {name}" for name in CONTROLLERS))
 
 

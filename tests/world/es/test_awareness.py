@@ -31,6 +31,8 @@ async def two_pods_share_a_node(seed):
 async def remove_the_pod_on_the_other_node(seed):
     world = await two_pods_share_a_node(seed)
     world.create_index(1)
+    while not world.es.shards[-1].building:  # Elasticsearch allocates at once, so no poll finds it idle and yellow
+        world.pass_time(1)
     with world.connected():
         await converge(ES, world)
         assert {world.es.members[i].machine for i in world.es.shards[-1].started} == {"node-0", "node-1"}

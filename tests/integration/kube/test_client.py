@@ -92,7 +92,7 @@ async def test_errors_map_to_exception_classes(client: Client, kubeconfig: str, 
             await other.list_(POD, namespace, Object)
         with pytest.raises(Forbidden) as raised:
             await other.get(SECRET, namespace, "x")
-        assert "details hidden to protect Secret data" in str(raised.value)
+        assert 'User "nobody" cannot get resource "secrets"' in str(raised.value)
 
 
 async def test_a_hostile_name_reaches_nothing_else(client: Client, namespace: str) -> None:

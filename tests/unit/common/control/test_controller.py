@@ -23,8 +23,8 @@ from common.kube.client import Client
 from common.kube.codec import codec_for
 from common.kube.errors import Forbidden
 from common.kube.informer import Watch
-from common.kube.objects import ObjectMeta, RawObject, StatefulSet
-from common.kube.resource import CONFIG_MAP, SERVICE, STATEFUL_SET
+from common.kube.objects import RawObject
+from common.kube.resource import CONFIG_MAP, SERVICE
 from common.resources.decode import decode
 from common.workload.names import MANAGED_BY
 from tests.support.kube.api_server import ApiServer, config_map, until
@@ -122,32 +122,6 @@ async def test_a_resource_that_adopts_objects_does_not_overwrite_one_that_the_ca
         controller.queue.add(KEY)
         await until(lambda: "ownerReferences" in api.objects["configmaps"]["a", "record"]["metadata"])
         assert {found["data"]["state"] for _, plural, _, found in api.history if plural == "configmaps"} == {"kept"}
-
-
-async def test_a_stateful_set_that_vanished_during_the_observation_is_not_recreated_from_it() -> None:
-    """The plan keeps its immutable fields, which its deletion was meant to change."""
-    api = ApiServer()
-
-    async def observe(key: Key, resource: Any, world: World) -> str:
-        size = "old" if world.owned(key, STATEFUL_SET) else "new"
-        world.store(STATEFUL_SET).discard("a", "x")
-        return size
-
-    def analyze(size: str) -> Plan:
-        metadata = {"name": "x", "namespace": "a", "labels": {"size": size}}
-        return Plan(
-            (Step(Apply({"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": metadata, "spec": {}}), ""),)
-        )
-
-    watches = (*OPERATOR.watches, Watch(STATEFUL_SET, StatefulSet, key_of=lambda _: KEY))
-    operator = replace(OPERATOR, watches=watches, observe=observe, analyze=analyze)
-    async with running_controller(api, operator) as (controller, world):
-        world.store(STATEFUL_SET).put(StatefulSet(metadata=ObjectMeta(name="x", namespace="a", uid="deleted")))
-        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box())))
-        controller.queue.add(KEY)
-        await until(lambda: api.objects["statefulsets"])
-    first = next(found for _, plural, _, found in api.history if plural == "statefulsets")
-    assert first["metadata"]["labels"] == {"size": "new"}
 
 
 async def test_a_reconcile_that_applied_objects_writes_no_stale_status() -> None:

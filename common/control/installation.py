@@ -237,8 +237,8 @@ class Installation:
                 f"namespace {previous} did not respond for {TAKEOVER_SECONDS:.0f} s"
             )
             self._recorder.record(resource, "Normal", "InstallationChanged", "Acquire", message)
-        if HOLDER in annotations and self._world.enqueue is not None:
-            self._world.enqueue(key)
+        if HOLDER in annotations:
+            self._world.requeue(key)
         return denial is None
 
 

@@ -101,8 +101,8 @@ class _Checker:
         checked = await asyncio.gather(*(self._check(pod, slots) for pod in pods))
         before = self.results()
         self._histories = {pod.metadata.uid: new for pod, new in zip(pods, checked, strict=True) if new is not None}
-        if self.results() != before and self._world.enqueue is not None:
-            self._world.enqueue(self._key)
+        if self.results() != before:
+            self._world.requeue(self._key)
 
     async def _check(self, pod: Pod, slots: asyncio.Semaphore) -> ReloadHistory | None:
         meta = pod.metadata

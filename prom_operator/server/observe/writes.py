@@ -56,8 +56,8 @@ class WriteChecks:
                 target = self._targets[key]
                 after = await asyncio.gather(*(_check(p, b, *target) for p, b in zip(pods, before, strict=True)))
                 self._results[key] = {pod.metadata.uid: new for pod, new in zip(pods, after, strict=True)}
-                if list(map(_verdict, before)) != list(map(_verdict, after)) and world.enqueue is not None:
-                    world.enqueue(key)
+                if list(map(_verdict, before)) != list(map(_verdict, after)):
+                    world.requeue(key)
                 await asyncio.sleep(INTERVAL_SECONDS)
         finally:
             for known in (self._tasks, self._targets, self._results):

@@ -12,6 +12,7 @@ from common.kube.client import Client
 from common.kube.resource import POD, PVC
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.maintenance import act_maintenance
+from etcd_operator.act.membership import add_member
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
 from etcd_operator.act.tls import act_tls
 from etcd_operator.act.tls_switch import act_tls_switch
@@ -26,6 +27,10 @@ from etcd_operator.rules.learners import must_join_as_voter
 
 MAX_LOG_ENTRIES_PER_CALL = 5000
 """Limits how far one reconcile advances the raft log, so that more urgent rules can run in between."""
+UNHEALTHY_REMEDY = (
+    "etcd considers a member disconnected. If all are ready, check the traffic between them on port 2380, and then "
+    "delete their pods one at a time"
+)
 
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
@@ -69,18 +74,17 @@ async def _check_and_act(call: Call, observed: Observation, world: World, client
     try:
         await _call_leader(call, observed)
     except UnhealthyClusterError as error:
-        raise PreconditionError(str(error)) from None
+        raise PreconditionError(f"{error}. {UNHEALTHY_REMEDY}") from None
 
 
 async def _call_leader(call: Call, observed: Observation) -> None:
     source = observed.source.addresses.get(observed.leader.id) if observed.leader is not None else None
     address = source or SourceAddress(_leader_address(observed), CLIENT_PORT, observed.credentials)
+    if isinstance(call, calls.AddLearner):
+        await add_member(call.url, [address, *_followers(observed)], learner=not must_join_as_voter(observed))
+        return
     async with session(address.host, address.port, address.credentials) as leader:
         match call:
-            case calls.AddLearner(url=url) if must_join_as_voter(observed):
-                await leader.add_voter(url)
-            case calls.AddLearner(url=url):
-                await leader.add_learner(url)
             case calls.PromoteMember(id=id_):
                 await leader.promote(id_)
             case calls.RemoveMember(id=id_):
@@ -94,6 +98,11 @@ async def _call_leader(call: Call, observed: Observation) -> None:
                 await leader.enable_downgrade(f"{major}.{minor}.0")
             case calls.CancelDowngrade():
                 await leader.cancel_downgrade()
+
+
+def _followers(observed: Observation) -> list[SourceAddress]:
+    pods = (observed.pod(member.pod) for member in observed.voters if member.alive and not member.leader)
+    return [SourceAddress(pod.address, CLIENT_PORT, observed.credentials) for pod in pods if pod and pod.address]
 
 
 def _leader_address(observed: Observation) -> str:

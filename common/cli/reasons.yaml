@@ -67,7 +67,7 @@
       message, and see [Quotas and admission policies](../policies.md).
     RequestFailed: The API server or an admission webhook answers with an error. | Check the one that the message names.
       The operator retries.
-    StepFailed: A call to the application keeps failing. | Check its pods and their logs.
+    StepFailed: A step keeps failing, or its precondition stays unmet. | Check the pods and their logs.
     ReconcileError: Reconciliation keeps failing before or after its steps. | Read the operator's log.
 - title: Earlier backups
   text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../gitops.md#recover-a-lost-cluster).

@@ -270,7 +270,7 @@ class Controller:
     def _on_result(self, key: Key, step: Step, error: Exception | None) -> None:
         if error is None:
             self._failures.resolve(key, subject_of(step))
-        elif not isinstance(error, Conflict):
+        else:
             self._failures.record(key, subject_of(step), failure_of(error, step))
 
     def _on_record_denied(self, key: Key, error: ApiError) -> None:

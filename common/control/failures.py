@@ -8,7 +8,7 @@ import msgspec
 
 from common.control.plan import Call, Condition, Plan, Reason, Step, Tolerated, with_rejection
 from common.control.remedies import WEBHOOK_FAILED, remedy_for
-from common.kube.errors import ApiError, Forbidden, Invalid, NameTaken
+from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken
 
 FAILED, INCOMPLETE = "ReconcileFailed", "RecordsIncomplete"
 CONDITIONS = frozenset({FAILED, INCOMPLETE})
@@ -41,6 +41,9 @@ def failure_of(error: BaseException, step: Step | None = None) -> Failure:
         return tolerated(error.__cause__)
     if isinstance(error, NameTaken):
         return Failure(NAME_TAKEN, error.message, denied=True)
+    if isinstance(error, Conflict) and step is not None and not error.request:
+        message = f"Step {type(step.action).__name__} ({step.why}) cannot run: {error.message}"
+        return Failure(STEP_FAILED, message, transient=True)
     if isinstance(error, ApiError):
         message = f"Cannot {error.request}: {error.message}" if error.request else error.message
         if isinstance(error, Forbidden | Invalid):
@@ -48,7 +51,8 @@ def failure_of(error: BaseException, step: Step | None = None) -> Failure:
             return Failure(reason, message, remedy_for(error.message), denied=True)
         if WEBHOOK_FAILED in error.message:
             return Failure(REQUEST_FAILED, message, remedy_for(error.message))
-        return Failure(REQUEST_FAILED, message, "Check the health of the API server.", transient=True)
+        suspect = "which other controller writes it" if isinstance(error, Conflict) else "the health of the API server"
+        return Failure(REQUEST_FAILED, message, f"Check {suspect}.", transient=True)
     if step is not None and isinstance(step.action, Call):
         message = f"Step {type(step.action).__name__} ({step.why}) failed with {_describe(error)}"
         return Failure(STEP_FAILED, message, "Check the application's pods and their logs.", transient=True)

@@ -8,7 +8,7 @@ from aiohttp import web
 
 from common.control import accepted_spec, failure_log
 from common.control.plan import Condition, Plan, Step, Tolerated
-from common.kube.errors import Forbidden
+from common.kube.errors import Conflict, Forbidden
 from common.resources.kind import Readiness
 from tests.support.kube.api_server import ApiServer, until
 from tests.support.vault import operator as vault
@@ -90,6 +90,19 @@ async def test_transient_error_is_reported_only_if_it_lasts(monkeypatch, phase, 
         assert "Stalled" not in conditions(api)
         assert "ConnectionRefusedError: no route" in message(api)
         assert live(api, VAULT)["status"]["observedGeneration"] == 1
+        errors.clear()
+        await until(lambda: conditions(api).get("Ready") == "True Settled")
+
+
+async def test_unmet_precondition_is_reported_only_if_it_lasts(monkeypatch):
+    api, calls, errors = ApiServer(), [], [Conflict(409, "Unmet", "the leader has no running pod")]
+    async with running_controller(api, failing(errors, calls)) as (controller, world):
+        await submit_running(api, controller, world)
+        await until(lambda: len(calls) > 2)
+        assert "ReconcileFailed" not in conditions(api)
+        monkeypatch.setattr(failure_log, "TRANSIENT_SECONDS", 0)
+        await until(lambda: conditions(api).get("ReconcileFailed") == "True StepFailed")
+        assert message(api) == "Step Ring (Ringing) cannot run: the leader has no running pod."
         errors.clear()
         await until(lambda: conditions(api).get("Ready") == "True Settled")
 

@@ -104,7 +104,8 @@ rules:
   - apiGroups: [batch]
     resources: [jobs, cronjobs]
     verbs: [get, list, watch, create, patch, delete]
-  # Annotate pods so that the kubelet refreshes their configuration immediately, and delete those that block a rollout.
+  # Annotate pods so that the kubelet refreshes their configuration immediately, and delete those that block a rollout
+  # or cannot write.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]

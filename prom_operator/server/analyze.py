@@ -12,6 +12,7 @@ from common.kube.resource import STATEFUL_SET
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
+from prom_operator.server.rules.disks import restart_failing_pods
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import recreate
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
@@ -78,15 +79,15 @@ def run_rules(
     refuse_outdated_fallback(observed)
     refuse_invalid(observed)
     plan = record_adoption(observed) or read_references(observed)
-    stuck = None
+    deletions = None
     if plan is None:
         full = apply(observed)  # first, so that a refusal comes before any StatefulSet is deleted
         recreation = recreate(observed)
-        stuck = None if recreation else replace_stuck_pods(observed)
+        deletions = None if recreation else combine_plans(replace_stuck_pods(observed), restart_failing_pods(observed))
         plan = replace(recreation or full, annotations={VERSIONS_ANNOTATION: observed.versions_record})
         plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
     # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
-    return protect_terminating_pvcs(observed, combine_plans(combine_plans(plan, expand_pvcs(observed)), stuck))
+    return protect_terminating_pvcs(observed, combine_plans(combine_plans(plan, expand_pvcs(observed)), deletions))
 
 
 def _with_successor(observed: Observed, step: Step, apply: Callable[[Observed], Plan]) -> Step:

@@ -1,9 +1,10 @@
-"""The conditions for full volumes. They do not affect the steps of a plan."""
+"""The conditions for full volumes, and the restart of a pod that cannot write."""
 
 from __future__ import annotations
 
 from common.control.outcome import format_names
-from common.control.plan import Condition
+from common.control.plan import Condition, Delete, Plan, Step
+from common.kube.resource import POD
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from prom_operator.server.observation.workload import Workload
 
@@ -48,6 +49,27 @@ def damaged_wal(observed: Workload) -> Condition | None:
     return Condition("AtRisk", "True", WAL_DAMAGED, message)
 
 
+def restart_failing_pods(observed: Workload) -> Plan:
+    """Delete the pods whose writes fail now, so that they repair their WAL before they accept samples again.
+
+    They store nothing meanwhile, so all restart at once. An outdated pod is skipped: it would get another template, and
+    its data may not be on a PVC.
+    """
+    failing = {writes.pod for writes in observed.writes or () if writes.failing}
+    return Plan(
+        tuple(
+            Step(
+                Delete(POD.api_version, POD.kind, observed.meta.namespace, name, pod.uid),
+                f"Restarting pod {name}: its writes fail, and it must repair its write-ahead log before it resumes",
+            )
+            for shard in observed.shards
+            if shard.claim_templates and shard.generation_observed and not shard.deleting
+            for pod in shard.pods
+            if (name := f"{shard.name}-{pod.ordinal}") in failing and not pod.outdated
+        )
+    )
+
+
 def _is_undecided(observed: Workload) -> bool:
     return observed.writes is None or any(w.failing is None and not w.problem for w in observed.writes)
 
@@ -67,5 +89,5 @@ def _full_message(observed: Workload, failing: list[str]) -> str:
     if not failing:
         return message
     if template is not None and not observed.terminating_claims:
-        message += ". Delete the pod before you make room, so that it repairs its write-ahead log without a loss"
+        message += ". The pod must restart before it writes again, so that it repairs its write-ahead log"
     return f"Pod {format_names(failing)} stores no samples; its log has the error. {message}"

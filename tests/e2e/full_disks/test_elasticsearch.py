@@ -6,10 +6,6 @@ from tests.e2e.es.rest_client import RequestError
 from tests.e2e.full_disks import scenario
 
 MASTER, DATA = {"name": "a", "count": 1}, {"name": "b", "count": 1, "roles": ["data"]}
-WATERMARKS = {  # Elasticsearch's defaults, which the local image replaces
-    f"cluster.routing.allocation.disk.watermark.{level}": limit
-    for level, limit in (("low", "85%"), ("high", "90%"), ("flood_stage", "95%"))
-}
 
 
 class ElasticsearchApplication(scenario.Application):
@@ -19,7 +15,7 @@ class ElasticsearchApplication(scenario.Application):
     def __init__(self, cluster, namespace, *node_sets):
         super().__init__(cluster, namespace)
         self.node_sets, self.search = node_sets, Search(cluster, namespace)
-        self.search.create(*self.sized("300Mi"), config=WATERMARKS)
+        self.search.create(*self.sized("300Mi"))
         self.pvcs = {pod: pvc for pod in self.search.pods() for pvc in self.search.claims() if pvc.endswith(pod)}
         self.rest = self.search.rest()
         self.rest.ask("PUT", "/items", {"settings": {"number_of_replicas": len(node_sets) - 1}}, timeout=120)

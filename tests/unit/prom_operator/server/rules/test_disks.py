@@ -12,6 +12,7 @@ from prom_operator.controllers.prometheus.analyze import analyze
 from prom_operator.server.observation.workload import RunningPod
 from prom_operator.server.observation.writes import PodWrites, WalCounters
 from tests.support.prom.observations import Cluster, prometheus
+from tests.unit.prom_operator.server.rules.test_stuck_pods import deleted, rolling
 
 POD = "prometheus-p-0"
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
@@ -25,15 +26,28 @@ def after(*readings):
     return (writes,)
 
 
-def conditions(**fields):
-    cluster, key = Cluster(prometheus(storage=STORAGE)), Key(KIND.key, "default", "p")
+def plan(cluster, **fields):
+    key = Key(KIND.key, "default", "p")
     observed = asyncio.run(cluster.operator.observe(key, cluster.world.resource(key), cluster.world))
-    return {
-        c.type: c
-        for c in analyze(
-            replace(observed, **{"pods": (RunningPod(name=POD, uid="1", ready=True),), **fields})
-        ).conditions
-    }
+    return analyze(replace(observed, **{"pods": (RunningPod(name=POD, uid="1", ready=True),), **fields}))
+
+
+def conditions(**fields):
+    return {c.type: c for c in plan(Cluster(prometheus(storage=STORAGE)), **fields).conditions}
+
+
+@pytest.mark.parametrize(
+    ("pods", "storage", "readings", "expected"),
+    [
+        ("CC", STORAGE, ((0, 5), (2, 7)), [0]),
+        ("CC", STORAGE, ((2, 7), (2, 9)), []),  # it failed before the operator started
+        ("AC", STORAGE, ((0, 5), (2, 7)), []),
+        ("CC", {"emptyDir": {}}, ((0, 5), (2, 7)), []),
+        ("CC", {"ephemeral": STORAGE}, ((0, 5), (2, 7)), []),
+    ],
+)
+def test_pod_is_restarted_while_its_writes_fail_if_its_volume_outlives_it(pods, storage, readings, expected):
+    assert deleted(plan(rolling(pods, storage=storage), writes=after(*readings))) == expected
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ import msgspec
 
 from common.control.plan import Call, Condition, Plan, Reason, Step, Tolerated, with_rejection
 from common.control.remedies import WEBHOOK_FAILED, remedy_for
-from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken
+from common.kube.errors import NOT_YET_KNOWN, ApiError, Conflict, Forbidden, Invalid, NameTaken
 
 FAILED, INCOMPLETE = "ReconcileFailed", "RecordsIncomplete"
 CONDITIONS = frozenset({FAILED, INCOMPLETE})
@@ -51,6 +51,8 @@ def failure_of(error: BaseException, step: Step | None = None) -> Failure:
             return Failure(reason, message, remedy_for(error.message), denied=True)
         if WEBHOOK_FAILED in error.message:
             return Failure(REQUEST_FAILED, message, remedy_for(error.message))
+        if any(text in error.message for text in NOT_YET_KNOWN):
+            return Failure(REQUEST_FAILED, message, remedy_for(error.message), transient=True)
         suspect = "which other controller writes it" if isinstance(error, Conflict) else "the health of the API server"
         return Failure(REQUEST_FAILED, message, f"Check {suspect}.", transient=True)
     if step is not None and isinstance(step.action, Call):

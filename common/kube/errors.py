@@ -99,10 +99,13 @@ TYPE_ERROR_PREFIXES = ("failed to create typed patch object", "failed to convert
 """Errors for an apply with an unknown field or a malformed value, such as the quantity `4GB`. The API server returns
 them as a 500 without a reason, although the object is invalid (kubernetes/kubernetes#122480).
 """
+NOT_YET_KNOWN = ("status unknown for quota", "cannot find RESTMapping for APIVersion")
+"""Admission answers 403 until a new ResourceQuota has a status, and for up to 30 s after an owner's CRD is created."""
 MAX_MESSAGE_LENGTH = 1000  # the error for a rejected CRD can quote its whole schema
 _SECRET_SAFE = re.compile(
     r'(secrets( "[^"]*")? is forbidden: )?('
     r'(exceeded quota: |status unknown for quota: |User "[^"]*" cannot |unable to create new content in namespace ).*'
+    r"|cannot set (blockOwnerDeletion|an ownerRef) .*"
     r"|ValidatingAdmissionPolicy '[^']*' with binding '[^']*' denied request"
     r'|admission webhook "[^"]*" denied the request'
     r'|Internal error occurred: failed calling webhook "[^"]*")'
@@ -129,5 +132,6 @@ def error_from_response(code: int, body: bytes | msgspec.Raw, *, secret: bool = 
             message = safe[0][:MAX_MESSAGE_LENGTH]
     else:
         message = status.message[:MAX_MESSAGE_LENGTH]
-    error_class = _BY_STATUS.get(code, ApiError)
+    pending = code == 403 and any(text in status.message for text in NOT_YET_KNOWN)
+    error_class = ApiError if pending else _BY_STATUS.get(code, ApiError)
     return error_class(code, status.reason or error_class.__name__, message)

@@ -1,9 +1,12 @@
 """The conditions of a plan whose steps failed."""
 
+import json
+
 import pytest
 
-from common.control.failures import Failure, summarize, with_failures
+from common.control.failures import Failure, failure_of, summarize, with_failures
 from common.control.plan import Condition, Plan
+from common.kube.errors import error_from_response
 from prom_operator.server.rules.status import PODS_KEPT
 
 DENIED = Failure("Forbidden", "Cannot write Service db: exceeded quota", "Raise it.", denied=True)
@@ -33,3 +36,22 @@ def test_denial_comes_first_and_a_remedy_is_given_once():
     assert summary.code == "Forbidden"
     assert summary.message.startswith(DENIED.message)
     assert summary.message.endswith("Cannot write Secret 2. The events list 2 more. Raise it. Wait.")
+
+
+@pytest.mark.parametrize("secret", [False, True])
+@pytest.mark.parametrize(
+    ("cause", "denied"),
+    [
+        (
+            "cannot set blockOwnerDeletion in this case because cannot find RESTMapping for APIVersion a/v1 Kind B",
+            False,
+        ),
+        ("status unknown for quota: team, resources: secrets", False),
+        ("cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on", True),
+    ],
+)
+def test_api_server_that_has_not_seen_a_new_crd_or_quota_does_not_stall_the_resource(cause, denied, secret):
+    body = json.dumps({"code": 403, "reason": "Forbidden", "message": f'secrets "db" is forbidden: {cause}'})
+    failure = failure_of(error_from_response(403, body.encode(), secret=secret))
+    assert (failure.denied, failure.transient) == (denied, not denied)
+    assert cause in failure.message

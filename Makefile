@@ -48,6 +48,8 @@ STEPS ?= 100
 # Set to any value to skip the long end-to-end tests.
 SHORT ?=
 export DURATION SEED SHORT
+# The tests start hundreds of Python processes, and each would compile the source again.
+unexport PYTHONDONTWRITEBYTECODE
 
 include deploy/local/local.mk
 
@@ -182,6 +184,11 @@ smoke: venv ## Test the default demo on a new local cluster
 production-test: export PROFILE = production
 production-test: venv ## Test the production profile and the default demo in it, on a new local cluster (KUBERNETES)
 	@$(call on_fresh_cluster,none,tests/production/test_profile.py tests/smoke tests/production/test_traffic.py)
+
+.PHONY: gitops-test
+gitops-test: export PROFILE = production
+gitops-test: venv ## Install everything with Argo CD, or with GITOPS=flux, on a new local cluster
+	@$(call on_fresh_cluster,default,tests/gitops/test_$(or $(GITOPS),argo_cd).py)
 
 .PHONY: install-test
 install-test: venv ## Follow docs/installation.md on a new local cluster, with a registry

@@ -144,13 +144,15 @@ BUILDS = {
         Build("versitygw", 45),
         Build("kube-network-policies", 120),
         Build("cert-manager", 170, "."),
+        Build("flux", 600),
+        Build("velero", 400),
     )
 }
 
 
 ON_REQUEST = (
     "prometheus-operator", "thanos", "node-exporter", "kube-state-metrics", "cert-manager",
-    "kubernetes-1.30", "kubernetes-1.37", "kube-network-policies",
+    "kubernetes-1.30", "kubernetes-1.37", "kube-network-policies", "flux", "velero",
     *(f"{name}-{OLDER_PROMETHEUS_OPERATOR}" for name in ("prometheus-operator", "config-reloader")),
     *(f"alertmanager-{version}" for version in (OLDER_ALERTMANAGER, NEWEST_ALERTMANAGER)),
     *(f"prometheus-{version}" for version in (*OLDER_PROMETHEUSES, NEWEST_PROMETHEUS)),

@@ -11,10 +11,12 @@ from .builds import PREBUILT_KUBERNETES_VERSION
 PACKAGES = {
     "actionlint": "actionlint=1.7.12",
     "argocd": "argocd-cli=3.4.3",
+    "flux": "flux=2.8.8",
     "helm": "kubernetes-helm=4.2.0",
     "helm3": "kubernetes-helm=3.19.0",
     "kubectl": f"kubernetes-client={PREBUILT_KUBERNETES_VERSION}",
     "minio": "minio-server=2025.01.20.14.49.07",
+    "redis-server": "redis-server=7.2.8",
     "shellcheck": "shellcheck=0.11.0",
 }
 """By the name of the program. A trailing digit selects an older major version."""

@@ -5,6 +5,7 @@ import os
 import signal
 import sys
 from collections.abc import Sequence
+from contextlib import ExitStack
 
 from deploy.local.builds import BUILDS, EVERYDAY, build_all
 from deploy.local.down import down
@@ -12,13 +13,13 @@ from deploy.local.machine import check_supported
 from deploy.local.settings import TREE, find
 from deploy.local.shell import Trouble
 from tests.stages.catalog import CI, RELEASE
-from tests.stages.runner import Result, Stage, run
+from tests.stages.runner import Result, Stage, run, started
 
 CLUSTER = "triad-check"
 CLUSTERS = (CLUSTER, "triad-it", "triad-parity", "triad-fresh")
 """The others are those that the Makefile starts."""
 IGNORED_VARIABLES = {
-    *("MAKEFLAGS", "MAKELEVEL", "ARGS", "PYTEST_ADDOPTS", "SHORT", "E2E", "TESTS"),
+    *("MAKEFLAGS", "MAKELEVEL", "ARGS", "PYTEST_ADDOPTS", "SHORT", "E2E", "TESTS", "GITOPS"),
     *("KUBECONFIG", "PROFILE", "KUBERNETES", "PARTS", "IMAGE", "IMAGES", "TRIAD_IMAGE", "OPERATORS"),
     *("SEED", "STEPS", "DURATION", "FUZZ", "ANY_FIELD", "FAULT_SEED", "FAULT_SEEDS", "FAULT_ALONE"),
 }
@@ -51,14 +52,17 @@ def _run_all(stages: Sequence[Stage]) -> int:
     environment = TIMEOUTS | inherited | {"CLUSTER": CLUSTER, "AWS_EC2_METADATA_DISABLED": "true", "NO_COLOR": "1"}
     results = {stage.name: Result(["did not run to its end"]) for stage in stages}
     check_supported(node=True, java=True)
+    background = ExitStack()
     try:
+        running = {s.name: background.enter_context(started(s, TREE, environment)) for s in stages if s.background}
         for stage in stages:
             _remove_clusters()
             if stage not in CI:  # CI runs its commands as a new user does, with nothing prepared
                 build_all([*EVERYDAY, *(BUILDS[name] for name in stage.builds)])
             print(f"\n=== {stage.name}: {stage.command} ===", flush=True)
-            results[stage.name] = run(stage, TREE, environment)
+            results[stage.name] = running[stage.name]() if stage.background else run(stage, TREE, environment)
     finally:
+        background.close()
         _remove_clusters()
         print("\n=== summary ===", *(result.summary(name) for name, result in results.items()), sep="\n", flush=True)
     return int(any(result.problems for result in results.values()))

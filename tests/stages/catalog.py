@@ -1,5 +1,7 @@
 """Which tests run where. Every test file belongs to one CI stage or release slice; only the demo is repeated."""
 
+from dataclasses import replace
+
 from deploy.local.builds import (
     NEWEST_ALERTMANAGER,
     NEWEST_PROMETHEUS,
@@ -69,8 +71,8 @@ CI = (
         ),
         timeout_seconds=COLD_TIMEOUT_SECONDS,
     ),
-    _simulations("simulations", 500, "etcd", "es"),
     Stage("smoke", "make smoke", ("tests/smoke",), timeout_seconds=COLD_TIMEOUT_SECONDS),
+    replace(_simulations("simulations", 500, "etcd", "es"), background=True),
 )
 
 RELEASE = (
@@ -80,6 +82,9 @@ RELEASE = (
     Stage("openshift", "make openshift-test", ("tests/openshift",)),
     _production("1.30"),
     _production("1.37"),
+    Stage("argo-cd", "make gitops-test", _files("gitops", "argo_cd"), builds=(ENFORCER,)),
+    Stage("flux", "make gitops-test GITOPS=flux", _files("gitops", "flux"), builds=(ENFORCER, "flux")),
+    _e2e("velero", "recreation", "velero", ("velero",)),
     Stage("promises", "make e2e E2E=promises", _files("e2e", "all_three"), builds=(ENFORCER,)),
     _e2e("etcd-clusters", "etcd", "etcd coreos_cases remediation maintenance forward"),
     _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),

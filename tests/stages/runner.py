@@ -5,8 +5,8 @@ import re
 import signal
 import subprocess
 import time
-from collections.abc import Iterator, Mapping
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -14,6 +14,8 @@ from tests.stages import report
 
 GRACE_SECONDS = 30
 SHOWN_PROBLEMS = 25
+IN_BACKGROUND = "renice -n 19 -p $$ >/dev/null; echo 19 2>/dev/null >/proc/self/autogroup; exec >/dev/null; "
+"""With autogroups, Linux compares the priority of sessions before that of their processes."""
 
 
 @dataclass(frozen=True)
@@ -27,6 +29,8 @@ class Stage:
     builds: tuple[str, ...] = ()
     """Programs to build before the timeout of a release slice starts."""
     timeout_seconds: float = 1800
+    background: bool = False
+    """It needs no cluster and has no deadlines, so it runs during the other stages, on the CPU time that they leave."""
 
     def test_files(self, root: Path) -> set[str]:
         paths = [root / name for name in self.tests]
@@ -51,37 +55,59 @@ class Result:
 
 def run(stage: Stage, root: Path, environment: Mapping[str, str]) -> Result:
     """Run the command in `root`. Its output also goes to .out/stages/<name>.log."""
+    with started(stage, root, environment) as finish:
+        return finish()
+
+
+@contextmanager
+def started(stage: Stage, root: Path, environment: Mapping[str, str]) -> Iterator[Callable[[], Result]]:
+    """Start the command, and yield a function that waits for its result. Its processes are stopped afterwards."""
     log = root / ".out/stages" / f"{stage.name}.log"
     record = log.with_suffix(".jsonl")
     log.parent.mkdir(parents=True, exist_ok=True)
     for file in (log, record):
         file.write_text("")
     began = time.monotonic()
-    problems = _execute(stage, root, {**environment, report.VARIABLE: str(record)}, log)
-    outcomes = report.outcomes(record)
-    problems += _test_problems(outcomes, stage.test_files(root))
-    output = log.read_text(errors="replace")
-    problems += [f"missing from the output: {text}" for text in stage.output if not re.search(text, output, re.M)]
-    return Result(problems, time.monotonic() - began, sum(outcome == report.PASSED for outcome, _ in outcomes.values()))
-
-
-def _execute(stage: Stage, root: Path, environment: Mapping[str, str], log: Path) -> list[str]:
+    script = f'{IN_BACKGROUND if stage.background else ""}({stage.command}) 2>&1 | tee "$0"'
     process = subprocess.Popen(
-        ["bash", "-o", "pipefail", "-c", f'({stage.command}) 2>&1 | tee "$0"', log],
+        ["bash", "-o", "pipefail", "-c", script, log],
         cwd=root,
-        env=environment,
+        env={**environment, report.VARIABLE: str(record)},
         stdin=subprocess.DEVNULL,
         start_new_session=True,
     )
+
+    def finish() -> Result:
+        problems = _wait(process, stage.timeout_seconds)
+        outcomes, output = report.outcomes(record), log.read_text(errors="replace")
+        if stage.background:
+            print(output, end="", flush=True)
+        problems += _test_problems(outcomes, stage.test_files(root))
+        problems += [f"missing from the output: {text}" for text in stage.output if not re.search(text, output, re.M)]
+        passed = sum(outcome == report.PASSED for outcome, _ in outcomes.values())
+        return Result(problems, time.monotonic() - began, passed)
+
     try:
-        return [f"exit code {code}"] if (code := process.wait(stage.timeout_seconds)) else []
-    except subprocess.TimeoutExpired:
-        return [f"timed out after {stage.timeout_seconds:g} s"]
+        yield finish
     finally:
-        for stop in (signal.SIGTERM, signal.SIGKILL):
-            with suppress(ProcessLookupError, subprocess.TimeoutExpired):
-                os.killpg(process.pid, stop)
-                process.wait(GRACE_SECONDS)
+        if process.returncode is None:
+            _stop(process)
+
+
+def _wait(process: subprocess.Popen[bytes], seconds: float) -> list[str]:
+    try:
+        return [f"exit code {code}"] if (code := process.wait(seconds)) else []
+    except subprocess.TimeoutExpired:
+        return [f"timed out after {seconds:g} s"]
+    finally:
+        _stop(process)
+
+
+def _stop(process: subprocess.Popen[bytes]) -> None:
+    for stop in (signal.SIGTERM, signal.SIGKILL):
+        with suppress(ProcessLookupError, subprocess.TimeoutExpired):
+            os.killpg(process.pid, stop)
+            process.wait(GRACE_SECONDS)
 
 
 def _test_problems(outcomes: Mapping[str, tuple[str, str]], files: set[str]) -> Iterator[str]:

@@ -14,7 +14,7 @@ IGNORED_RESOURCES = frozenset({"leases", "tokenreviews", "subjectaccessreviews",
 _LABEL = re.compile(r'(\w+)="([^"]*)"')
 
 
-def parse_write_counts(metrics: str) -> Counter[tuple[str, str]]:
+def parse_write_counts(metrics: str, *, dry_runs: bool = True) -> Counter[tuple[str, str]]:
     """Parse the API server's /metrics text into write counts by verb and resource."""
     writes: Counter[tuple[str, str]] = Counter()
     for line in metrics.splitlines():
@@ -22,11 +22,13 @@ def parse_write_counts(metrics: str) -> Counter[tuple[str, str]]:
             continue
         labels, _, value = line.rpartition(" ")
         found = dict(_LABEL.findall(labels))
+        if found.get("dry_run") and not dry_runs:
+            continue
         if found["verb"] in WRITES and found["resource"] not in IGNORED_RESOURCES:
             writes[found["verb"], found["resource"]] += int(float(value))
     return writes
 
 
-def write_requests(cluster: Cluster) -> Counter[tuple[str, str]]:
+def write_requests(cluster: Cluster, *, dry_runs: bool = True) -> Counter[tuple[str, str]]:
     """Return the write counts since the API server started."""
-    return parse_write_counts(cluster.request("GET", "/metrics").decode())
+    return parse_write_counts(cluster.request("GET", "/metrics").decode(), dry_runs=dry_runs)

@@ -1,4 +1,4 @@
-"""Export, deletion and import of a namespace, in the way Velero does them over retained volumes."""
+"""Export, deletion and import of a namespace, over retained volumes. Unlike Velero, it imports in random order."""
 
 import json
 import random

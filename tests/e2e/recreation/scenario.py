@@ -2,7 +2,7 @@
 
 import os
 import time
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from datetime import datetime
 
 from deploy.install.waiting import State, WaitTimeout, eventually
@@ -19,29 +19,44 @@ COLLECTED_WITHIN_SECONDS = 45
 
 
 def survive_recreation(application):
-    """After each operation, all data, the credentials, the finished one-shot resources and the schedule are intact."""
-    application.prepare()
-    await_scheduled_snapshot(application, since=0)
-    volumes = backup.bound_volumes(application.cluster, application.namespace)
+    survive([application], restore_namespace, orphan_and_recreate, recreate_crd)
+
+
+def survive(applications, *operations):
+    """After each operation, all data, the credentials, the finished one-shot resources and the schedule are intact.
+
+    The applications share a namespace. An operation is called with the first one.
+    """
+    first = applications[0]
+    for application in applications:
+        application.prepare()
+        await_scheduled_snapshot(application, since=0)
+    volumes = backup.bound_volumes(first.cluster, first.namespace)
     assert volumes
-    writers = []
-    for operation in (restore_namespace, orphan_and_recreate, recreate_crd):
-        writer = ApplicationWriter(application, operation.__name__.replace("_", "-"))
-        writers.append(writer)
-        pods = application.pod_uids()
-        with _writing(writer) as writing:
-            operation(application)
-            application.settle()
+    writers = {application: [] for application in applications}
+    for operation in operations:
+        run = operation.__name__.replace("_", "-")
+        with ExitStack() as stack:
+            for application in applications:
+                writers[application].append(ApplicationWriter(application, run))
+                stack.enter_context(_writing(writers[application][-1]))
+            operation(first)
+            for application in applications:
+                application.settle()
             recovered = time.time()
-        print(application.kind, writer.name, writing.result | {"pods_replaced": len(pods - application.pod_uids())})
-        for one in writers:
-            missing = sorted(set(one.record.acknowledged) - application.stored(one.name))
-            assert not missing, f"{writer.name} lost {len(missing)} writes of {one.name}, starting at {missing[0]}"
-        assert backup.bound_volumes(application.cluster, application.namespace).items() >= volumes.items()
-        await_scheduled_snapshot(application, since=recovered)
-        for (kind, name), before in application.finished.items():
-            after = application.await_success(kind, name)
-            assert after["completionTime"] == before["completionTime"], f"{kind} {name} ran again: {after}"
+        assert backup.bound_volumes(first.cluster, first.namespace).items() >= volumes.items()
+        for application in applications:
+            _check_intact(application, writers[application], recovered)
+
+
+def _check_intact(application, writers, recovered):
+    for one in writers:
+        missing = sorted(set(one.record.acknowledged) - application.stored(one.name))
+        assert not missing, f"{writers[-1].name} lost {len(missing)} writes of {one.name}, starting at {missing[0]}"
+    await_scheduled_snapshot(application, since=recovered)
+    for (kind, name), before in application.finished.items():
+        after = application.await_success(kind, name)
+        assert after["completionTime"] == before["completionTime"], f"{kind} {name} ran again: {after}"
 
 
 def restore_namespace(application):
@@ -98,11 +113,12 @@ def _writing(writer):
     writing.start()
     try:
         _await_writes(writer)
-        yield writing
+        yield
         _await_writes(writer)
     finally:
         writing.stop.set()
         writing.join(WRITES_WITHIN_SECONDS)
+        print(writer.name, writing.result)
 
 
 def _await_writes(writer):

@@ -76,6 +76,11 @@ def test_stage_without_pytest_needs_its_output_and_exit_code(tmp_path, command, 
     assert run(Stage("stage", command, output=("^done",)), tmp_path, ENVIRONMENT).problems == problems
 
 
+def test_background_stage_has_the_lowest_priority_and_prints_at_its_end(tmp_path, capfd):
+    result = run(Stage("stage", "nice; exit 3", output=("^19$",), background=True), tmp_path, ENVIRONMENT)
+    assert (result.problems, capfd.readouterr().out) == (["exit code 3"], "19\n")
+
+
 def test_stage_that_hangs_is_stopped(tmp_path):
     stage = Stage("stage", "sleep 600", timeout_seconds=0.2)
     assert run(stage, tmp_path, ENVIRONMENT).problems == ["timed out after 0.2 s"]

@@ -11,7 +11,7 @@ from typing import Any
 import msgspec
 
 from common.kube.client import Client
-from common.kube.compare import APPLIED_HASH, Manifest, differences, differs, with_applied_hash
+from common.kube.compare import APPLIED_HASH, Manifest, difference_digests, differs, with_applied_hash
 from common.kube.errors import Forbidden, Invalid
 from common.kube.objects import RawObject
 from common.kube.ownership import OWN_API_GROUP as OWN_API_GROUP
@@ -56,14 +56,14 @@ class _ToleratedDrift(msgspec.Struct, frozen=True):
 
     uid: str
     digest: str
-    paths: frozenset[str]
+    fields: frozenset[tuple[str, int]]
 
 
 class Applier:
     """Applies the manifests of one operator and tracks which objects are in sync.
 
-    A mutating webhook or another field manager can override a field on every apply. Such a field is logged once and
-    then tolerated, until the manifest changes or another field differs.
+    A mutating webhook or another field manager can override a field on every apply. Such a field is logged once, and
+    that value of it is tolerated until the manifest changes or another field differs.
 
     Unwatched objects are read before they are applied, and then assumed to be unchanged for ten minutes.
     """
@@ -159,8 +159,8 @@ class Applier:
         if known is not None and known.live is live and known.digest == digest:
             return True
         drift = self._drift.get(object_key)
-        allowed = drift.paths if drift and (drift.uid, drift.digest) == (live.metadata.uid, digest) else frozenset()
-        if any(path not in allowed for path in differences(desired, live)):
+        allowed = drift.fields if drift and (drift.uid, drift.digest) == (live.metadata.uid, digest) else frozenset()
+        if any(field not in allowed for field in difference_digests(desired, live)):
             return False
         self._mark_in_sync(object_key, digest, live)
         return True
@@ -180,15 +180,15 @@ class Applier:
         decode = _BODY.decode if store is None or store.decode is None else store.decode
         live = decode(response)
         digest = _digest(desired)
-        paths = frozenset(differences(desired, live))
-        if paths:
-            self._drift[object_key] = _ToleratedDrift(live.metadata.uid, digest, paths)
+        fields = frozenset(difference_digests(desired, live))
+        if fields:
+            self._drift[object_key] = _ToleratedDrift(live.metadata.uid, digest, fields)
             log.warning(
                 "Another field manager or a webhook overrides applied fields",
                 extra={
                     "kind": object_key[0].kind,
                     "object": f"{object_key[1]}/{object_key[2]}",
-                    "fields": sorted(paths)[:20],
+                    "fields": sorted(path for path, _ in fields)[:20],
                 },
             )
         else:

@@ -24,6 +24,8 @@ PREEXISTING = "triad.dev/preexisting"
 """Annotation of a managed object that someone else created. It gets no owner and is never deleted."""
 
 Manifest = Mapping[str, Any]
+_Difference = tuple[str, Any]
+"""A path and its live value."""
 
 QUANTITY_MAPS = frozenset({"limits", "requests", "capacity", "allocatedResources", "hard", "overhead"})
 QUANTITIES = frozenset({"sizeLimit", "divisor"})
@@ -71,18 +73,27 @@ def differs(desired: Manifest, live: RawObject | None) -> bool:
 
 def differences(desired: Manifest, live: RawObject | None) -> Iterator[str]:
     """Yield the paths of the fields that differ. Values are omitted because they may be secret."""
+    return (path for path, _ in _differing_values(desired, live))
+
+
+def difference_digests(desired: Manifest, live: RawObject) -> Iterator[tuple[str, int]]:
+    """Yield the path of each field that differs, with a hash of its live value that is valid in this process."""
+    return ((path, hash(msgspec.json.encode(value))) for path, value in _differing_values(desired, live))
+
+
+def _differing_values(desired: Manifest, live: RawObject | None) -> Iterator[_Difference]:
     if live is None:
-        yield "."
+        yield ".", None
         return
     metadata = desired["metadata"]
     for part, existing in (("annotations", live.metadata.annotations), ("labels", live.metadata.labels)):
         for key, value in (metadata.get(part) or {}).items():
             if value is not None and existing.get(key) != value:
-                yield f"metadata.{part}.{key}"
+                yield f"metadata.{part}.{key}", existing.get(key)
     owners = {owner.uid: owner for owner in live.metadata.owner_references}
     for reference in metadata.get("ownerReferences") or ():
         if PREEXISTING not in live.metadata.annotations and not _same_owner(reference, owners.get(reference["uid"])):
-            yield f"metadata.ownerReferences.{reference['uid']}"
+            yield f"metadata.ownerReferences.{reference['uid']}", None
     for field, value in desired.items():
         name = _PAYLOAD.get(field)
         if name is not None:
@@ -105,7 +116,7 @@ def _same_owner(reference: Mapping[str, Any], live: OwnerReference | None) -> bo
     )
 
 
-def _diff(desired: Any, observed: Any, path: str, quantity: bool) -> Iterator[str]:
+def _diff(desired: Any, observed: Any, path: str, quantity: bool) -> Iterator[_Difference]:
     if isinstance(desired, dict):
         yield from _diff_map(desired, observed, path)
     elif isinstance(desired, list | tuple):
@@ -113,33 +124,33 @@ def _diff(desired: Any, observed: Any, path: str, quantity: bool) -> Iterator[st
     elif desired is None or _same(desired, observed, quantity):
         return  # None leaves the field unspecified
     elif observed is not None or not _may_be_omitted(desired, path):
-        yield path
+        yield path, observed
 
 
-def _diff_map(desired: Mapping[str, Any], observed: Any, path: str) -> Iterator[str]:
+def _diff_map(desired: Mapping[str, Any], observed: Any, path: str) -> Iterator[_Difference]:
     if observed is None:
         # A missing map matches if all of its desired values may be omitted.
         if not desired:
             if not _may_be_omitted(desired, path):
-                yield path
+                yield path, observed
             return
         observed = {}
     if not isinstance(observed, dict):
-        yield path
+        yield path, observed
         return
     name = path.rpartition(".")[2]
     for key, value in desired.items():
         if value == "" and name in STRING_MAPS and key not in observed:
-            yield f"{path}.{key}"
+            yield f"{path}.{key}", None
         else:
             yield from _diff(value, observed.get(key), f"{path}.{key}", name in QUANTITY_MAPS or key in QUANTITIES)
 
 
-def _diff_list(desired: Sequence[Any], observed: Any, path: str) -> Iterator[str]:
+def _diff_list(desired: Sequence[Any], observed: Any, path: str) -> Iterator[_Difference]:
     if observed is None and not desired:
         return
     if not isinstance(observed, list) or len(observed) != len(desired):
-        yield path
+        yield path, observed
         return
     for at, (one, other) in enumerate(zip(desired, observed, strict=True)):
         yield from _diff(one, other, f"{path}.{at}", False)

@@ -94,15 +94,15 @@ async def test_webhook_override_is_logged_once_and_tolerated(caplog: pytest.LogC
         assert caplog.records[0].__dict__["fields"] == ["data.k"]
 
 
-async def test_other_drift_is_reverted_despite_a_webhook_override() -> None:
+@pytest.mark.parametrize("key", ["other", "k"])
+async def test_other_drift_is_reverted_despite_a_webhook_override(key: str) -> None:
     api, store = ApiServer(), body_store()
     api.mutate = lambda written: written["data"].update(k="the webhook's")
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(config_map("x", k="ours", other="1"))
         drifted = json.loads(json.dumps(api.objects["configmaps"]["a", "x"]))
-        drifted["data"]["other"] = "2"
-        await api.put("configmaps", drifted)
+        drifted["data"][key] = "2"
         store.put(codec_for(RawObject).decode(json.dumps(drifted).encode()))
         assert applier.needed(config_map("x", k="ours", other="1"))
 

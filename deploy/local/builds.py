@@ -144,8 +144,8 @@ BUILDS = {
         Build("versitygw", 45),
         Build("kube-network-policies", 120),
         Build("cert-manager", 170, "."),
-        Build("flux", 600),
-        Build("velero", 400),
+        Build("flux", 400),
+        Build("velero", 300),
     )
 }
 

@@ -8,6 +8,15 @@ from tests.support.ports import free_port
 from tests.support.servers import program
 
 API, NAMESPACE = "velero.io/v1", "velero"
+LABELS = {"app": "velero"}
+POD = {"metadata": {"labels": LABELS}, "spec": {"containers": [{"name": "velero", "image": "localhost/velero:local"}]}}
+DEPLOYMENT = {
+    "apiVersion": "apps/v1",
+    "kind": "Deployment",
+    "metadata": {"name": "velero"},
+    "spec": {"replicas": 0, "selector": {"matchLabels": LABELS}, "template": POD},
+}
+"""A restore reads the server's image from it."""
 
 
 class Velero(Controllers):
@@ -22,8 +31,13 @@ class Velero(Controllers):
             "objectStorage": {"bucket": bucket.name, "prefix": "velero"},
             "config": {"region": "us-east-1", "s3Url": f"http://{address}:7070", "s3ForcePathStyle": "true"},
         }
-        metadata = {"name": "default"}
-        self.install([{"apiVersion": API, "kind": "BackupStorageLocation", "metadata": metadata, "spec": location}])
+        storage = {
+            "apiVersion": API,
+            "kind": "BackupStorageLocation",
+            "metadata": {"name": "default"},
+            "spec": location,
+        }
+        self.install([storage, DEPLOYMENT])
         self.callback(self.cluster.delete, "v1", "Namespace", None, NAMESPACE)
         plugin = program("velero", "velero-plugin-for-aws")
         (self.folder / "plugins").mkdir()

@@ -103,6 +103,7 @@ async def test_other_drift_is_reverted_despite_a_webhook_override(key: str) -> N
         await applier.apply(config_map("x", k="ours", other="1"))
         drifted = json.loads(json.dumps(api.objects["configmaps"]["a", "x"]))
         drifted["data"][key] = "2"
+        drifted["metadata"]["resourceVersion"] = "9999"
         store.put(codec_for(RawObject).decode(json.dumps(drifted).encode()))
         assert applier.needed(config_map("x", k="ours", other="1"))
 

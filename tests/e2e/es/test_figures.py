@@ -176,16 +176,21 @@ def until_empty(search: Search, begin: Callable[[], None]) -> float:
 @pytest.mark.long
 def test_requests_to_a_healthy_cluster(search: Search) -> None:
     search.create(ALL)
-    first = response_totals(search)
-    eventually(lambda: State(response_totals(search) != first, "no new requests"), 2 * REQUEUE_SECONDS, "a reconcile")
+
+    def health_checks() -> int:
+        return response_totals(search)[0]["/_cluster/health"]
+
+    first = health_checks()
+    eventually(lambda: State(health_checks() != first, "no new requests"), 2 * REQUEUE_SECONDS, "a reconcile")
     time.sleep(REQUEUE_SECONDS / 6)  # until that reconcile has finished
     count, size = response_totals(search)
     time.sleep(RECONCILES * REQUEUE_SECONDS)
     later, larger = response_totals(search)
-    asked = later - count
+    asked = later - count  # includes one request for these statistics
+    small = [route for route in asked if not route.startswith("/_nodes/stats")]  # it shares the disk check's route
     figures: dict[str, Any] = {
-        "requests_per_minute": round(asked.total() * 60 / (RECONCILES * REQUEUE_SECONDS), 1),
-        "largest_kb": round(max((larger[route] - size[route]) / asked[route] for route in asked) / 1000, 1),
+        "requests_per_minute": round((asked.total() - 1) * 60 / (RECONCILES * REQUEUE_SECONDS), 1),
+        "largest_kb": round(max((larger[route] - size[route]) / asked[route] for route in small) / 1000, 1),
         "asked": dict(asked),
     }  # fmt: skip
     table.keep("elasticsearch-asked", figures)
@@ -193,13 +198,12 @@ def test_requests_to_a_healthy_cluster(search: Search) -> None:
 
 
 def response_totals(search: Search) -> tuple[Counter[str], Counter[str]]:
-    """Return the response count and bytes per path, as the nodes report them, excluding this request."""
+    """Return the response count and bytes per path, as the nodes report them."""
     nodes = search.rest().ask("GET", "/_nodes/stats/http?filter_path=nodes.*.http.routes")["nodes"]
     count: Counter[str] = Counter()
     size: Counter[str] = Counter()
     for node in nodes.values():
         for route, stats in node["http"]["routes"].items():
-            if not route.startswith("/_nodes"):
-                count[route] += stats["responses"]["count"]
-                size[route] += stats["responses"]["total_size_in_bytes"]
+            count[route] += stats["responses"]["count"]
+            size[route] += stats["responses"]["total_size_in_bytes"]
     return count, size

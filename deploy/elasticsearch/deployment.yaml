@@ -45,6 +45,7 @@ rules:
     resources: [elasticsearchclusters, elasticsearchrestores]
     verbs: [create]
   # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
+  # To adopt an object, such as after a Velero restore, that plugin also requires delete on its kind.
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
     resources: [elasticsearchclusters/finalizers]
     verbs: [update]
@@ -95,7 +96,7 @@ rules:
   # operator requests only metadata.
   - apiGroups: [""]
     resources: [secrets]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

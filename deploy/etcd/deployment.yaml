@@ -48,6 +48,7 @@ rules:
     resources: [etcdclusters]
     verbs: [create]
   # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
+  # To adopt an object, such as after a Velero restore, that plugin also requires delete on its kind.
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
     resources: [etcdclusters/finalizers, etcdsnapshots/finalizers, etcdbackups/finalizers, etcdrestores/finalizers]
     verbs: [update]
@@ -60,7 +61,7 @@ rules:
     verbs: [get, list, watch, create, patch, delete]  # delete: recreate it to change immutable fields
   - apiGroups: [""]
     resources: [services, configmaps]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   # Run scheduled and on-demand snapshots.
   - apiGroups: [batch]
     resources: [jobs]
@@ -74,10 +75,10 @@ rules:
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [monitoring.coreos.com]
     resources: [podmonitors]
-    verbs: [get, create, patch]
+    verbs: [get, create, patch, delete]
   # The operator restarts pods itself, and deletes the PVC of a member that it has removed.
   - apiGroups: [""]
     resources: [pods]
@@ -100,10 +101,10 @@ rules:
   # operator requests only metadata.
   - apiGroups: [""]
     resources: [secrets]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [cert-manager.io]
     resources: [certificates]
-    verbs: [get, create, patch]
+    verbs: [get, create, patch, delete]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

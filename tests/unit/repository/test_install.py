@@ -70,7 +70,11 @@ def test_scale_up_patch_adds_pods(
     assert application.desired_pods(spec | edit) - application.desired_pods(spec) == grows_by
 
 
-def test_prometheus_operator_can_add_an_owner_to_the_shared_service() -> None:
+@pytest.mark.parametrize("name", ["etcd", "elasticsearch", "prometheus"])
+def test_operator_may_adopt_what_it_creates(name: str) -> None:
     """With OwnerReferencesPermissionEnforcement, as on OpenShift, changing an object's owners requires delete."""
-    role = next(m for m in manifests_of(ROOT / "deploy/prometheus/deployment.yaml") if m["kind"] == "ClusterRole")
-    assert "delete" in {verb for rule in role["rules"] if "services" in rule["resources"] for verb in rule["verbs"]}
+    role = next(m for m in manifests_of(ROOT / f"deploy/{name}/deployment.yaml") if m["kind"] == "ClusterRole")
+    applied = [rule for rule in role["rules"] if {"create", "patch"} <= set(rule["verbs"])]
+    without_delete = {resource for rule in applied if "delete" not in rule["verbs"] for resource in rule["resources"]}
+    assert applied
+    assert without_delete <= {"storageclasses", "persistentvolumeclaims"}, "only these get no owner"

@@ -19,6 +19,7 @@ _REMEDIES = {
     "status unknown for quota": "Wait until the ResourceQuota has a status.",
     "cannot find RESTMapping": "Wait until the API server has discovered the new CRD.",
     "you can't set finalizers on": "Allow the operator's ServiceAccount to update the finalizers of the owner.",
+    "resource you can't delete": "Allow the operator's ServiceAccount to delete this kind, which adoption requires.",
     "usage per PersistentVolumeClaim": "Request a volume size that the LimitRange allows.",
     "violates PodSecurity": "Change the pod's settings in the spec to meet the namespace's Pod Security level.",
     "error looking up service account": "Create the ServiceAccount, or name another one in the spec.",

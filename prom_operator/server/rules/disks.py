@@ -6,7 +6,7 @@ from common.control.outcome import format_names
 from common.control.plan import Condition, Delete, Plan, Step
 from common.kube.resource import POD
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
-from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observation.workload import Shard, Workload
 
 DISKS = "DisksHaveRoom"
 WAL_DAMAGED = "WALDamaged"
@@ -18,6 +18,8 @@ def disk_condition(observed: Workload) -> Condition | None:
     if failing or observed.out_of_space:
         return Condition(DISKS, "False", VOLUME_FULL, _full_message(observed, failing))
     reported = _reported(observed, DISKS)
+    if reported is not None and reported.status == "False" and any(map(_has_pod_down, observed.shards)):
+        return reported  # the pod with the full volume is restarting
     if unchecked := [writes for writes in observed.writes or () if writes.problem]:
         message = (
             f"A full volume of pod {format_names([writes.pod for writes in unchecked])} would go unnoticed: "
@@ -68,6 +70,10 @@ def restart_failing_pods(observed: Workload) -> Plan:
             if (name := f"{shard.name}-{pod.ordinal}") in failing and not pod.outdated
         )
     )
+
+
+def _has_pod_down(shard: Shard) -> bool:
+    return sum(pod.ready and not pod.terminating for pod in shard.pods) < shard.desired
 
 
 def _is_undecided(observed: Workload) -> bool:

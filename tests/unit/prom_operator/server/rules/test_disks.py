@@ -77,7 +77,13 @@ def test_restart_of_the_operator_keeps_the_report(readings):
     assert conditions(writes=after(*readings), reported=(FULL,))["DisksHaveRoom"] == FULL
 
 
-def test_pods_that_are_down_are_no_evidence_of_room():
+@pytest.mark.parametrize(("pods", "status"), [("xC", "False"), ("-C", "False"), ("cC", "False"), ("CC", "True")])
+def test_report_stays_until_the_restarted_pod_is_ready(pods, status):
+    found = plan(rolling(pods, storage=STORAGE), writes=after((0, 5)), reported=(FULL,)).conditions
+    assert [condition.status for condition in found if condition.type == "DisksHaveRoom"] == [status]
+
+
+def test_server_without_pods_is_no_evidence_of_room():
     assert conditions(pods=(), writes=(), reported=(FULL,))["DisksHaveRoom"].status == "Unknown"
 
 

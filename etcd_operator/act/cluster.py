@@ -28,8 +28,8 @@ from etcd_operator.rules.learners import must_join_as_voter
 MAX_LOG_ENTRIES_PER_CALL = 5000
 """Limits how far one reconcile advances the raft log, so that more urgent rules can run in between."""
 UNHEALTHY_REMEDY = (
-    "etcd considers a member disconnected. If all are ready, check the traffic between them on port 2380, and then "
-    "delete their pods one at a time"
+    "etcd considers a member disconnected. Check the traffic between the members on port 2380. If all are ready and "
+    "their data is on PVCs, delete one pod at a time, and wait until it is ready again"
 )
 
 

@@ -1,4 +1,4 @@
-"""Runs the controllers of other projects as loopback processes, with the administrator's kubeconfig."""
+"""Runs the controllers of other projects as local processes, with the administrator's kubeconfig."""
 
 from contextlib import ExitStack
 from pathlib import Path

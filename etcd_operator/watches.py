@@ -79,8 +79,9 @@ def secret_references(key: Key, resource: CustomResource) -> SecretReferences:
     read = {
         *desired_tls_config(key.name, spec.tls).secrets,
         *(u.password.name for u in passwords if u.password is not None),
+        *snapshot_secrets(spec),
     }
-    all_names = {*read, *pod_template_secrets(spec.pod_template), *snapshot_secrets(spec)}
+    all_names = {*read, *pod_template_secrets(spec.pod_template)}
     return SecretReferences(frozenset(read), frozenset(all_names))
 
 

@@ -82,7 +82,12 @@ def fallback(resource: CustomResource) -> CustomResource | None:
 
 def json_in_effect(resource: CustomResource) -> bytes:
     """Return the JSON that `resource.spec` was decoded from."""
-    return resource.spec_json if resource.submitted is None else _decompressed(stored_spec(resource))
+    return resource.spec_json if resource.submitted is None else accepted_json(resource)
+
+
+def accepted_json(resource: CustomResource) -> bytes:
+    """Return the JSON of the last accepted spec, which is empty if there is none."""
+    return _decompressed(stored_spec(resource))
 
 
 def is_paused(resource: CustomResource) -> bool:
@@ -95,7 +100,7 @@ def is_paused(resource: CustomResource) -> bool:
 
 def differs_only_in_paused(resource: CustomResource) -> bool:
     """Whether the submitted spec is the last accepted one, apart from `paused`."""
-    accepted = _decompressed(stored_spec(resource))
+    accepted = accepted_json(resource)
     if not accepted or not resource.spec_json:
         return False
     one, other = ({**msgspec.json.decode(spec), "paused": True} for spec in (accepted, resource.spec_json))

@@ -15,6 +15,7 @@ from common.control.condition import changed_conditions, timestamp
 from common.control.failures import DENIALS, REQUEST_FAILED, STEP_FAILED
 from common.control.plan import Apply, Call, Condition, Delete, Plan, Step
 from common.control.status import plan_conditions
+from common.control.verdict import INFORMATIONAL
 from common.kube.client import Client
 from common.kube.errors import ApiError
 from common.kube.objects import ObjectMeta
@@ -185,4 +186,4 @@ def is_warning(condition: Condition, before: str | None) -> bool:
         return condition.status == "True"
     if condition.type == "Available":
         return condition.status == "False" and before == "True"
-    return condition.status == "False" and condition.type != "Progressing"
+    return condition.status == "False" and condition.type not in ("Progressing", *INFORMATIONAL)

@@ -68,7 +68,10 @@ def build_world(
             world.custom[kind.key].put(resource)
             sources[Key(kind.key, resource.metadata.namespace, resource.metadata.name)] = document
         elif (watch := watched.get(identity)) and document.name:
-            world.store(watch.resource).put(_decode_watched(document, _as_stored(document, owners, namespace), watch))
+            stored = _as_stored(document, owners, namespace)
+            world.store(watch.resource).put(_decode_watched(document, stored, watch))
+            if document.kind == "Secret" and isinstance(data := stored.get("data"), dict) and data:
+                world.file_secret_keys[stored["metadata"]["namespace"], document.name] = frozenset(data)
     return world, sources
 
 
@@ -98,8 +101,7 @@ def _decode_own(document: Document, manifest: dict[str, Any], kind: Kind) -> Cus
 
 
 def _invalid(document: Document, message: str) -> Refused:
-    line = document.line(message.partition(": ")[0])
-    return Refused("FileInvalid", f"{document.file}:{line}: {message}")
+    return Refused("FileInvalid", str(document.finding(message.partition(": ")[0], "", message, error=True)))
 
 
 def _owner_uids(documents: Iterable[Document], namespace: str) -> dict[str, str]:

@@ -35,6 +35,8 @@ class World:
         """True under `plan`, where the application cannot be queried."""
         self.reads_file_secrets = False
         """Whether an offline plan uses the values of the Secrets in the files, or placeholders."""
+        self.file_secret_keys: dict[tuple[str, str], frozenset[str]] = {}
+        """The keys of the Secrets in the files of an offline plan, by namespace and name."""
         self.secrets: SecretCache | None = None
         """Reads the Secrets that are needed to connect to the application; None when offline."""
         self.lookup: Lookup | None = None
@@ -91,6 +93,14 @@ class World:
         """Return a watched Secret with its values; None if it does not exist or there is no cluster."""
         found = self.store(SECRET).get(namespace, name)
         return None if found is None or self.secrets is None else await self.secrets.read(found.metadata)
+
+    async def secret_keys(self, namespace: str, name: str) -> frozenset[str] | None:
+        """Return the keys that have a value in a watched Secret; None if it does not exist or cannot be read."""
+        if self.secrets is None:
+            return self.file_secret_keys.get((namespace, name))
+        stores = (store for resource, store in self.stores.items() if resource.kind == SECRET.kind)
+        found = next(filter(None, (store.get(namespace, name) for store in stores)), None)
+        return None if found is None else await self.secrets.keys(found.metadata)
 
     def keys_to_enqueue(self, kind: str, namespace: str, name: str) -> list[Key]:
         """Return the key of a changed resource, and those of other kinds with its name, which may be waiting for it."""

@@ -63,20 +63,37 @@ class Step(msgspec.Struct, frozen=True):
     lane: str = ""
 
 
-class Reason(msgspec.Struct, frozen=True):
+class Reason(msgspec.Struct, frozen=True, omit_defaults=True, repr_omit_defaults=True):
     """Why a cluster is waiting or blocked: a CamelCase code, and a message that says what to do."""
 
     code: str
     message: str
+    field: str = ""
+    """The path of the field to change, if it is known."""
 
 
-class Condition(msgspec.Struct, frozen=True):
+class SpecFinding(msgspec.Struct, frozen=True):
+    """One thing that is wrong with a spec. The message ends with the remedy."""
+
+    reason: str
+    message: str
+    field: str = ""
+    """Such as `spec.snapshots[0].schedule`; empty if it is not about one field."""
+    error: bool = True
+    """Whether part of the spec is not carried out. False for a warning."""
+    subject: tuple[str, str, str] | None = None
+    """The kind, namespace and name of the resource to change, if it is a selected one such as a ServiceMonitor."""
+
+
+class Condition(msgspec.Struct, frozen=True, repr_omit_defaults=True):
     """A condition as analyze reports it. The controller adds the transition time."""
 
     type: str
     status: Literal["True", "False", "Unknown"]
     reason: str
     message: str = ""
+    findings: tuple[SpecFinding, ...] = ()
+    """What the message summarizes. They are not stored in the status."""
 
 
 class Event(msgspec.Struct, frozen=True):
@@ -146,9 +163,9 @@ class Refused(Exception):
     Set `requeue_after` to retry anyway if the fix may be a change that no watch reports.
     """
 
-    def __init__(self, code: str, message: str, requeue_after: float | None = None) -> None:
+    def __init__(self, code: str, message: str, requeue_after: float | None = None, *, field: str = "") -> None:
         super().__init__(message)
-        self.reason = Reason(code, message)
+        self.reason = Reason(code, message, field)
         self.requeue_after = requeue_after
 
 
@@ -171,9 +188,16 @@ def in_lane(lane: str, steps: Iterable[Step]) -> tuple[Step, ...]:
     return tuple(msgspec.structs.replace(step, lane=lane) for step in steps)
 
 
-def with_rejection(reason: Reason, plan: Plan, requeue_after: float | None = None) -> Plan:
-    """Return the plan with Accepted=False and this reason first, keeping its steps and status."""
-    accepted = Condition("Accepted", "False", reason.code, reason.message)
+def with_rejection(reason: Reason, plan: Plan, requeue_after: float | None = None, *, note: str = "") -> Plan:
+    """Return the plan with Accepted=False and this reason first, keeping its steps and status.
+
+    `note` is a sentence about the consequences, which follows the message in the status.
+    """
+    found = (SpecFinding(reason.code, reason.message, reason.field),) if note else ()
+    if note:
+        stop = "" if reason.message.endswith("?") else "."
+        reason = msgspec.structs.replace(reason, message=f"{reason.message.rstrip('.')}{stop} {note}")
+    accepted = Condition("Accepted", "False", reason.code, reason.message, found)
     return msgspec.structs.replace(
         plan,
         conditions=(*(c for c in plan.conditions if c.type != accepted.type), accepted),

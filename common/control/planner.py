@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 
 import msgspec
 
-from common.control import accepted_spec, inventory, legacy, one_shot
+from common.control import accepted_spec, implausible, inventory, legacy, one_shot
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import (
@@ -65,9 +65,8 @@ async def compute_plan(
     if continued.rejects_spec:
         # Prefer the fallback's status, which describes the running cluster.
         return with_rejection(plan.reasons[0], continued, plan.requeue_after) if continued.status else plan
-    reason = plan.reasons[0]
-    message = f"{reason.message.rstrip('.')}. The cluster is still reconciled with the last accepted spec."
-    return with_rejection(Reason(reason.code, message), continued, plan.requeue_after)
+    note = "The cluster is still reconciled with the last accepted spec."
+    return with_rejection(plan.reasons[0], continued, plan.requeue_after, note=note)
 
 
 async def _observe_and_analyze(
@@ -77,9 +76,10 @@ async def _observe_and_analyze(
     if resource.problem is not None:
         return refused_plan(Reason(resource.problem.code, resource.problem.message))
     try:
+        implausible.refuse_new_mistakes(key, resource, world)
         observed = await operator.observe(key, resource, world)
         await acquire_slot()
-        plan = _with_registry(operator.analyze(observed), world.registry)
+        plan = implausible.with_mistakes(_with_registry(operator.analyze(observed), world.registry), resource)
         return legacy.complete(_with_claim_templates(plan, world), resource)
     except Refused as refused:
         return legacy.complete(refused_plan(refused.reason, refused.requeue_after), resource)

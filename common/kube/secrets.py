@@ -53,6 +53,7 @@ class SecretCache:
     def __init__(self, client: Client) -> None:
         self._client = client
         self._cache: OrderedDict[tuple[str, str], Secret] = OrderedDict()
+        self._keys: dict[str, frozenset[str]] = {}
 
     def keep(self, response: bytes) -> None:
         """Cache the response to a write, so that the next read needs no request."""
@@ -74,6 +75,17 @@ class SecretCache:
         found = await read_secret(self._client, *object_key)
         self._keep(object_key, found)
         return found
+
+    async def keys(self, observed: ObjectMeta) -> frozenset[str] | None:
+        """Return the keys that have a value, or None if the Secret has been deleted. The values are not kept."""
+        version = secret_version(observed)
+        if version not in self._keys:
+            if (found := await read_secret(self._client, observed.namespace, observed.name)) is None:
+                return None
+            if len(self._keys) >= MAX_CACHED_SECRETS:
+                del self._keys[next(iter(self._keys))]
+            self._keys[version] = frozenset(key for key, value in found.data.items() if value)
+        return self._keys[version]
 
     def _keep(self, object_key: tuple[str, str], found: Secret | None) -> None:
         self._cache.pop(object_key, None)

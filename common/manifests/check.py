@@ -79,12 +79,12 @@ def check(document: Document, kind: Kind) -> list[Finding]:
     findings = sorted(islice(found, MAX_FINDINGS), key=lambda finding: finding.line)
     if (more := next(found, None)) is not None:
         message = f"Stopped checking this document after {MAX_FINDINGS} findings"
-        findings.append(Finding(document.file, document.line(), "", message, more.error))
+        findings.append(document.finding((), "", message, error=more.error))
     return findings
 
 
 def _finding(document: Document, path: FieldPath, message: str, *, error: bool = True) -> Finding:
-    return Finding(document.file, document.line(path), format_path(path), message, error)
+    return document.finding(path, format_path(path), message, error=error)
 
 
 def _envelope(document: Document, kind: Kind) -> Iterator[Finding]:
@@ -104,7 +104,7 @@ def _spec(document: Document, kind: Kind) -> Iterator[Finding]:
         spec, ignored = normalize(spec, kind.spec, kind.legacy)
         for description in ignored:
             field, _, why = description.removesuffix(")").partition(" (")
-            yield Finding(document.file, document.line(field), field, f"Has no effect ({why or 'not listed'})", False)
+            yield document.finding(field, field, f"Has no effect ({why or 'not listed'})", error=False)
     for fault in find_faults({} if spec is None else spec, kind.spec, ("spec",)):
         yield _finding(document, fault.path, fault.message, error=not (fault.unknown and kind.preserve_unknown))
 

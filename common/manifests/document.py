@@ -35,6 +35,8 @@ class Finding:
     message: str
     error: bool = True
     """False for a warning: the resource can be applied, but part of it has no effect."""
+    reason: str = ""
+    """The reason in the operator's condition; empty if the finding does not come from an operator."""
 
     def __str__(self) -> str:
         place = f"{self.file}:{self.line}" if self.line else self.file
@@ -98,13 +100,34 @@ class Document:
         """Return the line of a field, or of its nearest parent if it is absent."""
         return self.at(path).line
 
-    def locate(self, message: str) -> Finding:
-        """Place a rejection at the first field that it names, or else at the start of the document."""
-        named = _FIELD_IN_MESSAGE.search(message)
-        field = named[0] if named else ""
-        if field and message.startswith(f"{field}: "):
-            return Finding(self.file, self.line(field), field, message.removeprefix(f"{field}: "))
-        return Finding(self.file, self.line(field), "", message)
+    def nearest(self, path: FieldPath | str) -> tuple[FieldPath, Any]:
+        """Return the path and the value of a field, or of its nearest parent if it is absent."""
+        steps = _parse_path(path) if isinstance(path, str) else path
+        value: Any = self.object
+        for index, step in enumerate(steps):
+            try:
+                value = (value if isinstance(value, dict | list) else {})[step]  # type: ignore[index]
+            except (LookupError, TypeError):
+                return steps[:index], value
+        return steps, value
+
+    def finding(self, path: FieldPath | str, field: str, message: str, *, error: bool, reason: str = "") -> Finding:
+        """Return a finding at the line of `path`."""
+        return Finding(self.file, self.line(path), field, message, error, reason)
+
+    def locate(self, message: str, field: str = "", *, error: bool = True, reason: str = "") -> Finding:
+        """Place a message at its field, else at the first one that it names, else at the start of the document.
+
+        A legacy kind does not have the field, which is that of the current version.
+        """
+        if len(self.nearest(field)[0]) < 2:
+            named = _FIELD_IN_MESSAGE.search(message)
+            field, shown = named[0] if named else "", bool(named and message.startswith(f"{named[0]}: "))
+        else:
+            shown = True
+        for prefix in (field, field.removeprefix("spec.")) if shown else ():
+            message = message.removeprefix(f"{prefix}: ")
+        return self.finding(field, field if shown else "", message, error=error, reason=reason)
 
 
 def _text(mapping: Any, key: str) -> str:

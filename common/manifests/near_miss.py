@@ -46,7 +46,7 @@ def near_miss(document: Document, served: Sequence[Resource], *, complete: bool)
 
 
 def _finding(document: Document, field: str, message: str, *, error: bool = True) -> Finding:
-    return Finding(document.file, document.line(field), field, message, error)
+    return document.finding(field, field, message, error=error)
 
 
 def _resembles_group(written: str, group: str) -> bool:

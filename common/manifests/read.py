@@ -24,15 +24,23 @@ def read_manifests(paths: Sequence[str], recursive: bool = False) -> list[Docume
     """
     usage = Usage()
     documents: list[Document] = []
-    for path in _expand(paths):
-        for file in _files(path, recursive):
-            name = STDIN if file == "-" else file
-            for value, position in parse(_read(file, name, usage), name, usage):
-                documents += _documents(value, name, position)
+    for file in manifest_files(paths, recursive):
+        name = STDIN if file == "-" else file
+        documents += read_content(_read(file, name, usage), name, usage)
     return documents
 
 
-def _expand(arguments: Sequence[str]) -> Iterator[str]:
+def read_content(content: bytes, name: str, usage: Usage) -> list[Document]:
+    """Return the documents of one file. Raises InputError."""
+    return [found for value, position in parse(content, name, usage) for found in _documents(value, name, position)]
+
+
+def manifest_files(paths: Sequence[str], recursive: bool) -> Iterator[str]:
+    """Yield the files that the paths stand for. Raises InputError."""
+    return (file for path in expand_paths(paths) for file in _files(path, recursive))
+
+
+def expand_paths(arguments: Sequence[str]) -> Iterator[str]:
     """Like kubectl, accept `a.yaml,b.yaml` and patterns that the shell did not expand."""
     for argument in arguments:
         for path in [argument] if os.path.lexists(argument) else argument.split(","):

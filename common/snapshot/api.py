@@ -129,8 +129,9 @@ class Destination(S3Location, rename="camel", frozen=True, kw_only=True):
     secret_name: Annotated[
         ObjectName | None,
         doc(
-            "Name of a Secret with access-key, secret-key and optionally session-token, or with the AWS files "
-            "credentials and config. Add ca.crt for a private CA. If unset, the pod's identity is used."
+            "Name of a Secret with access-key, secret-key and optionally session-token, with AWS_ACCESS_KEY_ID, "
+            "AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or with the AWS files credentials and config. Add ca.crt "
+            "for a private CA. If unset, the pod's identity is used."
         ),
     ] = None
     service_account_name: Annotated[

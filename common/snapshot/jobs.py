@@ -9,12 +9,11 @@ from typing import Any
 from msgspec import Struct
 
 from common.kube.objects import ObjectMeta
-from common.resources.fields import go_duration
 from common.snapshot.api import S3Location
 from common.snapshot.job_pods import fit_job_pod
 from common.snapshot.job_settings import JobSettings
 from common.workload.manifests import container_security, pod_security
-from common.workload.schedule import DEFAULT_TIME_ZONE
+from common.workload.schedule import DEFAULT_TIME_ZONE, cron_job_schedule
 from common.workload.templates import Templates
 
 JOB_USER_ID = 65532
@@ -71,7 +70,7 @@ def build_cron_job(
     return _TEMPLATES.render(
         "cron_job",
         **_metadata(name, job_template),
-        schedule=go_duration(schedule),
+        schedule=cron_job_schedule(schedule),
         suspend=suspend,
         time_zone=time_zone or DEFAULT_TIME_ZONE,
         job=_spec(job_template),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, Generic, Protocol, TypeVar
 
 from msgspec import Struct
@@ -119,6 +120,8 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True):
     told_failures: frozenset[str] = frozenset()
     """The words of the previous condition message, which include the names of the failed Jobs already reported."""
     missing_secrets: tuple[str, ...] = ()
+    secret_keys: Mapping[str, frozenset[str]] = {}
+    """The keys of the destinations' Secrets, as far as they are known."""
     image: str = ""
     """The image that the Jobs run."""
 

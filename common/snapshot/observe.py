@@ -16,6 +16,7 @@ from common.control.operator import World
 from common.kube.objects import Job, Pod
 from common.kube.resource import CRON_JOB, JOB, POD, SECRET
 from common.resources.kind import CustomResource, Kind
+from common.snapshot.api import S3Location
 from common.snapshot.jobs import on_demand_job_name
 from common.snapshot.observation import (
     ON_DEMAND_LABEL,
@@ -111,6 +112,15 @@ def observe_snapshot_jobs(
         missing_secrets=find_missing_secrets(key, world, secrets),
         image=job_image(),
     )
+
+
+async def with_secret_keys(
+    snapshots: ObservedSnapshots[T], namespace: str, destinations: Iterable[S3Location], world: World
+) -> ObservedSnapshots[T]:
+    """Add the keys of the destinations' Secrets."""
+    secrets = {to.secret_name for to in destinations if to.secret_name}
+    found = {name: keys for name in secrets if (keys := await world.secret_keys(namespace, name)) is not None}
+    return msgspec.structs.replace(snapshots, secret_keys=found) if found else snapshots
 
 
 def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[ObservedCronJob, ...]:

@@ -10,7 +10,8 @@ import msgspec
 from msgspec import Struct
 
 from common.control.condition import epoch
-from common.control.plan import Condition, Delete, Event, Manifest, Step
+from common.control.plan import Condition, Delete, Event, Manifest, SpecFinding, Step
+from common.control.verdict import failing
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.api import ScheduleWithDrill, SnapshotSchedule
 from common.snapshot.failure import OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE
@@ -22,8 +23,10 @@ from common.snapshot.observation import (
     ObservedSnapshots,
     T,
 )
-from common.workload.schedule import schedule_error
+from common.snapshot.secret_keys import keys_problem
+from common.workload.schedule import is_never_due, schedule_error, time_zone_error
 
+INVALID_SCHEDULE = "InvalidSchedule"
 STUCK_SECONDS = 120.0
 """How long a pod may fail to start before that is reported."""
 
@@ -38,16 +41,19 @@ def delete_obsolete_cron_jobs(snapshots: ObservedSnapshots[T], namespace: str, k
 
 
 def snapshot_condition(
-    snapshots: ObservedSnapshots[T], schedules: Sequence[SnapshotSchedule], now: float
+    snapshots: ObservedSnapshots[T], schedules: Sequence[SnapshotSchedule], now: float, path: str = "spec.snapshots[{}]"
 ) -> Condition | None:
-    """Return the SnapshotsSucceed condition, or None if no schedule is active."""
+    """Return the SnapshotsSucceed condition, or None if no schedule is active. `path` gives the field of an index."""
     active = [s for s in schedules if not s.suspend]
+    problems = [
+        problem
+        for index, s in enumerate(schedules)
+        if (problem := schedule_finding(snapshots, s, path.format(index)) or _run_finding(snapshots, s, now))
+    ]
+    if problems:
+        return failing(SNAPSHOTS_CONDITION, problems)
     if not active:
         return None
-    problems = [problem for s in active if (problem := _schedule_problem(snapshots, s, now)) is not None]
-    if problems:
-        message = "; ".join(message for _, message in problems)
-        return Condition(SNAPSHOTS_CONDITION, "False", problems[0][0], message[:1500])
     last = next((s for s in snapshots.catalogue if s.schedule), None)
     if last is None:
         return Condition(SNAPSHOTS_CONDITION, "Unknown", "NoneYet", "No scheduled snapshot has been taken yet")
@@ -69,25 +75,45 @@ def retention_warning(run: ObservedRun[T] | None) -> Event | None:
     return Event("Warning", "RetentionFailed", run.said.warning)
 
 
-def _schedule_problem(
-    snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float
-) -> tuple[str, str] | None:
-    if problem := schedule_error(schedule.schedule, schedule.time_zone):
-        return "InvalidSchedule", f"Schedule {schedule.name}: {schedule.schedule!r} is invalid: {problem}"
+def schedule_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, path: str) -> SpecFinding | None:
+    """Return why a schedule, which is the field `path`, can never take a snapshot."""
+
+    def finding(reason: str, problem: str, field: str, *, error: bool = True) -> SpecFinding:
+        return SpecFinding(reason, f"Schedule {schedule.name}: {problem}", f"{path}.{field}", error)
+
+    if problem := time_zone_error(schedule.time_zone):
+        return finding(INVALID_SCHEDULE, problem, "timeZone")
+    if problem := schedule_error(schedule.schedule):
+        return finding(INVALID_SCHEDULE, f"{schedule.schedule!r} is invalid: {problem}", "schedule")
+    if schedule.suspend:
+        return None
     to = schedule.destination
     if to.virtual_host and (problem := virtual_host_error(to.bucket, to.endpoint or "")):
-        return VIRTUAL_HOST_UNUSABLE, f"Schedule {schedule.name}: {problem}"
-    secret = to.secret_name
-    if secret in snapshots.missing_secrets:
-        return "SecretMissing", f"Schedule {schedule.name}: Secret {secret} does not exist; create it"
+        return finding(VIRTUAL_HOST_UNUSABLE, problem, "destination.pathStyle")
+    if (secret := to.secret_name or "") in snapshots.missing_secrets:
+        return finding("SecretMissing", f"Secret {secret} does not exist; create it", "destination.secretName")
+    keys = snapshots.secret_keys.get(secret) if to.web_identity is None else None
+    if keys is not None and (problem := keys_problem(secret, keys)):
+        return finding("SecretIncomplete", problem, "destination.secretName")
+    if is_never_due(schedule.schedule):  # only a warning, because it is a common way to run a CronJob on demand
+        problem = f"{schedule.schedule!r} never runs, because the month has no such day. Correct it, or set suspend"
+        return finding(INVALID_SCHEDULE, problem, "schedule", error=False)
+    return None
+
+
+def _run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float) -> SpecFinding | None:
+    if schedule.suspend:
+        return None
     stuck = next((r for r in snapshots.runs if r.schedule == schedule.name and _is_stuck(r, now)), None)
     if stuck is not None:
-        return "DoesNotStart", f"Schedule {schedule.name}: Job {stuck.name} cannot start: {stuck.complaint}"
+        message = f"Schedule {schedule.name}: Job {stuck.name} cannot start: {stuck.complaint}"
+        return SpecFinding("DoesNotStart", message, error=False)
     newest = snapshots.last_finished_run(schedule.name)
     if newest is None or newest.succeeded:
         return None
     failed = ", ".join(r.name for r in _failed_since(snapshots, schedule.name))
-    return newest.reason, f"Schedule {schedule.name}: {newest.message} (failed since the last success: {failed})"
+    message = f"Schedule {schedule.name}: {newest.message} (failed since the last success: {failed})"
+    return SpecFinding(newest.reason, message, error=False)
 
 
 def _is_stuck(run: ObservedRun[T], now: float) -> bool:
@@ -209,10 +235,17 @@ def delete_obsolete_drills(
 
 def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDrill]) -> Condition | None:
     """Return the DrillFailed condition, or None if no drill is configured."""
-    for schedule in schedules:
-        if schedule.drill is not None and (problem := schedule_error(schedule.drill, schedule.time_zone)):
-            message = f"Schedule {schedule.name}: drill {schedule.drill!r} is invalid: {problem}"
-            return Condition(DRILL_CONDITION, "Unknown", "InvalidSchedule", message)
+    invalid = [
+        SpecFinding(
+            INVALID_SCHEDULE,
+            f"Schedule {s.name}: drill {s.drill!r} is invalid: {problem}",
+            f"spec.snapshots[{i}].drill",
+        )
+        for i, s in enumerate(schedules)
+        if s.drill is not None and (problem := schedule_error(s.drill, s.time_zone))
+    ]
+    if invalid:
+        return msgspec.structs.replace(failing(DRILL_CONDITION, invalid), status="Unknown")
     if not any(s.drill is not None for s in schedules):
         return None
     last = drills.last

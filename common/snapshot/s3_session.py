@@ -18,12 +18,8 @@ from typing import Any
 from common.snapshot import failure
 from common.snapshot.failure import Failure
 from common.snapshot.s3_errors import ServerError, role_failure, sts_unreachable
+from common.snapshot.secret_keys import ALL_KEY_NAMES, OWN_NAMES, key_names
 
-_KEY_FILES = {
-    "access-key": "aws_access_key_id",
-    "secret-key": "aws_secret_access_key",
-    "session-token": "aws_session_token",
-}
 _AWS_FILES = {"credentials": "AWS_SHARED_CREDENTIALS_FILE", "config": "AWS_CONFIG_FILE"}
 
 
@@ -46,13 +42,13 @@ class MountedSecret:
 
     @property
     def static_keys(self) -> list[str]:
-        """The names of the files with static keys."""
-        return [name for name in (*_KEY_FILES, "credentials") if self.path(name) is not None]
+        """The names of the files with static keys that conflict with a web identity."""
+        return [name for name in (*OWN_NAMES, "credentials") if self.path(name) is not None]
 
     def digest(self) -> bytes:
         """Return a value that changes when the kubelet updates the files."""
         digest = hashlib.sha256()
-        for path in filter(None, map(self.path, (*_KEY_FILES, *_AWS_FILES, "ca.crt"))):
+        for path in filter(None, map(self.path, (*sorted(ALL_KEY_NAMES), *_AWS_FILES, "ca.crt"))):
             with contextlib.suppress(OSError):  # creating the session reports it
                 digest.update(path.name.encode() + path.read_bytes())
         return digest.digest()
@@ -82,7 +78,8 @@ def create_session(secret: MountedSecret, config: Any, *, web_identity: bool) ->
     # Roles are assumed in the middle of an S3 call, whose error would otherwise be blamed on the bucket.
     core.register("after-call.sts.AssumeRoleWithWebIdentity", _raise_if_refused)
     core.register("after-call-error.sts", _raise_unreachable)
-    paths = {argument: secret.path(name) for name, argument in _KEY_FILES.items()}
+    present = () if web_identity else [name for name in (*ALL_KEY_NAMES, *_AWS_FILES) if secret.path(name)]
+    paths = {argument: secret.path(name) for argument, name in key_names(present).items()}
     keys = {argument: path.read_text(encoding="utf-8").strip() for argument, path in paths.items() if path is not None}
     return boto3.session.Session(botocore_session=core, **keys)
 

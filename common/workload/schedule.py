@@ -1,7 +1,8 @@
 """Validates CronJob schedules, and computes when they are due. Pure.
 
 The API server uses robfig/cron (ParseStandard), whose grammar is implemented here. Python libraries use other dialects:
-most accept 7 for Sunday, `L`, `#` or a sixth field, which it rejects, and none accepts `@every`.
+most accept `L`, `#` or a sixth field, which it rejects, and none accepts `@every`. It also rejects crontab's 7 for
+Sunday, which `cron_job_schedule` therefore rewrites.
 """
 
 from __future__ import annotations
@@ -10,9 +11,10 @@ import re
 from datetime import UTC, datetime
 from functools import lru_cache
 from typing import NamedTuple
-from zoneinfo import ZoneInfo
+from zoneinfo import ZoneInfo, available_timezones
 
 from common.resources.fields import duration_seconds, go_duration
+from common.resources.spelling import nearest
 
 DEFAULT_TIME_ZONE = "Etc/UTC"
 _MAX_INT64 = 2**63 - 1
@@ -44,15 +46,56 @@ CRON_FIELDS = (
 RANGE = re.compile(r"(?P<first>\*|\?|\w+)(?:-(?P<last>\w+))?(?:/(?P<step>\w+))?")
 
 
+_SUNDAY = 7
+_WEEK_TO_SUNDAY = CronField("day of the week", 0, _SUNDAY, _DAYS)
+_MONTH_DAYS = (31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31)
+
+
+def cron_job_schedule(schedule: str) -> str:
+    """Return a schedule in the form that the API server accepts. One that it accepts as written does not change."""
+    fields = schedule.split()
+    if schedule.startswith("@") or len(fields) != len(CRON_FIELDS):
+        return go_duration(schedule)
+    weekdays = ",".join(map(_with_sunday_as_0, fields[-1].split(",")))
+    return schedule if weekdays == fields[-1] else " ".join((*fields[:-1], weekdays))
+
+
+def _with_sunday_as_0(part: str) -> str:
+    """Rewrite a range that ends on Sunday, such as 7, 5-7 or fri-sun, as a list."""
+    ending = re.sub(r"(?i)-sun\b", f"-{_SUNDAY}", part)
+    if not _range_error(part, CRON_FIELDS[-1]) or _range_error(ending, _WEEK_TO_SUNDAY):
+        return part
+    return ",".join(map(str, sorted({day % _SUNDAY for day in _expand_field(ending, _WEEK_TO_SUNDAY)})))
+
+
+def is_never_due(schedule: str) -> bool:
+    """Whether a valid schedule names only days that do not exist, such as February 30. The API server accepts it."""
+    if schedule.startswith("@") or not _is_any((fields := schedule.split())[4]):
+        return False
+    days, months = (_expand_field(fields[index], CRON_FIELDS[index]) for index in (2, 3))
+    return all(min(days) > _MONTH_DAYS[month - 1] for month in months)
+
+
+@lru_cache(maxsize=256)
+def time_zone_error(name: str | None) -> str:
+    """Return why a time zone is invalid, as a fragment of a message; empty if it is valid or unset."""
+    if name is None or _is_time_zone(name):
+        return ""
+    zones = sorted(zone for zone in available_timezones() if _is_time_zone(zone))
+    cities = {zone.rpartition("/")[2].lower(): zone for zone in zones}
+    meant = None if name.lower().startswith("local") else cities.get(name.lower()) or nearest(name, zones)
+    return f"timeZone {name!r} is not a time zone" + (f". Did you mean {meant}?" if meant else " such as Europe/Berlin")
+
+
 def schedule_error(schedule: str, time_zone: str | None = None) -> str:
     """Return why a schedule is invalid, as a fragment of a message; empty if it is valid."""
-    if time_zone is not None and not _is_time_zone(time_zone):
-        return f"timeZone {time_zone!r} is not a time zone such as Europe/Berlin"
+    if problem := time_zone_error(time_zone):
+        return problem
     if schedule.startswith("@"):
         return _descriptor_error(schedule)
     if "TZ=" in schedule:
         return "TZ= is not supported; snapshot schedules have the field timeZone, and others are in UTC"
-    fields = schedule.split()
+    fields = cron_job_schedule(schedule).split()
     if len(fields) != len(CRON_FIELDS):
         return f"expected {len(CRON_FIELDS)} fields, found {len(fields)}; examples are '30 2 * * *', @daily, @every 2m"
     for text, field in zip(fields, CRON_FIELDS, strict=True):
@@ -62,7 +105,6 @@ def schedule_error(schedule: str, time_zone: str | None = None) -> str:
     return ""
 
 
-@lru_cache(maxsize=256)
 def _is_time_zone(name: str) -> bool:
     """Without a time zone database, the check is left to the API server."""
     return name.lower() not in ("local", "localtime") and (_in_database(name) or not _in_database(DEFAULT_TIME_ZONE))
@@ -93,6 +135,8 @@ def _descriptor_error(schedule: str) -> str:
         if period > _MAX_PERIOD_SECONDS:
             return "the period is longer than 292 years"
         return "" if period >= 1 else "the period is less than a second"
+    if (meant := nearest(schedule, _NAMED)) is not None:
+        return f"{schedule!r} is not a macro. Did you mean {meant}?"
     return f"{schedule.split()[0]} is not one of {', '.join(sorted(_NAMED))} or @every <duration>"
 
 
@@ -109,7 +153,10 @@ def _range_error(part: str, field: CronField) -> str:
     last = first if found["last"] is None else parse_field_value(found["last"], field)
     for text, number in ((found["first"], first), (found["last"], last)):
         if number is None:
-            return f"{text!r} is not between {field.least} and {field.most}"
+            short = str(text)[:3].lower()
+            most = _SUNDAY if field.names is _DAYS else field.most
+            hint = f". Did you mean {short}?" if short in field.names else ""
+            return f"{text!r} is not between {field.least} and {most}{hint}"
     assert first is not None and last is not None  # noqa: S101
     return f"{part!r} ends before it begins" if last < first else ""
 
@@ -137,7 +184,7 @@ def is_due(schedule: str, now: float, last: float, within: float, time_zone: str
     period = every_seconds(schedule)
     if period is not None:
         return now - last >= period
-    fields = _DESCRIPTORS.get(schedule, schedule).split()
+    fields = cron_job_schedule(_DESCRIPTORS.get(schedule, schedule)).split()
     sets = [_expand_field(text, field) for text, field in zip(fields, CRON_FIELDS, strict=True)]
     either_day = not (_is_any(fields[2]) or _is_any(fields[4]))
     minute = now // MINUTE_SECONDS * MINUTE_SECONDS

@@ -20,6 +20,7 @@ from common.kube.ownership import create_owned, write_owned
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
+from common.snapshot.secret_keys import SETTINGS, key_names, keys_problem
 from common.workload.manifests import owner_reference
 from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore, new_seed
 from es_operator.api.distribution import DISTRIBUTIONS
@@ -35,13 +36,7 @@ ENTRIES_KEY = "entries.json"
 """The Secret key that lists the keystore's entries, so that the keystore files can be regenerated."""
 SECRET_PROPAGATION_SECONDS = 1.0
 """The time for the kubelet to notice a changed Secret. Triggering a volume sync any earlier has no effect."""
-S3_KEY_FIELDS = {"access-key": "access_key", "secret-key": "secret_key", "session-token": "session_token"}
-"""Maps Secret keys to the names of S3 client settings."""
-_AWS_FILE_FIELDS = {
-    "aws_access_key_id": "access_key",
-    "aws_secret_access_key": "secret_key",
-    "aws_session_token": "session_token",
-}
+_CLIENT_SETTINGS = dict(zip(SETTINGS, ("access_key", "secret_key", "session_token"), strict=True))
 
 
 async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, world: World, client: Client) -> None:
@@ -114,8 +109,9 @@ def _desired_entries(
         before, found = known.origins.get(name), parse_s3_credentials(secret.data)
         version = secret.metadata.resource_version
         if not found and not has_only_ca(secret.data):
-            needed = " and ".join(list(S3_KEY_FIELDS)[:2])
-            complaint = f"Secret {name} needs the keys {needed}, or an AWS credentials file with a default profile"
+            complaint = keys_problem(name, [key for key, value in secret.data.items() if value]) or (
+                f"Secret {name} needs the keys access-key and secret-key, or a credentials file with a default profile"
+            )
             origins[name] = state.S3KeySource(version=version, complaint=complaint)
             continue
         client = keystore.s3_client_name(name, found, stored[SEED_ENTRY]) if found else DEFAULT_CLIENT
@@ -178,7 +174,8 @@ async def act_on_keystore(
 
 def parse_s3_credentials(data: Mapping[str, bytes]) -> dict[str, str]:
     """Read S3 credentials from individual keys or an AWS `credentials` file. The result is empty if incomplete."""
-    found = {name: _decode(data[field]) for field, name in S3_KEY_FIELDS.items() if data.get(field)}
+    names = key_names([key for key, value in data.items() if value])
+    found = {_CLIENT_SETTINGS[setting]: _decode(data[key]) for setting, key in names.items()}
     if "credentials" in data and not found:
         found = _parse_aws_file(_decode(data["credentials"]))
     return found if {"access_key", "secret_key"} <= found.keys() else {}
@@ -191,7 +188,7 @@ def _parse_aws_file(text: str) -> dict[str, str]:
     except configparser.Error:
         return {}
     profile = parser["default"] if parser.has_section("default") else {}
-    return {name: profile[word] for word, name in _AWS_FILE_FIELDS.items() if profile.get(word)}
+    return {name: profile[word] for word, name in _CLIENT_SETTINGS.items() if profile.get(word)}
 
 
 def _decode(value: bytes) -> str:

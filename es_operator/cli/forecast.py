@@ -12,10 +12,11 @@ from common.cli.preview.retention import retention_losses
 from common.control.plan import Reason, Refused
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from es_operator.api import v1_restore
+from es_operator.cli.forecast_calls import KnownCall as KnownCall
 from es_operator.cli.forecast_observe import Start, observe_edit
 from es_operator.cli.forecast_projection import Projection
 from es_operator.cli.forecast_restore import closed_indices, predict_restore
-from es_operator.cli.forecast_templates import S3_ACCESS
+from es_operator.cli.forecast_templates import changed_access, desired_templates
 from es_operator.observe.cache import find_cluster
 from es_operator.rules.restore import await_backup_search
 
@@ -40,7 +41,10 @@ async def _restarts_for_destination(edit: Edit) -> tuple[Restart, ...]:
     """Return the restarts that give the nodes the plugin, CA or identity for a snapshot's or restore's destination."""
     if edit.before.resource(edit.key) != edit.after.resource(edit.key):
         return ()  # they are part of the cluster's own forecast
-    return tuple(restart for restart in predict(await observe_edit(edit)).restarts if S3_ACCESS in restart.why)
+    start = await observe_edit(edit)
+    changed = changed_access(start.templates.desired, desired_templates(start.observed))
+    pods = {pod.name for pod in start.observed.pods if pod.group in changed}
+    return tuple(restart for restart in predict(start).restarts if restart.pod in pods)
 
 
 def predict(start: Start) -> Forecast:

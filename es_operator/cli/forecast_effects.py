@@ -15,20 +15,9 @@ from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node
 from es_operator.observation.workloads import Pod
-from es_operator.rules import conditions
 from es_operator.rules.rollout_predicates import role_rank
-from es_operator.rules.storage_classes import unavailable_storage_class
-from es_operator.rules.tls_mode import tls_change_error
 from es_operator.rules.upgrade_checks import pending_major_upgrade
 
-ADVISORIES = (
-    unavailable_storage_class,
-    conditions.unexpandable_volumes,
-    conditions.unavailable_zones,
-    conditions.ignored_legacy_fields,
-    conditions.user_problems,
-)
-"""The conditions that report a part of the spec without effect."""
 _MASTERS, _BATCH, _DRAINED = "masters", "batch", "drained"
 
 
@@ -45,6 +34,7 @@ class Effects:
         self._emptied: set[str] = set()
         """The nodes that are drained before they restart without the data role."""
         self.removed: list[str] = []
+        self.unknown: list[str] = []
         self.changes: dict[str, str] = {}
         """What changed last in the template of each workload."""
         self._expanded: dict[str, str] = {}
@@ -117,7 +107,7 @@ class Effects:
         first = self._start.observed
         existing = {w.node(i) for w in first.workloads for i in range(w.replicas)} | {pod.name for pod in first.pods}
         added = [name for name in final.layout.nodes if name not in existing and final.pod(name) is not None]
-        notes = (*self._notes, *self._availability_notes(), *self._volume_notes(final, added), *_spec_notes(first))
+        notes = (*self._notes, *self._availability_notes(), *self._volume_notes(final, added))
         return Forecast(
             restarts=tuple(self._restarts),
             added=(*added, *self._added),
@@ -125,7 +115,7 @@ class Effects:
             data_loss=tuple(self._losses),
             notes=tuple(dict.fromkeys(notes)),
             blocked=blocked,
-            unknown=(*self._start.unknown, *unknown),
+            unknown=tuple(dict.fromkeys((*self._start.unknown, *self.unknown, *unknown))),
         )
 
     def _unreplicated(self, nodes: set[str]) -> list[str]:
@@ -167,12 +157,3 @@ def _unordered_group(observed: Observation, cluster: ClusterState, node: Node) -
     if node.master:
         return "" if any(other.elected for other in cluster.nodes) else _MASTERS
     return f"{_BATCH}{role_rank(node)}" if observed.hub.max_unavailable > 1 else ""
-
-
-def _spec_notes(observed: Observation) -> Iterator[str]:
-    if error := tls_change_error(observed.hub.tls, observed.tls.config):
-        yield error
-    yield from (f"{problem}." for problem in observed.tls.problems)
-    for advisory in ADVISORIES:
-        if (condition := advisory(observed)) is not None and condition.status != "Unknown":
-            yield f"{condition.message.removesuffix('.')}."

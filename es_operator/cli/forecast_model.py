@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
+from typing import Any, assert_never
 
 from msgspec.structs import replace
 
 from common.certificates.calls import Certify, RotateAuthority
-from common.control.plan import Call
 from common.control.storage import GrowClaim
 from common.kube.quantity import to_bytes
 from es_operator.api.v1 import ALL_ROLES
+from es_operator.cli.forecast_calls import ClusterCall, InertCall, ObjectCall
 from es_operator.observation import calls, settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import CLOSED, TIER_LETTERS, ClusterState, Health, Node, VotingConfiguration
@@ -153,8 +153,14 @@ def with_shards_moved(observed: Observation) -> Observation:
     return _with_cluster(observed, copies=copies)
 
 
-def after_call(observed: Observation, call: Call) -> Observation:
-    """Return the cluster after a call that deletes nothing. One that no later rule depends on has no effect."""
+def after_call(observed: Observation, call: ClusterCall | ObjectCall | InertCall) -> Observation:
+    """Return the cluster after a call that deletes nothing."""
+    if isinstance(call, ClusterCall):
+        return observed if observed.cluster is None else _with_cluster(observed, **_changes(observed.cluster, call))
+    return _after_object_call(observed, call) if isinstance(call, ObjectCall) else observed
+
+
+def _after_object_call(observed: Observation, call: ObjectCall) -> Observation:
     match call:
         case GrowClaim(claim, _, size):
             return _with_expanded(observed, claim, to_bytes(size))
@@ -171,7 +177,10 @@ def after_call(observed: Observation, call: Call) -> Observation:
             return _with_http_certificate(observed, fingerprint=EDITED)
         case RotateAuthority():
             return _with_http_certificate(observed, trust=EDITED)
-    return observed if observed.cluster is None else _with_cluster(observed, **_changes(observed.cluster, call))
+        case calls.RenewStatefulSet() | Certify() | calls.CopyCertificate():
+            return observed
+        case _:
+            assert_never(call)
 
 
 def _with_http_certificate(observed: Observation, **changes: str) -> Observation:
@@ -180,7 +189,7 @@ def _with_http_certificate(observed: Observation, **changes: str) -> Observation
     return replace(observed, tls=replace(observed.tls, leaves=leaves))
 
 
-def _changes(cluster: ClusterState, call: Call) -> dict[str, Any]:
+def _changes(cluster: ClusterState, call: ClusterCall) -> dict[str, Any]:
     """Return the fields of the cluster state that a request to Elasticsearch changes."""
     changes: dict[str, Any] = {}
     match call:
@@ -207,6 +216,10 @@ def _changes(cluster: ClusterState, call: Call) -> dict[str, Any]:
             changes = {"shutdowns": tuple(r for r in cluster.shutdowns or () if r.node_id != node_id)}
         case calls.MigrateFeatures() if cluster.survey is not None:
             changes = {"survey": replace(cluster.survey, features="NO_MIGRATION_NEEDED")}
+        case calls.MigrateFeatures() | calls.EnableAllocation():
+            pass
+        case _:
+            assert_never(call)
     return changes
 
 

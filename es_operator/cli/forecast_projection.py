@@ -8,13 +8,14 @@ from itertools import takewhile
 import msgspec
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import Forecast
+from common.cli.preview.forecast import Forecast, unknown_effect
 from common.cli.revisions import Template, is_equivalent
-from common.control.plan import Apply, Call, Delete, Manifest, Plan, Reason, Step
+from common.control.plan import Apply, Delete, Manifest, Plan, Reason, Step
 from common.kube.objects import Deployment, StatefulSet
 from es_operator.analyze import analyze
 from es_operator.api.versions import parse_version
 from es_operator.cli import forecast_model as model
+from es_operator.cli.forecast_calls import KnownCall
 from es_operator.cli.forecast_effects import Effects
 from es_operator.cli.forecast_model import EDITED
 from es_operator.cli.forecast_observe import Start
@@ -98,8 +99,11 @@ class Projection:
         self._observed = model.with_shards_moved(model.with_pods(self._observed))
 
     def _take(self, step: Step) -> None:
-        observed = self._observed
-        match step.action:
+        observed, action = self._observed, step.action
+        if not isinstance(action, Apply | Delete | KnownCall):
+            self._effects.unknown.append(unknown_effect(step))
+            return
+        match action:
             case Apply(object=manifest) if manifest["kind"] in ("StatefulSet", "Deployment"):
                 self._apply(manifest)
             case Delete(kind="StatefulSet" | "Deployment", name=name) | calls.GiveUpMasters(name=name):
@@ -115,9 +119,11 @@ class Projection:
             case calls.DeleteDrainedClaim(claim=name):
                 self._effects.delete_pvc(name, "its node is drained and removed")
                 self._observed = replace(observed, claims=tuple(c for c in observed.claims if c.name != name))
-            case Call() as call:
-                self._effects.describe(observed, call)
-                self._observed = model.after_call(observed, call)
+            case Delete(kind="Pod" | "PersistentVolumeClaim"):
+                self._effects.unknown.append(unknown_effect(step))
+            case _ if not isinstance(action, Apply | Delete):
+                self._effects.describe(observed, action)
+                self._observed = model.after_call(observed, action)
 
     def _apply(self, manifest: Manifest) -> None:
         name, template = manifest["metadata"]["name"], manifest["spec"]["template"]

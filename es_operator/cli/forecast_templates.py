@@ -20,11 +20,10 @@ from es_operator.observation.upgrade import Release
 from es_operator.observe.workloads import CONFIG_ANNOTATION
 from es_operator.rules.upgrade import desired_image
 
-S3_ACCESS = "S3 access"
 _ANNOTATIONS = {
     CONFIG_ANNOTATION: "settings",
     "triad.dev/secure-settings": "secure settings",
-    ACCESS_ANNOTATION: S3_ACCESS,
+    ACCESS_ANNOTATION: "S3 access",
     "triad.dev/certificates": "certificates",
 }
 _CONTAINER_FIELDS = {"image": "image", "resources": "resources", "env": "environment"}
@@ -68,6 +67,15 @@ def desired_templates(observed: Observation) -> dict[str, Template]:
                 release = Release(version=found.version, image=found.image)
             manifests.append(workload_manifest(observed, group, release, found.replicas))
     return {manifest["metadata"]["name"]: manifest["spec"]["template"] for manifest in manifests}
+
+
+def changed_access(before: Mapping[str, Template], after: Mapping[str, Template]) -> set[str]:
+    """Return the workloads whose pods get another plugin, CA or identity for S3."""
+
+    def access(template: Template) -> Any:
+        return as_mapping(as_mapping(template.get("metadata")).get("annotations")).get(ACCESS_ANNOTATION)
+
+    return {name for name, template in after.items() if access(template) != access(before.get(name, template))}
 
 
 def describe_change(old: Template, new: Template) -> str:

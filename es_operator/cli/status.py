@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from common.cli.api import Api, Object
 
 ADVISORY_REASONS = frozenset(
-    {"NoMemoryLimit", "NotActedOn", "NotAllowed", "OlderThanTested", "TooFewMasters", "TurnedOff", "VersionWithout"}
+    {"NoMemoryLimit", "NotActedOn", "OlderThanTested", "TooFewMasters", "TurnedOff", "VersionWithout"}
 )
 BACKUP_KINDS = frozenset({"ElasticsearchCluster"})
 CLUSTER_FIELD = "clusterName"

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from msgspec import Struct
 
 from common.snapshot.api import Destination, WebIdentity
+from common.snapshot.secret_keys import CREDENTIALS_FILE, key_names
 
 S3_PLUGIN = "repository-s3"
 ACCESS_ANNOTATION = "triad.dev/s3-access"
@@ -16,7 +17,6 @@ DEFAULT_CLIENT = "default"
 """The S3 client that every node has. Without keys, it uses the node's own identity."""
 WEB_IDENTITY_CLIENT, ROLE_ATTRIBUTE, NO_ROLE = "web_identity", "aws_role", "none"
 """OpenSearch needs a separate client for a token. The node attribute tells a Job whether the node has a role for it."""
-_KEY_FIELDS = frozenset({"access-key", "secret-key", "session-token", "credentials"})
 
 
 class NodeIdentity(Struct, frozen=True, kw_only=True, rename="camel", omit_defaults=True):
@@ -51,4 +51,4 @@ class S3Observation(Struct, frozen=True, kw_only=True):
 
 def has_only_ca(data: Mapping[str, bytes]) -> bool:
     """Whether a Secret is meant for keyless access to a server with a private CA."""
-    return CA_KEY in data and _KEY_FIELDS.isdisjoint(data)
+    return CA_KEY in data and CREDENTIALS_FILE not in data and not key_names(data)

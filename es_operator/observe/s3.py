@@ -12,6 +12,7 @@ from common.control.operator import World
 from common.resources.kind import Kind
 from common.snapshot.api import Destination
 from common.snapshot.arguments import default_destination
+from common.snapshot.observe import with_secret_keys
 from common.snapshot.on_demand import FINAL_PHASES
 from common.workload.manifests import DIGEST_LENGTH
 from es_operator.api import v1_restore, v1_snapshot
@@ -36,7 +37,9 @@ async def with_s3(observed: Observation, world: World) -> Observation:
         cas={name: _digest(data.get(CA_KEY)) for name, data in secrets.items()},
         only_ca=frozenset(name for name, data in secrets.items() if has_only_ca(data)),
     )
-    return msgspec.structs.replace(observed, s3=found)
+    scheduled = (schedule.destination for schedule in observed.hub.snapshots)
+    snapshots = await with_secret_keys(observed.snapshots, observed.key.namespace, scheduled, world)
+    return msgspec.structs.replace(observed, s3=found, snapshots=snapshots)
 
 
 def _digest(certificates: bytes | None) -> str:

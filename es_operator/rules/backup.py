@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.plan import Apply, Condition, Delete, Step
+from common.control.plan import Apply, Condition, Delete, SpecFinding, Step
+from common.control.verdict import failing
 from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import job_name
 from common.snapshot.observation import SNAPSHOTS_CONDITION
@@ -13,6 +14,7 @@ from common.snapshot.rules import (
     PendingSnapshot,
     delete_obsolete_cron_jobs,
     require_snapshot,
+    schedule_finding,
     snapshot_condition,
 )
 from common.workload.schedule import schedule_error
@@ -82,11 +84,11 @@ def _succeeded_since(observed: Observation, moment: float) -> bool:
 
 
 def schedules_condition(observed: Observation) -> Condition | None:
-    """Return the condition of the snapshot schedules. Problems with the nodes' access to S3 take precedence."""
+    """Return the condition of the snapshot schedules. Problems of the spec come first, then those of the nodes."""
     active = [schedule for schedule in observed.hub.snapshots if not schedule.suspend]
-    for schedule in active:
-        if (refused := unsupported_destination(observed, schedule.destination)) is not None:
-            return Condition(SNAPSHOTS_CONDITION, "False", refused.code, f"{schedule.name}: {refused.message}")
+    found = [_finding(observed, s, f"spec.snapshots[{index}]") for index, s in enumerate(observed.hub.snapshots)]
+    if invalid := [finding for finding in found if finding is not None and finding.error]:
+        return failing(SNAPSHOTS_CONDITION, invalid)
     if observed.hub.snapshots and (withheld := s3_keys_blocker(observed)) is not None:
         missing = withheld.code == PLUGIN_MISSING
         if observed.s3_secrets or (missing and active):
@@ -94,12 +96,20 @@ def schedules_condition(observed: Observation) -> Condition | None:
     for schedule in active:
         if (awaited := awaited_restart(observed, schedule.destination)) is not None:
             return Condition(SNAPSHOTS_CONDITION, "Unknown", awaited.code, f"{schedule.name}: {awaited.message}")
-    origins = observed.keystore.origins if observed.keystore is not None else {}
-    for schedule in observed.hub.snapshots:
-        origin = origins.get(schedule.destination.secret_name or "")
-        if origin is not None and origin.complaint and not schedule.suspend:
-            return Condition(SNAPSHOTS_CONDITION, "False", "SecretIncomplete", f"{schedule.name}: {origin.complaint}")
     return snapshot_condition(observed.snapshots, observed.hub.snapshots, observed.now)
+
+
+def _finding(observed: Observation, schedule: IndexSchedule, path: str) -> SpecFinding | None:
+    found = schedule_finding(observed.snapshots, schedule, path)
+    if schedule.suspend or (found is not None and found.error):
+        return found
+    if (refused := unsupported_destination(observed, schedule.destination)) is not None:
+        return SpecFinding(refused.code, f"{schedule.name}: {refused.message}", f"{path}.destination")
+    secret = schedule.destination.secret_name or ""
+    origin = observed.keystore.origins.get(secret) if observed.keystore is not None else None
+    if origin is not None and origin.complaint and origin.version == observed.s3_secrets.get(secret):
+        return SpecFinding("SecretIncomplete", f"{schedule.name}: {origin.complaint}", f"{path}.destination.secretName")
+    return found
 
 
 def describe_snapshot(taken: SnapshotSummary) -> str:

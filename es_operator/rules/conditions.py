@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from common.control.condition import timestamp
 from common.control.outcome import format_names
-from common.control.plan import Condition
+from common.control.plan import Condition, SpecFinding
 from common.snapshot.search import DISMISS_ANNOTATION
 from es_operator.api import v1
 from es_operator.api.enterprises_v1 import DEFAULT_IMAGE
@@ -237,7 +237,8 @@ def encryption(observed: Observation) -> Condition:
     """Report whether the cluster uses TLS, and if not, why."""
     change_error = tls_change_error(observed.hub.tls, observed.tls.config)
     if observed.tls.config.secured:
-        return Condition("Encrypted", "True", "KeptAsMade" if change_error else "ByTLS", change_error)
+        found = (SpecFinding("KeptAsMade", change_error, "spec.tls", error=False),) if change_error else ()
+        return Condition("Encrypted", "True", "KeptAsMade" if change_error else "ByTLS", change_error, found)
     plain = "Connections use plain HTTP and need no password"
     if observed.hub.tls.mode == "Off":
         return Condition("Encrypted", "False", "TurnedOff", plain)

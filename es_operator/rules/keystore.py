@@ -9,6 +9,7 @@ from __future__ import annotations
 from common.control.plan import Plan, Reason, Step
 from common.snapshot.api import Destination
 from common.snapshot.on_demand import pending_plan
+from common.snapshot.secret_keys import has_key_pair
 from es_operator.objects.keystore import keystore_format
 from es_operator.observation.calls import KeepKeys, MoveKeys
 from es_operator.observation.cluster import Observation
@@ -56,6 +57,9 @@ def keystore_step(observed: Observation) -> Step | None:
         if call.remove_s3_keys and any(origin.client for origin in origins.values()):
             return Step(call, "Removing the S3 keys from the keystore: a node lacks the repository-s3 plugin")
         unread = [n for n in call.secrets if n not in origins or origins[n].version != observed.s3_secrets[n]]
+        # Earlier releases did not read AWS's key names.
+        keys = observed.snapshots.secret_keys
+        unread += [n for n in call.secrets if n in origins and origins[n].complaint and has_key_pair(keys.get(n, ()))]
         if not unread and known.formats.issuperset(call.formats):
             return None
     why = "Writing the snapshot credentials to the keystore" if call.secrets else "Writing the keystore"

@@ -21,7 +21,7 @@ from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.cli.dry_run import reported
-from etcd_operator.cli.dry_run.effects import TRANSFERS_LEADERSHIP
+from etcd_operator.cli.dry_run.known_calls import KnownCall as KnownCall
 from etcd_operator.cli.dry_run.live_import import forecast_import
 from etcd_operator.cli.dry_run.run import dry_run
 from etcd_operator.cli.dry_run.templates import read_templates
@@ -183,10 +183,10 @@ def _spec_notes(before: Observation, after: Observation) -> Iterator[str]:
 
 
 def _unordered(restarts: tuple[Restart, ...]) -> Iterator[Restart]:
-    """Put each rollout into one wave, and drop the guess at the leader."""
+    """Put each rollout into one wave."""
     for index, restart in enumerate(restarts):
         earlier = sum(other.pod == restart.pod for other in restarts[:index])
-        yield Restart(restart.pod, restart.why.removesuffix(TRANSFERS_LEADERSHIP), earlier + 1)
+        yield Restart(restart.pod, restart.why, earlier + 1)
 
 
 def _unknown(observed: Observation, live: CustomResource | None, report: reported.Report) -> Iterator[str]:

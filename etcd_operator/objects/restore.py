@@ -9,7 +9,6 @@ from msgspec import Struct, field
 
 from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
-from common.resources.fields import go_duration
 from common.snapshot.api import S3Location
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
 from common.snapshot.job_pods import fit_job_pod, with_container_user
@@ -20,7 +19,7 @@ from common.snapshot.target import RecoveryTarget
 from common.workload import names
 from common.workload.manifests import container_security, owner_reference, pod_security
 from common.workload.registry import Registry
-from common.workload.schedule import DEFAULT_TIME_ZONE
+from common.workload.schedule import DEFAULT_TIME_ZONE, cron_job_schedule
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.backup import DEFAULT_TIMEOUT_SECONDS
@@ -196,7 +195,7 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
         namespace=context.namespace,
         labels=labels,
         owner=context.owner,
-        schedule=go_duration(schedule.drill or ""),
+        schedule=cron_job_schedule(schedule.drill or ""),
         time_zone=schedule.time_zone or DEFAULT_TIME_ZONE,
         deadline=context.deadline,
         template=template,

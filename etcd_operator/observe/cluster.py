@@ -20,7 +20,7 @@ from common.kube.lookup import Lookup
 from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP, CRD, POD, POD_MONITOR, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.resources.kind import CustomResource
-from common.snapshot.observe import observe_snapshot_jobs
+from common.snapshot.observe import observe_snapshot_jobs, with_secret_keys
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
 from etcd_operator.api import v1
@@ -151,7 +151,12 @@ async def _build_observation(
         notes=state.decode_maintenance_state({} if objects.notes is None else _config_map_data(objects.notes)),
         missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
-        snapshots=observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
+        snapshots=await with_secret_keys(
+            observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
+            key.namespace,
+            (schedule.destination for schedule in hub.spec.snapshots),
+            world,
+        ),
         restores=observe_restores(
             key, resource, world, hub.spec.snapshots, objects.stateful_set, report, sum(p.overdue for p in pods)
         ),

@@ -6,7 +6,7 @@ from typing import Any
 
 from common.certificates.handshake_error import HANDSHAKE_FAILED
 from common.control.condition import timestamp
-from common.control.plan import Condition, Plan
+from common.control.plan import Condition, Plan, SpecFinding
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.snapshot.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
 from common.snapshot.search import SEARCH_FAILED
@@ -156,7 +156,8 @@ def _warnings(observed: Observation, plan: Plan) -> list[Condition]:
         found.append(Condition(failure.code, "True", failure.code, failure.message))
     risks = _risks(observed)
     if risks:
-        found.append(Condition("AtRisk", "True", risks[0][0], "; ".join(message for _, message in risks)))
+        each = tuple(SpecFinding(reason, message, error=False) for reason, message in risks)
+        found.append(Condition("AtRisk", "True", risks[0][0], "; ".join(message for _, message in risks), each))
     ignored = (*observed.not_acted_on, *_immutable_field_changes(observed), *_unsupported_settings(observed))
     if ignored:
         found.append(Condition("FieldsNotActedOn", "True", "NotSupportedYet", f"Ignoring {', '.join(ignored)}"))

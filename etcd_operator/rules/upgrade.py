@@ -32,6 +32,8 @@ class TargetRelease(Struct, frozen=True, kw_only=True):
     """Why this is not the desired version."""
     prerequisite: Prerequisite | None = None
     """The action that must come first, once nothing more urgent is left."""
+    awaits_snapshot: bool = False
+    """Whether only the snapshot before the upgrade is missing."""
     imminent: bool = False
     """True if only a short step precedes the version change, whose rollout then also applies any other edit."""
 
@@ -171,7 +173,8 @@ def _await_readiness(observed: Observation, current: TargetRelease, target: Targ
         return None
     job = None if missing.job is None else Apply(missing.job)
     waiting = _blocked(current, "UpgradeWaits", f"Waiting to move to {target.version}: {missing.why}", job)
-    return replace(waiting, imminent=not upgrade_checks.pre_upgrade_snapshot_failed(observed, target.version))
+    failed = upgrade_checks.pre_upgrade_snapshot_failed(observed, target.version)
+    return replace(waiting, imminent=not failed, awaits_snapshot=True)
 
 
 def _downgrade_to_cancel(observed: Observation, current: MinorVersion, desired: MinorVersion) -> MinorVersion | None:

@@ -13,6 +13,7 @@ from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Reason, Refused
+from common.control.storage import GrowClaim
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -20,12 +21,21 @@ from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired
 from prom_operator.cli.forecast_notes import configuration_notes, shortened_retention, storage_notes
 from prom_operator.cli.forecast_pods import Running, predict_pods
+from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
 from prom_operator.operator import operator as new_operator
 from prom_operator.server.names import RULER, SERVER
+from prom_operator.server.observation import calls
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
+
+KnownCall = (
+    calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
+    | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
+    | calls.ResumeRollout | calls.CreateRestore | GrowClaim
+)  # fmt: skip
+"""None of these replaces a pod or deletes data, so the effects of an edit follow from the desired objects alone."""
 
 
 async def prepare(world: World, keys: Iterable[Key]) -> Operator:
@@ -74,6 +84,9 @@ async def forecast(edit: Edit) -> Forecast:
         data_loss=tuple(losses),
         notes=tuple(notes),
         unknown=tuple(_unknown(edit, before, after)) if running.pods or running.pvcs else (),
+        # The plan lacks these while an adoption or a recreation comes first.
+        findings=tuple(item.finding for item in after.skipped),
+        selected=frozenset((*_selected(after), *(item.ref for item in after.skipped))),
     )
 
 

@@ -23,9 +23,6 @@ def configuration_notes(before: Desired | None, after: Desired, *, restarts: boo
     """Yield what changes in the configuration."""
     old = () if before is None else before.skipped
     yield from (f"Skipped: {item}" for item in after.skipped if item not in old)
-    ignored = () if before is None else before.observed.ignored_fields
-    if new := [path for path in after.observed.ignored_fields if path not in ignored]:
-        yield f"These fields have no effect: {', '.join(new)}."
     if before is None:
         return
     if before.files_digest != after.files_digest and after.observed.pods and not restarts:

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import re
 import traceback
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
 from msgspec import Struct
+
+from common.control.plan import SpecFinding
+
+_LEADING_PATH = re.compile(r"(?:spec\.)?([a-z][\w.\[\]]*): ")
 
 
 class ResourceRef(NamedTuple):
@@ -70,3 +75,14 @@ class Skipped(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.ref}: {self.message}"
+
+    @property
+    def finding(self) -> SpecFinding:
+        """The same as a finding about the skipped resource."""
+        return SpecFinding(self.code, self.message, field_of(self.message), subject=self.ref)
+
+
+def field_of(message: str) -> str:
+    """Return the field of a ConfigError, whose message starts with its path below `spec` if it has one."""
+    path = _LEADING_PATH.match(message)
+    return f"spec.{path[1]}" if path else ""

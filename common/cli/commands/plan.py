@@ -2,13 +2,22 @@
 
 from __future__ import annotations
 
+import sys
+from typing import TYPE_CHECKING, Any, NamedTuple
+
 import click
 
-from common.cli import errors
 from common.cli.errors import CommandError
-from common.cli.session import Session, output_flag, with_session
+from common.cli.session import Session, with_session
 from common.cli.terminal import Styled, note, show, warn, write_data
 
+if TYPE_CHECKING:
+    from common.cli.preview.result import Report
+
+_NOTHING_TO_CHECK = (
+    "--fail-on has nothing to check: the input neither has nor affects a resource of the operators. "
+    "Check the path, or pass --allow-empty."
+)
 GATE_NAMES = ("restart", "data-loss", "volume-deletion", "blocked")
 
 
@@ -26,10 +35,10 @@ def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str
     "--filename",
     "paths",
     multiple=True,
-    required=True,
     type=click.Path(allow_dash=True),
     help="File or directory with manifests, or - for standard input. Can be repeated.",
 )
+@click.option("-k", "--kustomize", metavar="DIR", help="Directory with a kustomization. Needs kustomize or kubectl.")
 @click.option("-R", "--recursive", is_flag=True, help="Also read subdirectories.")
 @click.option("--offline", is_flag=True, help="Validate the manifests and show what they create, without a cluster.")
 @click.option(
@@ -40,51 +49,83 @@ def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str
     callback=_gates,
     help=f"Exit with 3 if one of these effects is predicted or cannot be ruled out: {', '.join(GATE_NAMES)}.",
 )
-@output_flag
+@click.option("--allow-empty", is_flag=True, help="Let --fail-on pass input that concerns none of the operators.")
+@click.option("--allow-new", is_flag=True, help="Trust the namespace, although no cluster of the input exists in it.")
+@click.option(
+    "-o",
+    "--output",
+    type=click.Choice(("json", "yaml", "markdown", "github")),
+    help="Print data, a pull request comment, or annotations for GitHub Actions instead of text.",
+)
 @with_session
-def plan(
-    session: Session, paths: tuple[str, ...], recursive: bool, offline: bool, gates: list[str], output: str | None
-) -> int:
+def plan(session: Session, output: str | None, **flags: Any) -> int:
     """Preview what applying manifests would change, restart and delete. Nothing is written.
 
-    The exit code is 1 if a manifest is invalid or would be rejected, and 3 if --fail-on matches.
+    The exit code is 1 if a manifest is invalid or part of it would not take effect, and 3 if --fail-on matches.
 
     \b
     triad plan -f cluster.yaml
-    kustomize build . | triad plan -f - --fail-on restart,data-loss
+    triad plan -k overlays/production --fail-on restart,data-loss
     """
-    if offline and gates:
+    request = _Request(**flags)
+    if request.offline and request.gates:
         raise click.UsageError("--fail-on needs the live cluster to tell what an edit does. Remove --offline.")
-    from common.cli.preview import files, render, result
-    from common.control.offline import read_documents
+    if bool(request.paths) == bool(request.kustomize):
+        raise click.UsageError("Pass the manifests with either -f or -k.")
+    from common.cli.preview import render, result, review
     from common.control.plan import Refused
+    from common.manifests.document import InputError
 
-    previews, namespace = [], session.flags.get("namespace")
     try:
-        documents = read_documents(paths, recursive)
-        if not documents:  # such as the output of a failed `helm template`, which must not pass a gate
-            raise CommandError("The input has no objects.")
-        findings = files.check_files(documents, namespace)
-        invalid = any(finding.error for finding in findings)
-        if offline and not invalid:
-            previews = files.preview_offline(documents, namespace or "default")
-        elif not invalid:
-            previews = files.preview_live(session, documents)
-    except Refused as refused:
-        raise CommandError(refused.reason.message) from None
-    for finding in findings:
+        report = _report(session, request)
+    except InputError as invalid:
+        report = result.Report(findings=[invalid.finding])
+    except (CommandError, Refused) as error:
+        report = result.Report(error=str(error))
+    for finding in report.findings:
         note(Styled("error: ", "bold red") if finding.error else Styled("Warning: ", "yellow"), str(finding))
-    for warning in dict.fromkeys(session.api.warnings if previews and not offline else ()):
+    for warning in dict.fromkeys(session.api.warnings if report.previews and not request.offline else ()):
         warn(warning)
-    matched = result.matched_gates(previews, gates)
-    if output:
-        write_data(result.as_data(previews, findings, matched), output)
-    elif not invalid:
-        show(render.plan_lines(previews))
-    if invalid or any(preview.action in ("rejected", "unknown") for preview in previews):
-        return errors.FAILED
-    if matched:
-        known = [gate for gate in matched if any(result.GATES[gate](preview.forecast) for preview in previews)]
-        why = f"matches {', '.join(known)}" if known else f"cannot rule out {', '.join(matched)}"
-        raise CommandError(f"--fail-on: the plan {why}.", errors.GATE_MATCHED)
-    return 0
+    if output == "markdown":
+        sys.stdout.write(review.markdown(report))
+    elif output == "github":
+        show([line] for line in review.workflow_commands(report))
+    elif output and not report.error:
+        write_data(result.as_data(report), output)
+    elif report.previews or not report.exit_code:
+        show(render.plan_lines(report.previews))
+    if report.failure:
+        raise CommandError(report.failure, report.exit_code)
+    return report.exit_code
+
+
+class _Request(NamedTuple):
+    paths: tuple[str, ...]
+    kustomize: str | None
+    recursive: bool
+    offline: bool
+    gates: list[str]
+    allow_empty: bool
+    allow_new: bool
+
+
+def _report(session: Session, request: _Request) -> Report:
+    from common.cli.preview import files, kustomize
+    from common.cli.preview.result import Report
+    from common.manifests.read import read_manifests
+
+    kustomize.refuse_unrendered(request.paths, request.recursive, gated=bool(request.gates))
+    documents = (
+        kustomize.build(request.kustomize) if request.kustomize else read_manifests(request.paths, request.recursive)
+    )
+    if not documents:  # such as the output of a failed `helm template`, which must not pass a gate
+        raise CommandError("The input has no objects.")
+    namespace = session.flags.get("namespace")
+    findings = files.check_files(documents, namespace)
+    if any(finding.error for finding in findings):
+        return Report(findings=findings)
+    if request.offline:
+        return Report(files.preview_offline(documents, namespace or "default"), findings)
+    previews = files.preview_live(session, documents, allow_new=request.allow_new)
+    unchecked = bool(request.gates) and not request.allow_empty and not files.has_resources(previews)
+    return Report(previews, findings, request.gates, _NOTHING_TO_CHECK if unchecked else "")

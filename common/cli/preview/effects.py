@@ -2,25 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
 from msgspec.structs import replace
 
 from common.cli.applications import Application
-from common.cli.preview.forecast import Edit, Forecast
-from common.control import one_shot
+from common.cli.preview.forecast import Edit, Forecast, unknown_effect
+from common.control import one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.plan import Plan, Refused
+from common.control.plan import Call, Plan, Refused, SpecFinding
 from common.control.planner import compute_plan
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.resources.kind import CustomResource
 
 _REPEATED_RESTORE = ("AlreadyRestored", "Imported")
-_STILL_RECONCILED = " The cluster is still reconciled with the last accepted spec."
 
 
 async def prepared_operator(application: Application, world: World, keys: Iterable[Key]) -> Operator:
@@ -42,11 +41,26 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         return Forecast(notes=(plan.reasons[0].message,))
     if one_shot.blocked(resource, edit.after) is not None:
         return Forecast(notes=("It carries the record of an earlier run, so it does not run again.",))
-    if message := _rejection(resource, plan):
-        raise Refused("Rejected", message)
+    if (rejection := _rejection(resource, plan)) is not None:
+        raise Refused(rejection.reason, rejection.message, field=rejection.field)
     notes = () if client is None else await _validate_stateful_sets(client, plan, edit.operator)
-    forecast: Forecast = await application.feature("forecast").forecast(edit)
-    return replace(forecast, notes=(*forecast.notes, *notes))
+    module = application.feature("forecast")
+    forecast: Forecast = await module.forecast(edit)
+    calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
+    return replace(
+        forecast,
+        notes=(*forecast.notes, *notes),
+        unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
+        findings=(*plan_findings(resource, plan), *forecast.findings),
+    )
+
+
+def plan_findings(resource: CustomResource, plan: Plan) -> Iterator[SpecFinding]:
+    """Yield the findings of an accepted resource. For a snapshot or restore, they include what it has to wait for."""
+    found = list(verdict.findings(plan.conditions))
+    yield from found
+    if resource.kind.one_shot is not None and not plan.steps and not found:
+        yield from (SpecFinding(reason.code, reason.message, error=False) for reason in plan.reasons[:1])
 
 
 def submitted(world: World, key: Key) -> CustomResource:
@@ -56,12 +70,11 @@ def submitted(world: World, key: Key) -> CustomResource:
     return resource
 
 
-def _rejection(resource: CustomResource, plan: Plan) -> str:
-    if plan.rejects_spec:
-        return plan.reasons[0].message.removesuffix(_STILL_RECONCILED)
-    if resource.kind.one_shot is not None and plan.status.get("phase") == "Failed":
-        return str(plan.status.get("message") or "It would fail at once")
-    return ""
+def _rejection(resource: CustomResource, plan: Plan) -> SpecFinding | None:
+    if not plan.rejects_spec and resource.kind.one_shot is not None and plan.status.get("phase") == "Failed":
+        reason = next((condition.reason for condition in plan.conditions if condition.type == "Succeeded"), "Failed")
+        return SpecFinding(reason, str(plan.status.get("message") or "It would fail at once"))
+    return verdict.rejection(plan)
 
 
 async def _validate_stateful_sets(client: Client, plan: Plan, operator: Operator) -> tuple[str, ...]:

@@ -12,14 +12,17 @@ from common.cli.api import MAX_CONNECTIONS
 from common.cli.applications import Application, applications
 from common.cli.preview.dry_run import dry_run
 from common.cli.preview.effects import predict, prepared_operator, submitted
+from common.cli.preview.findings import with_findings
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.live import preview_outcomes
-from common.cli.preview.result import Preview, Rejection
+from common.cli.preview.namesakes import with_namesakes
+from common.cli.preview.result import Preview
 from common.cli.session import Session
+from common.cli.status.values import value
 from common.control.executor import needed_steps
 from common.control.key import Key
 from common.control.offline import build_world
-from common.control.plan import Refused
+from common.control.plan import Refused, SpecFinding
 from common.control.planner import compute_plan
 from common.kube.apply import Applier
 from common.kube.resource import CONFIG_MAP, NAMESPACE, SECRET, STATEFUL_SET, STORAGE_CLASS, Resource
@@ -27,6 +30,7 @@ from common.manifests.check import check_documents
 from common.manifests.document import Document, Finding
 from common.resources.kind import Kind
 
+MAX_DATA_BYTES = 1 << 20
 INPUTS = (SECRET, CONFIG_MAP, NAMESPACE, STORAGE_CLASS)
 """The built-in kinds that users write and operators read."""
 
@@ -37,11 +41,31 @@ def check_files(documents: Sequence[Document], namespace: str | None) -> list[Fi
     for document, resource in _relevant(documents):
         if namespace and resource.namespaced and document.namespace not in ("", namespace):
             message = f"{document.namespace} differs from --namespace {namespace}. Remove one of them"
-            findings.append(Finding(document.file, document.line("metadata.namespace"), "metadata.namespace", message))
+            findings.append(document.finding("metadata.namespace", "metadata.namespace", message, error=True))
+        if resource in (SECRET, CONFIG_MAP) and (size := _data_bytes(document)) > MAX_DATA_BYTES:
+            message = f"The data has {size:,} bytes, but a {document.kind} holds at most {MAX_DATA_BYTES:,}. Split it"
+            findings.append(document.finding((), "", message, error=True))
     return findings
 
 
-def preview_live(session: Session, documents: Sequence[Document]) -> list[Preview]:
+def _data_bytes(document: Document) -> int:
+    encoded = ("binaryData", "data") if document.kind == SECRET.kind else ("binaryData",)
+    sizes = {
+        key: len(text.rstrip("=")) * 3 // 4 if name in encoded else len(text.encode(errors="replace"))
+        for name in ("binaryData", "data", "stringData")
+        for key, text in value(document.object, dict, name).items()
+        if isinstance(text, str)
+    }
+    return sum(sizes.values())
+
+
+def has_resources(previews: Sequence[Preview]) -> bool:
+    """Whether any of the previews is of an operator's own kind."""
+    kinds = {(kind.resource.api_version, kind.resource.kind) for kind in _kinds()}
+    return any((preview.api_version, preview.kind) in kinds for preview in previews)
+
+
+def preview_live(session: Session, documents: Sequence[Document], *, allow_new: bool = False) -> list[Preview]:
     """Preview applying the documents. As with kubectl, the last of two with one name wins."""
     api = session.api
     targets = {
@@ -56,12 +80,34 @@ def preview_live(session: Session, documents: Sequence[Document]) -> list[Previe
         ]
     outcomes = [run.result() for run in runs]
     # A namespace's users cannot read these, and what the operators then assume is reported with each cluster.
-    return preview_outcomes(session, [o for o in outcomes if o.resource.namespaced or not o.unknown])
+    previews = preview_outcomes(session, [o for o in outcomes if o.resource.namespaced or not o.unknown])
+    clusters = [kind.resource for application in applications() for kind in application.clusters]
+    return _checked(with_namesakes(session, previews, clusters, allow_new=allow_new), session.namespace)
 
 
 def preview_offline(documents: Sequence[Document], namespace: str) -> list[Preview]:
     """Preview the resources in a cluster that has nothing but the other documents. Raises Refused for a bad file."""
-    return [p for application in applications() for p in asyncio.run(_offline(application, documents, namespace))]
+    previews = [p for application in applications() for p in asyncio.run(_offline(application, documents, namespace))]
+    selectable = {kind.resource for application in applications() for kind in application.operator().dependents}
+    others = (_new(document, namespace) for document, resource in _relevant(documents) if resource in selectable)
+    return _checked([*previews, *{preview.subject: preview for preview in others}.values()], namespace)
+
+
+def _new(document: Document, namespace: str) -> Preview:
+    namespace = document.namespace or namespace
+    return Preview(document.api_version, document.kind, namespace, document.name, "create", document=document)
+
+
+def _checked(previews: Sequence[Preview], namespace: str) -> list[Preview]:
+    """Add the findings, including those about monitors and rules that none of the previewed servers selects."""
+    selected = {subject for preview in previews for subject in preview.forecast.selected}
+    unselected = [p.document for p in previews if p.document and not p.failed and p.subject not in selected]
+    found: list[SpecFinding] = []
+    for application in applications():
+        kinds = {(kind.resource.api_version, kind.resource.kind) for kind in application.operator().dependents}
+        if documents := [document for document in unselected if (document.api_version, document.kind) in kinds]:
+            found += asyncio.run(application.feature("forecast").check_unselected(documents, namespace))
+    return with_findings(previews, found)
 
 
 async def _offline(application: Application, documents: Sequence[Document], namespace: str) -> list[Preview]:
@@ -70,20 +116,21 @@ async def _offline(application: Application, documents: Sequence[Document], name
         return []
     operator, previews = await prepared_operator(application, after, sources), []
     before, _ = build_world(operator, documents, namespace)
-    new = [key for key in sources if not after.owned(key, STATEFUL_SET)]
+    new = {key for key in sources if not after.owned(key, STATEFUL_SET)}
     for key in new:
         before.custom[key.kind].discard(key.namespace, key.name)
     for key, document in sources.items():
-        preview = Preview(document.api_version, document.kind, key.namespace, key.name, "create")
+        preview = _new(document, namespace)
         edit = Edit(operator, key, before, after)
         try:
             forecast = await predict(application, edit, None)
         except Refused as refused:
-            rejection = Rejection("operator", document.locate(refused.reason.message))
-            previews.append(replace(preview, action="rejected", rejection=rejection))
+            previews.append(preview.rejected(refused))
             continue
         if key not in new:
-            forecast = Forecast(notes=await _next_steps(edit, key))
+            forecast = Forecast(
+                notes=await _next_steps(edit, key), findings=forecast.findings, selected=forecast.selected
+            )
             preview = replace(preview, action="update" if forecast.notes else "unchanged")
         previews.append(replace(preview, forecast=forecast))
     return previews

@@ -3,6 +3,10 @@
 A Plan has only the next step, so each application's `cli.forecast` module predicts the rest:
 `async def forecast(edit: Edit) -> Forecast`. It is called for each new, changed or affected resource of any kind that
 the operator reconciles and accepts, except for a snapshot or restore that has already run.
+The module's `KnownCall` is the union of the calls whose effects it predicts. Any other call is reported as unknown.
+
+An operator that selects other resources has
+`async def check_unselected(documents: Sequence[Document], namespace: str) -> list[SpecFinding]`.
 
 An operator that reads some objects in a reconcile of their own also has
 `async def prepare(world: World, keys: Iterable[Key]) -> Operator`, which returns one that has read them.
@@ -16,7 +20,7 @@ import msgspec
 
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.plan import Reason
+from common.control.plan import Reason, SpecFinding, Step
 
 
 @dataclass(frozen=True)
@@ -67,3 +71,12 @@ class Forecast(msgspec.Struct, frozen=True, rename="camel"):
     """Why the operator would accept the edit but not carry it out now."""
     unknown: tuple[str, ...] = ()
     """What could not be determined, and why. A gate fails on these, because an effect may be missing."""
+    findings: tuple[SpecFinding, ...] = ()
+    """What the operator reports about the spec, and about the resources that it selects."""
+    selected: frozenset[tuple[str, str, str]] = frozenset()
+    """The kind, namespace and name of those resources."""
+
+
+def unknown_effect(step: Step) -> str:
+    """Return the `unknown` entry for a step that a forecast does not know."""
+    return f"The effects of the step {type(step.action).__name__} are not known: {step.why}"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import closing
 
 import msgspec
@@ -13,21 +13,23 @@ from common.cli.api import Object
 from common.cli.applications import Application, applications
 from common.cli.preview.diff import changes
 from common.cli.preview.dry_run import Outcome
-from common.cli.preview.effects import predict, prepared_operator, submitted
+from common.cli.preview.effects import plan_findings, predict, prepared_operator, submitted
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.merge import visible
 from common.cli.preview.result import Action, Preview, Rejection
 from common.cli.preview.worlds import Overlay, Worlds, is_watched, load_worlds
 from common.cli.session import Session
+from common.cli.status.values import mappings
 from common.cli.tunnel import Tunnels
+from common.control import verdict
 from common.control.key import Key
-from common.control.operator import resource_keys
-from common.control.plan import Refused
+from common.control.operator import World, resource_keys
+from common.control.plan import Condition, Refused, SpecFinding
+from common.control.planner import compute_plan
 from common.kube.client import Client
 from common.kube.errors import ApiError, Unauthorized
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import CONFIG_MAP, POD, SECRET, Resource
-from common.manifests.document import Finding
 
 
 def preview_edit(session: Session, resource: Resource, live: Object, edited: Object) -> Preview:
@@ -74,10 +76,15 @@ class _Planner:
             return
         for key in sorted(affected.difference(edited)):
             if key not in self._previews or self._previews[key].action == "unchanged":
-                self._previews[key] = _preview(submitted(worlds.after, key).kind.resource, key, "affected")
+                preview = _preview(submitted(worlds.after, key).kind.resource, key, "affected")
+                self._previews[key] = replace(preview, document=self._previews.get(key, preview).document)
                 edited.append(key)
         for key in edited:
             await self._plan(application, Edit(operator, key, worlds.before, worlds.after), worlds, client)
+            if (preview := self._previews[key]).action == "affected" and preview.forecast.findings:
+                known = await _current_findings(application, key, worlds.before)
+                new = tuple(f for f in preview.forecast.findings if f.subject or f not in known)
+                self._previews[key] = replace(preview, forecast=replace(preview.forecast, findings=new))
         for key in inputs:
             needed = {self._outcomes[key].resource, *(kind.resource for kind in kinds)}
             if hidden := needed & worlds.forbidden.get(key.namespace, set()):
@@ -95,10 +102,7 @@ class _Planner:
         try:
             forecast = await predict(application, edit, client)
         except Refused as refused:
-            document = self._outcomes[key].document if key in self._outcomes else None
-            message = refused.reason.message
-            rejection = Rejection("operator", document.locate(message) if document else Finding("", 0, "", message))
-            self._previews[key] = replace(self._previews[key], action="rejected", rejection=rejection)
+            self._previews[key] = self._previews[key].rejected(refused)
             return
         except Unauthorized:
             raise
@@ -120,6 +124,12 @@ class _Planner:
         notes, unknown = (*forecast.notes, *more.notes), (*forecast.unknown, *more.unknown)
         forecast = replace(forecast, notes=tuple(dict.fromkeys(notes)), unknown=tuple(dict.fromkeys(unknown)))
         self._previews[key] = replace(preview, forecast=forecast)
+
+
+async def _current_findings(application: Application, key: Key, world: World) -> list[SpecFinding]:
+    """Return what the operator already reports about a resource, which is not the fault of the edit."""
+    operator, resource = await prepared_operator(application, world, [key]), submitted(world, key)
+    return list(plan_findings(resource, await compute_plan(operator, key, resource, world)))
 
 
 def _key(outcome: Outcome) -> Key:
@@ -145,8 +155,8 @@ def _preview(resource: Resource, key: Key, action: Action) -> Preview:
 
 def _describe(outcome: Outcome) -> Preview:
     """Return what is known of an object without asking an operator."""
-    preview = _preview(outcome.resource, _key(outcome), "unchanged")
     before, after, document = outcome.before, outcome.after, outcome.document
+    preview = replace(_preview(outcome.resource, _key(outcome), "unchanged"), document=document)
     if outcome.rejection and document is not None:
         return replace(
             preview, action="rejected", rejection=Rejection("API server", document.locate(outcome.rejection))
@@ -154,8 +164,7 @@ def _describe(outcome: Outcome) -> Preview:
     if after is None:
         return replace(preview, action="unknown", forecast=Forecast(unknown=(outcome.unknown,)))
     if not outcome.changed:
-        message = next(_current_rejection(after), None)
-        return replace(preview, forecast=Forecast(notes=(f"The operator rejects it: {message}",) if message else ()))
+        return replace(preview, forecast=_reported(after))
     preview = replace(preview, forecast=Forecast(notes=outcome.notes))
     if before is None:
         return replace(preview, action="create")
@@ -163,7 +172,10 @@ def _describe(outcome: Outcome) -> Preview:
     return replace(preview, action="update", changes=tuple(changes(visible(before), visible(after), hide=hide)))
 
 
-def _current_rejection(stored: Object) -> Iterator[str]:
-    for condition in (stored.get("status") or {}).get("conditions") or ():
-        if (condition.get("type"), condition.get("status")) == ("Accepted", "False"):
-            yield condition.get("message", "")
+def _reported(stored: Object) -> Forecast:
+    """Return what the status of an unchanged object says."""
+    names = ("type", "status", "reason", "message")
+    conditions = [Condition(*(c.get(name, "") for name in names)) for c in mappings(stored, "status", "conditions")]
+    rejections = (c.message for c in conditions if (c.type, c.status) == ("Accepted", "False"))
+    notes = tuple(f"The operator rejects it: {message}" for message in rejections)
+    return Forecast(notes=notes, findings=tuple(verdict.findings(conditions)))

@@ -37,24 +37,35 @@ _EFFECTS = {
     "added": "{} pod{} added",
     "removed": "{} pod{} removed",
     "volumeDeletions": "{} PVC{} deleted",
+    "errors": "{} error{}",
+    "warnings": "{} warning{}",
 }
 
 
 def plan_lines(previews: Sequence[Preview]) -> Iterator[Line]:
     """Yield a paragraph for each object that there is something to say about, and a summary."""
-    for preview in previews:
-        if preview.action == "unchanged" and preview.forecast == Forecast():
-            continue
-        by = f" by the {preview.rejection.by}" if preview.rejection else ""
-        yield [Styled(str(preview), "bold"), " ", _ACTIONS[preview.action], by]
-        yield from map(_change, preview.changes[:MAX_CHANGES])
-        if (more := len(preview.changes) - MAX_CHANGES) > 0:
-            yield [f"  and {more} more fields; -o yaml lists them all"]
-        if preview.rejection is not None:
-            yield from _section("Error", "bold red", [str(preview.rejection.finding)])
-        yield from forecast_lines(preview.forecast)
+    for preview in filter(is_notable, previews):
+        yield from preview_lines(preview)
         yield []
-    yield [Styled("Plan: ", "bold"), _summary(previews)]
+    yield [Styled("Plan: ", "bold"), summary_text(previews)]
+
+
+def is_notable(preview: Preview) -> bool:
+    """Whether there is something to say about an object."""
+    return preview.action != "unchanged" or bool(preview.findings) or preview.forecast != Forecast()
+
+
+def preview_lines(preview: Preview) -> Iterator[Line]:
+    """Yield the paragraph of one object."""
+    by = f" by the {preview.rejection.by}" if preview.rejection else ""
+    yield [Styled(str(preview), "bold"), " ", _ACTIONS[preview.action], by]
+    yield from map(_change, preview.changes[:MAX_CHANGES])
+    if (more := len(preview.changes) - MAX_CHANGES) > 0:
+        yield [f"  and {more} more fields; -o yaml lists them all"]
+    findings = (*([preview.rejection.finding] if preview.rejection else ()), *preview.findings)
+    yield from _section("Error", "bold red", (str(finding) for finding in findings if finding.error))
+    yield from forecast_lines(preview.forecast)
+    yield from _section("Warning", "yellow", (str(finding) for finding in findings if not finding.error))
 
 
 def forecast_lines(forecast: Forecast) -> Iterator[Line]:
@@ -99,7 +110,8 @@ def _value(value: Any) -> str:
     return text if len(text) <= MAX_VALUE_LENGTH else f"{text[: MAX_VALUE_LENGTH - 3]}..."
 
 
-def _summary(previews: Sequence[Preview]) -> str:
+def summary_text(previews: Sequence[Preview]) -> str:
+    """Return the counts as a sentence."""
     counts = summary(previews)
     objects = ", ".join(text.format(counts[name]) for name, text in _COUNTS.items() if counts[name])
     effects = [text.format(counts[name], "s" * (counts[name] > 1)) for name, text in _EFFECTS.items() if counts[name]]

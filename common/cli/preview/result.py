@@ -8,10 +8,12 @@ from typing import Any, Literal
 
 import msgspec
 
+from common.cli import errors
 from common.cli.preview.diff import Change
 from common.cli.preview.forecast import Forecast
+from common.control.plan import Refused
 from common.kube.resource import PVC
-from common.manifests.document import Finding
+from common.manifests.document import Document, Finding
 
 Action = Literal["create", "update", "affected", "unchanged", "rejected", "unknown"]
 
@@ -42,9 +44,57 @@ class Preview(msgspec.Struct, frozen=True):
     changes: tuple[Change, ...] = ()
     forecast: Forecast = Forecast()
     rejection: Rejection | None = None
+    findings: tuple[Finding, ...] = ()
+    """What the operator reports about an object that it accepts."""
+    document: Document | None = None
+
+    @property
+    def subject(self) -> tuple[str, str, str]:
+        """The kind, namespace and name."""
+        return self.kind, self.namespace, self.name
+
+    @property
+    def failed(self) -> bool:
+        """Whether all or part of the manifest would not take effect, or that cannot be determined."""
+        return self.action in ("rejected", "unknown") or any(finding.error for finding in self.findings)
+
+    def rejected(self, refused: Refused) -> Preview:
+        """Return the preview of an object that the operator rejects."""
+        code, message, field = msgspec.structs.astuple(refused.reason)
+        found = self.document.locate(message, field, reason=code) if self.document else None
+        rejection = Rejection("operator", found or Finding("", 0, "", message, reason=code))
+        return msgspec.structs.replace(self, action="rejected", rejection=rejection)
 
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+
+
+class Report(msgspec.Struct, frozen=True):
+    """The result of the whole command."""
+
+    previews: Sequence[Preview] = ()
+    findings: Sequence[Finding] = ()
+    """What is wrong with the files."""
+    gates: Sequence[str] = ()
+    error: str = ""
+    """Why the input was not checked."""
+
+    @property
+    def exit_code(self) -> int:
+        """1 for an error, or else 3 if a gate matches."""
+        if self.error or any(f.error for f in self.findings) or any(p.failed for p in self.previews):
+            return errors.FAILED
+        return errors.GATE_MATCHED if matched_gates(self.previews, self.gates) else 0
+
+    @property
+    def failure(self) -> str:
+        """What failed the command, unless that is a finding."""
+        if self.exit_code != errors.GATE_MATCHED:
+            return self.error
+        matched = matched_gates(self.previews, self.gates)
+        known = [gate for gate in matched if any(GATES[gate](preview.forecast) for preview in self.previews)]
+        why = f"matches {', '.join(known)}" if known else f"cannot rule out {', '.join(matched)}"
+        return f"--fail-on: the plan {why}."
 
 
 def matched_gates(previews: Sequence[Preview], gates: Iterable[str]) -> list[str]:
@@ -64,16 +114,18 @@ def summary(previews: Sequence[Preview]) -> dict[str, int]:
         "volumeDeletions": sum(loss.kind == PVC.kind for f in forecasts for loss in f.data_loss),
         "blocked": sum(f.blocked is not None for f in forecasts),
         "unknown": sum(bool(f.unknown) for f in forecasts),
+        "errors": sum(finding.error for p in previews for finding in p.findings),
+        "warnings": sum(not finding.error for p in previews for finding in p.findings),
     }
 
 
-def as_data(previews: Sequence[Preview], findings: Sequence[Finding], gates: Sequence[str]) -> dict[str, Any]:
+def as_data(report: Report) -> dict[str, Any]:
     """Return the output of `-o json`."""
     return {
-        "resources": [_resource(preview) for preview in previews],
-        "findings": msgspec.to_builtins(findings),
-        "summary": summary(previews),
-        "matchedGates": list(gates),
+        "resources": [_resource(preview) for preview in report.previews],
+        "findings": msgspec.to_builtins(report.findings),
+        "summary": summary(report.previews),
+        "matchedGates": matched_gates(report.previews, report.gates),
     }
 
 
@@ -86,6 +138,7 @@ def _resource(preview: Preview) -> dict[str, Any]:
         "name": preview.name,
         "action": preview.action,
         "changes": msgspec.to_builtins(preview.changes),
-        **msgspec.to_builtins(preview.forecast),
+        **{name: value for name, value in msgspec.to_builtins(preview.forecast).items() if name != "selected"},
+        "findings": msgspec.to_builtins(preview.findings),
         "rejection": rejection and {name: value for name, value in rejection.items() if name != "error"},
     }

@@ -11,6 +11,7 @@ from typing import Any, Literal, NamedTuple
 from common.cli.clusters import Cluster
 from common.cli.status.facts import status_module
 from common.cli.status.values import mappings, value
+from common.control.verdict import reports_problem
 
 StateName = Literal[
     "Ready", "Progressing", "Paused", "Degraded", "Unavailable", "Rejected", "Unknown", "Stale", "Deleting",
@@ -20,13 +21,7 @@ StateName = Literal[
 NOT_RECONCILED, EDIT_PENDING, PODS_DISAGREE = "NeverReconciled", "EditNotReconciled", "PodsContradictStatus"
 _AT_REST = frozenset({"Settled", "Running"})
 """The reasons of Progressing=False with nothing left to do."""
-_DERIVED = frozenset({"Ready", "Reconciling", "Stalled"})
-_STATE_TYPES = frozenset({"Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", *_DERIVED})
 _FAILED = "ReconcileFailed"
-_BAD_WHEN_TRUE = frozenset({
-    "AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored",
-    "RecordsIncomplete", _FAILED,
-})  # fmt: skip
 
 
 class Finding(NamedTuple):
@@ -99,11 +94,8 @@ def run_state(run: Cluster) -> State:
 def warnings(cluster: Cluster, state: State) -> list[Finding]:
     """Return the conditions that report a problem without blocking anything."""
     blocking = {finding.reason for finding in state.blockers}
-    return [
-        c
-        for c in conditions(cluster).values()
-        if c.type not in _STATE_TYPES and c.reason not in blocking and _is_warning(c)
-    ]
+    found = conditions(cluster).values()
+    return [c for c in found if c.reason not in blocking and reports_problem(c.type, c.status, c.reason)]
 
 
 def conditions(resource: Cluster) -> dict[str, Finding]:
@@ -118,12 +110,6 @@ _TRUE = Finding(status="True")
 def _finding(condition: dict[str, Any]) -> Finding:
     fields = (condition.get(name) for name in ("reason", "message", "type", "status", "lastTransitionTime"))
     return Finding._make([field if isinstance(field, str) else "" for field in fields])
-
-
-def _is_warning(condition: Finding) -> bool:
-    if condition.type == "RulesSkipped" or condition.reason == "BackupSearchFailed":
-        return True
-    return condition.status == ("True" if condition.type in _BAD_WHEN_TRUE else "False")
 
 
 def _not_current(resource: Cluster, by_type: dict[str, Finding]) -> State | None:

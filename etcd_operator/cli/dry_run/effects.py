@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from common.certificates.calls import Certify, RotateAuthority
 from common.cli.preview.forecast import DataLoss, Forecast, Restart
-from common.control.plan import Delete, Step
+from common.control.plan import Apply, Delete, Step
 from common.control.storage import GrowClaim
 from common.kube.resource import POD, PVC, STATEFUL_SET
+from etcd_operator.cli.dry_run.known_calls import CertificateCall, InertCall, KnownCall, MembershipCall
 from etcd_operator.cli.dry_run.model import Model
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedPod
+from etcd_operator.observation.tls_calls import RecordPeerTls
 from etcd_operator.rules.state import holds_removed_member_data
 
 MIN_VOTERS_WITHOUT_OUTAGE = 3
-TRANSFERS_LEADERSHIP = "; the leader, which hands over first"
 
 
 class Effects:
@@ -22,6 +23,8 @@ class Effects:
 
     def __init__(self, observed: Observation) -> None:
         self.notes: list[str] = []
+        self.unknown: list[str] = []
+        self._handover = "" if observed.leader is None else "; the leader, which hands over first"
         self._restarts: list[Restart] = []
         self._added: list[str] = []
         self._removed: list[str] = []
@@ -35,10 +38,10 @@ class Effects:
     def __len__(self) -> int:
         return len(self._restarts) + len(self._added) + len(self._removed) + len(self._losses)
 
-    def step(self, step: Step, model: Model) -> None:
-        """Record a step before the model takes it."""
+    def step(self, step: Step, action: Apply | Delete | KnownCall, model: Model) -> None:
+        """Record a step before the model takes its action."""
         observed = model.observed
-        match step.action:
+        match action:
             case Delete(kind=POD.kind, name=name) | calls.RestartMember(pod=name):
                 if (pod := observed.pod(name)) is not None and _has_member_data(observed, name):
                     self._restart(pod, step, model)
@@ -54,6 +57,8 @@ class Effects:
                 self.notes.append(f"{step.why}; this restarts no member.")
             case Delete(kind=PVC.kind | STATEFUL_SET.kind) | calls.MakeRootPassword() | RotateAuthority():
                 self.notes.append(f"{step.why}.")
+            case _:
+                _unreported: Apply | Delete | InertCall | MembershipCall | CertificateCall | RecordPeerTls = action
 
     def pods_changed(self, before: Observation, after: Observation) -> None:
         """Record the pods that the StatefulSet added or removed."""
@@ -71,7 +76,7 @@ class Effects:
         observed = model.observed
         why = _restart_cause(pod, model) or step.why
         if self._former_leader == pod.name:
-            why, self._former_leader = why + TRANSFERS_LEADERSHIP, ""
+            why, self._former_leader = why + self._handover, ""
         self._restarts.append(Restart(pod.name, why, len(self._restarts) + 1))
         member, pvc = observed.member_of(pod.name), observed.pvc_of(pod.name)
         if observed.ephemeral and observed.bootstrapped:
@@ -98,6 +103,7 @@ class Effects:
             removed=tuple(self._removed),
             data_loss=tuple({(loss.kind, loss.name): loss for loss in self._losses}.values()),
             notes=tuple(dict.fromkeys(notes)),
+            unknown=tuple(dict.fromkeys(self.unknown)),
         )
 
 

@@ -4,20 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import count
-from typing import Any
+from typing import Any, assert_never
 
 import msgspec
 from msgspec.structs import replace
 
 from common.certificates.calls import TlsCall
 from common.cli.revisions import is_equivalent
-from common.control.plan import Action, Apply, Delete, Manifest
+from common.control.plan import Apply, Delete, Manifest
 from common.control.storage import GrowClaim
 from common.kube.objects import StatefulSet
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, Version
 from etcd_operator.cli.dry_run import certificates
+from etcd_operator.cli.dry_run.known_calls import InertCall, KnownCall, MembershipCall
 from etcd_operator.cli.dry_run.reported import recorded_members
 from etcd_operator.cli.dry_run.templates import Templates
 from etcd_operator.objects.cluster import pvc_size
@@ -45,8 +46,8 @@ class Model:
         """The pods whose members respond after the next `settle`."""
         self._ids = count(1 << 64)  # above every real member ID
 
-    def take(self, action: Action) -> None:
-        """Change the cluster by one action. One that no later rule depends on changes nothing."""
+    def take(self, action: Apply | Delete | KnownCall) -> None:
+        """Change the cluster by one action."""
         observed = self.observed
         match action:
             case Apply(object={"kind": STATEFUL_SET.kind} as manifest):
@@ -68,10 +69,10 @@ class Model:
                 self._set(auth=replace(observed.auth, missing=()))
             case TlsCall():
                 self._set(tls=certificates.after_call(observed.tls, action, observed.now))
-            case _:
+            case _ if not isinstance(action, Apply | Delete | InertCall):
                 self._call_etcd(action)
 
-    def _call_etcd(self, action: Action) -> None:
+    def _call_etcd(self, action: MembershipCall) -> None:
         observed = self.observed
         match action:
             case calls.AddLearner(pod=pod, url=url):
@@ -96,6 +97,8 @@ class Model:
                 self._set(protocol=replace(observed.protocol, downgrade_to=None))
             case calls.ChangeAuth():
                 self._set(auth=replace(observed.auth, live=None))
+            case _:
+                assert_never(action)
 
     def settle(self) -> None:
         """Let Kubernetes and etcd finish what has begun."""

@@ -5,22 +5,20 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates.calls import TlsCall
-from common.cli.preview.forecast import Forecast
-from common.control.plan import Action, Call, Plan, Reason, Refused, refused_plan
+from common.cli.preview.forecast import Forecast, unknown_effect
+from common.control.plan import Action, Apply, Call, Delete, Plan, Reason, Refused, refused_plan
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import Defragmentation
-from etcd_operator.api.versions import parse_version
 from etcd_operator.cli.dry_run.certificates import SECOND_ROLLOUT
 from etcd_operator.cli.dry_run.effects import Effects
+from etcd_operator.cli.dry_run.known_calls import KnownCall
 from etcd_operator.cli.dry_run.model import Model
 from etcd_operator.cli.dry_run.templates import Templates
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.rules.upgrade import target_release
-from etcd_operator.rules.upgrade_checks import await_pre_upgrade_snapshot
-from etcd_operator.rules.volume_space import warn_quota_exceeds_volume
 
 MAX_RECONCILES = 300  # seven members on emptyDirs that are replaced three times need about 120
 _INCIDENTAL_REASONS = frozenset({"TidyingUp", "TidyingFailed", "ForeignMember"})
@@ -40,7 +38,8 @@ def dry_run(observed: Observation, templates: Templates) -> Forecast:
     model.recover()
     final = _run(model, effects)
     if waiting is None or final is None:
-        return replace(effects.forecast(), unknown=("The operation does not come to an end in the preview.",))
+        effects.unknown.append("The operation does not come to an end in the preview.")
+        return effects.forecast()
     blocked, temporary = _obstacle(final), _obstacle(waiting) if observed.pods else None
     if temporary is not None and blocked is None and len(effects) > immediate:
         blocked = temporary
@@ -48,9 +47,6 @@ def dry_run(observed: Observation, templates: Templates) -> Forecast:
         effects.notes.append(f"The cluster is not healthy: {temporary.message}.")
     if model.observed.tls.rotating:
         effects.notes.append(SECOND_ROLLOUT)
-    if (small := warn_quota_exceeds_volume(model.observed)) is not None:
-        effects.notes.append(f"{small.message}.")
-    effects.notes += [f"{c.message}." for c in final.conditions if c.type == "FieldsNotActedOn"]
     return replace(effects.forecast(), blocked=blocked)
 
 
@@ -69,11 +65,14 @@ def _run(model: Model, effects: Effects) -> Plan | None:
             return plan
         previous = model.observed
         for step in plan.steps:
+            if not isinstance(step.action, Apply | Delete | KnownCall):
+                effects.unknown.append(unknown_effect(step))
+                continue
             if _is_postponed(step.action, model.observed):
                 break
-            effects.step(step, model)
+            effects.step(step, step.action, model)
             model.take(step.action)
-        if _awaits_only_snapshot(previous):
+        if previous.spec.snapshots and target_release(previous).awaits_snapshot:
             effects.notes.append("The version changes only after a new snapshot has succeeded.")
             model.observed = replace(model.observed, spec=replace(previous.spec, snapshots=[]))
     return None
@@ -83,13 +82,6 @@ def _is_postponed(action: Action, observed: Observation) -> bool:
     """Whether `act` refuses a call."""
     unchecked = TlsCall | TlsSwitchCall | calls.SetSecretOwner | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
-
-
-def _awaits_only_snapshot(observed: Observation) -> bool:
-    version = parse_version(observed.spec.version)
-    pending = None if version is None else await_pre_upgrade_snapshot(observed, version)
-    blocker = target_release(observed).blocked_by
-    return pending is not None and blocker is not None and blocker.message.endswith(pending.why)
 
 
 def _obstacle(plan: Plan) -> Reason | None:

@@ -12,6 +12,7 @@ from common.workload.version import Version
 
 MinVersions = Mapping[str, tuple[int, ...]]
 
+NEWEST_KNOWN = (3, 16)
 LIMITS: MinVersions = {
     "target_limit": (2, 21), "label_limit": (2, 27), "label_name_length_limit": (2, 27),
     "label_value_length_limit": (2, 27), "body_size_limit": (2, 28), "keep_dropped_targets": (2, 47),

@@ -70,6 +70,13 @@ class Syntax:
     UNQUOTED_UTF8: Final = Feature("a dot or non-ASCII letter in a name", (3, 16), "promql-unquoted-utf8-names")
 
 
+FEATURE_FLAGS = (
+    EXPERIMENTAL_FUNCTIONS,
+    DURATION_EXPRESSIONS,
+    *(feature.flag for feature in (Syntax.RANGE_MODIFIER, Syntax.FILL, Syntax.UNQUOTED_UTF8)),
+)
+
+
 class Dialect(NamedTuple):
     """The PromQL that one server accepts. A version newer than any known one has all features that were not removed."""
 

@@ -8,7 +8,8 @@ from typing import Any
 import msgspec
 
 from common.control.condition import timestamp
-from common.control.plan import Apply, Condition, Event, Plan, Reason, Step
+from common.control.plan import Apply, Condition, Event, Plan, Reason, SpecFinding, Step
+from common.control.verdict import failing
 from common.snapshot.api import SnapshotSchedule
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (
@@ -27,13 +28,14 @@ from common.snapshot.rules import (
     snapshot_metrics,
     snapshot_status,
 )
-from common.workload.schedule import schedule_error
+from common.workload.schedule import schedule_error, time_zone_error
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.snapshot.objects import snapshot_task
 from prom_operator.controllers.snapshot.observation import SnapshotObservation, SnapshotRun, SnapshotSource
 
 POSSIBLE, SUCCEEDED = "Possible", "Succeeded"
+PROMETHEUS_MISSING = "PrometheusMissing"
 POLL_SECONDS = 3.0  # pod events reconcile only the Prometheus, so readiness is polled
 
 
@@ -48,9 +50,11 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
     if (too_long := name_too_long(observed.key)) is not None:
         return too_long
     if schedule is not None and (problem := schedule_error(schedule, observed.spec.time_zone)):
-        return Reason("InvalidSchedule", f"spec.schedule {schedule!r} is invalid: {problem}")
+        field = "spec.timeZone" if time_zone_error(observed.spec.time_zone) else "spec.schedule"
+        return Reason("InvalidSchedule", f"spec.schedule {schedule!r} is invalid: {problem}", field)
     if prometheus is None:
-        return Reason("PrometheusMissing", f"Prometheus {name} does not exist in this namespace or is invalid")
+        message = f"Prometheus {name} does not exist in this namespace or is invalid"
+        return Reason(PROMETHEUS_MISSING, message, "spec.prometheusName")
     if (reason := volume_blocker(name, prometheus)) is not None:
         return reason
     if not prometheus.enable_admin_api:
@@ -96,7 +100,7 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
     """Apply one CronJob per shard."""
     reason = blocker(observed)
     schedules = [_schedule(observed, source) for source in observed.sources]
-    condition = snapshot_condition(observed.snapshots, schedules, observed.now)
+    condition = snapshot_condition(observed.snapshots, schedules, observed.now, "spec")
     if reason is not None:
         conditions = [condition] if condition is not None and observed.snapshots.schedules else []
         return _blocked(observed, reason, *conditions)
@@ -140,8 +144,10 @@ def _possible() -> Condition:
 def _blocked(observed: SnapshotObservation, reason: Reason, *more: Condition) -> Plan:
     """Keep listing the known snapshots, and poll, because no watch may report that the problem is fixed."""
     known = snapshot_status(observed.snapshots) if observed.snapshots.catalogue else {}
+    # The Prometheus may be in other files than the snapshot.
+    finding = SpecFinding(reason.code, reason.message, reason.field, reason.code != PROMETHEUS_MISSING)
     return Plan(
-        conditions=(Condition(POSSIBLE, "False", reason.code, reason.message), *more),
+        conditions=(failing(POSSIBLE, [finding]), *more),
         status={"phase": "Pending", "message": reason.message, **known},
         reasons=(reason,),
         events=_events(observed),

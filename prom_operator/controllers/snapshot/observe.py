@@ -13,7 +13,13 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
 from common.snapshot.observation import SnapshotOutcome
-from common.snapshot.observe import SnapshotJobFormat, job_image, observe_snapshot_jobs, snapshot_outcome
+from common.snapshot.observe import (
+    SnapshotJobFormat,
+    job_image,
+    observe_snapshot_jobs,
+    snapshot_outcome,
+    with_secret_keys,
+)
 from common.snapshot.result import decode_result
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
@@ -31,13 +37,14 @@ ADMIN_API_FLAG = b"--web.enable-admin-api"
 async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
     """Return the observed state of a PrometheusSnapshot."""
     spec: PrometheusSnapshotSpec = resource.spec
+    snapshots = observe_snapshot_jobs(key, resource, world, (), RESULT_FORMAT)
     request = SnapshotObservation(
         key=key,
         meta=resource.metadata,
         spec=spec,
         status=resource.status,
         now=world.now,
-        snapshots=observe_snapshot_jobs(key, resource, world, (), RESULT_FORMAT),
+        snapshots=await with_secret_keys(snapshots, key.namespace, [spec.destination], world),
         secret_missing=secret_missing(key.namespace, spec.destination, world),
     )
     found = world.resource(Key(PROMETHEUS.key, key.namespace, spec.prometheus_name))

@@ -89,7 +89,7 @@ def config_complete(skipped: Iterable[Skipped], what: str) -> Condition:
         return Condition(COMPLETE, "True", "NothingLeftOut", f"Every selected {what} is in the configuration")
     shown = reports.shortened(reports.listed(excluded, "; "))
     reason = excluded[0].code if len({item.code for item in excluded}) == 1 else "SomeLeftOut"
-    return Condition(COMPLETE, "False", reason, f"Skipped {shown}")
+    return Condition(COMPLETE, "False", reason, f"Skipped {shown}", tuple(item.finding for item in excluded))
 
 
 def combine_plans(plan: Plan, other: Plan | None) -> Plan:

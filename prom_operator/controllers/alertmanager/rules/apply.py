@@ -7,7 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Plan, Refused
+from common.control.plan import Condition, Plan, Refused, SpecFinding
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.references import NOT_READ
 from prom_operator.controllers.alertmanager.objects import manifests
@@ -44,7 +44,9 @@ def configured_condition(observed: Observation) -> Condition:
     """Return the Configured condition. A new Alertmanager may start before its configuration Secret exists."""
     if observed.user_config == NOT_READ:
         message = f"{_config_location(observed)} was not checked; add it to the files"
-        return Condition(CONFIGURED, "Unknown", "NotObserved", message)
+        return Condition(
+            CONFIGURED, "Unknown", "NotObserved", message, (SpecFinding("NotObserved", message, error=False),)
+        )
     if _has_config(observed):
         return Condition(CONFIGURED, "True", "AsWritten", "The provided configuration is in use")
     message = f"{_config_location(observed)} not found; alerts are received, but no notifications are sent"

@@ -1,0 +1,96 @@
+"""Finds values that pass the schema but cannot be what their author meant, such as 512m of memory. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+import msgspec
+
+from common.resources.validate import FieldPath, format_path
+
+MEBIBYTE = 1 << 20
+MAX_CORES = 250
+_AMOUNT = re.compile(r"(?P<number>[0-9]{1,18}(?:\.[0-9]{1,18})?)(?P<unit>m|Mi?|)")
+_TAG_OR_DIGEST = re.compile(r"(?::[^:/@]*)?(?:@.*)?\Z", re.DOTALL)
+_SIZES = {
+    **dict.fromkeys(("memory", "ephemeral-storage", "storage"), ("requests", "limits")),
+    **dict.fromkeys(("size", "maxsize"), ("storage",)),
+    **dict.fromkeys(("quotabackend", "maxrequest"), ("etcd",)),
+    "sizelimit": ("emptydir",),
+    "data-volume-size": ("spec",),
+}
+"""The fields that hold a number of bytes, with their parents. Legacy kinds match keys in any case."""
+
+
+class Mistake(NamedTuple):
+    """One such value."""
+
+    path: FieldPath
+    value: str
+    message: str
+    fatal: bool
+    """Whether pods cannot work with it. A request that is too low only misleads the scheduler."""
+
+    @property
+    def field(self) -> str:
+        """The path as text."""
+        return format_path(self.path)
+
+
+@lru_cache(maxsize=256)
+def mistakes(spec_json: bytes) -> tuple[Mistake, ...]:
+    """Return the mistakes in a spec."""
+    return tuple(_search(msgspec.json.decode(spec_json), ("spec",))) if spec_json else ()
+
+
+def _search(spec: Any, root: FieldPath) -> Iterator[Mistake]:
+    pending = [(root, spec)]
+    for path, value in pending:
+        if isinstance(value, list):
+            pending += (((*path, index), item) for index, item in enumerate(value))
+        elif isinstance(value, dict):
+            for name, item in value.items():
+                if isinstance(item, dict | list):
+                    pending.append(((*path, name), item))
+                elif (found := _mistake((*path, name), str(item), value)) is not None:
+                    yield found
+
+
+def _mistake(path: FieldPath, value: str, siblings: dict[str, Any]) -> Mistake | None:
+    parent, name = (str(step).lower() for step in path[-2:])
+    if name in ("repository", "baseimage") and parent in ("spec", "template", "thanos") and not siblings.get("image"):
+        return _tagged_repository(path, value)
+    amount = _AMOUNT.fullmatch(value)
+    if amount is None or not (number := float(amount["number"])):
+        return None
+    if parent in _SIZES.get(name, ()):
+        return _too_few_bytes(path, amount, fatal=parent != "requests" or name == "storage")
+    millions, requested = amount["unit"].startswith("M"), parent == "requests"
+    too_many = millions or (requested and not amount["unit"] and number >= MAX_CORES)
+    if name == "cpu" and parent in ("requests", "limits") and too_many:
+        message = f"{value} is {'millions of' if millions else value} cores. Did you mean {number:g}m?"
+        return Mistake(path, value, message, fatal=requested)
+    return None
+
+
+def _too_few_bytes(path: FieldPath, amount: re.Match[str], *, fatal: bool) -> Mistake | None:
+    number, milli = float(amount["number"]), amount["unit"] == "m"
+    size = number / 1000 if milli else number
+    if amount["unit"].startswith("M") or size >= MEBIBYTE:
+        return None
+    in_mebibytes = milli or path[-1] == "maxRequest" or (number >= 64 and path[-1] in ("memory", "quotaBackend"))
+    why = "m means thousandths" if milli else "it has no unit"
+    message = f"{amount[0]} is {size:g} bytes, because {why}. Did you mean {number:g}{'Mi' if in_mebibytes else 'Gi'}?"
+    return Mistake(path, amount[0], message, fatal)
+
+
+def _tagged_repository(path: FieldPath, value: str) -> Mistake | None:
+    repository = _TAG_OR_DIGEST.sub("", value, count=1)
+    if repository == value:
+        return None
+    version = format_path((*path[:-1], "version"))
+    message = f"Has a tag or digest, but the tag comes from {version}. Did you mean {repository[:200]}?"
+    return Mistake(path, value, message, fatal=True)

@@ -1,0 +1,30 @@
+"""The calls that the forecast knows, by what they change. mypy checks that the projection handles each."""
+
+from __future__ import annotations
+
+from common.certificates import calls as tls
+from common.control.storage import GrowClaim
+from es_operator.observation import calls
+
+DisruptiveCall = (
+    calls.RestartNode | calls.ReplaceBrokenPod | calls.ReplaceShutOutNode | calls.ResumeBootstrap
+    | calls.GiveUpMasters | calls.LowerReplicas | calls.DeleteDrainedClaim
+)  # fmt: skip
+"""These delete pods or PVCs."""
+ClusterCall = (
+    calls.ExcludeFromAllocation | calls.EnableAllocation | calls.SetAwareness | calls.SetMinimumMasters
+    | calls.ExcludeFromVoting | calls.ClearVotingExclusions | calls.RegisterShutdown | calls.DeleteShutdown
+    | calls.MigrateFeatures
+)  # fmt: skip
+"""These change what Elasticsearch reports."""
+ObjectCall = (
+    GrowClaim | calls.KeepClaim | calls.RenewStatefulSet | calls.CopyCertificate | tls.Certify | tls.RotateAuthority
+)
+"""These change Kubernetes objects on which later rules depend."""
+InertCall = (
+    calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
+    | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
+    | tls.MakeAuthority | tls.DropAuthority | tls.Trust
+)  # fmt: skip
+"""These change nothing in the model."""
+KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

@@ -1,0 +1,25 @@
+"""The calls that the dry run knows, by what they change. mypy checks that the model and the report handle each."""
+
+from __future__ import annotations
+
+from common.certificates import calls as tls
+from common.control.storage import GrowClaim
+from etcd_operator.observation import calls
+from etcd_operator.observation.tls_calls import RecordPeerTls, UpdatePeerUrls
+
+CertificateCall = tls.MakeAuthority | tls.RotateAuthority | tls.DropAuthority | tls.Certify | tls.Trust
+MembershipCall = (
+    calls.AddLearner | calls.PromoteMember | calls.RemoveMember | UpdatePeerUrls | calls.MoveLeader | calls.TurnLog
+    | calls.EnableDowngrade | calls.CancelDowngrade | calls.ChangeAuth
+)  # fmt: skip
+"""These change what etcd reports."""
+InertCall = (
+    calls.SetSecretOwner | calls.Compact | calls.Defragment | calls.Disarm | calls.ConfirmNoVolume
+    | calls.ConfirmNothingLeft | calls.ConfirmClaimsStay | calls.ConfirmRestore | calls.ConfirmStopped
+    | calls.ConfirmLoss | calls.ConfirmVolume
+)  # fmt: skip
+"""These change neither pods nor data, and no later rule of a dry run depends on them."""
+KnownCall = (
+    CertificateCall | MembershipCall | InertCall | calls.RestartMember | calls.MakeRootPassword | GrowClaim
+    | RecordPeerTls
+)  # fmt: skip

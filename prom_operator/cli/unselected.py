@@ -1,0 +1,58 @@
+"""Checks monitors, rules and AlertmanagerConfigs that no known server selects, as a server would that allows most."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from common.control import verdict
+from common.control.offline import build_world
+from common.control.plan import SpecFinding
+from common.control.planner import compute_plan
+from common.manifests.document import Document, Position
+from prom_operator.config.alertmanager.compat import NEWEST_KNOWN as NEWEST_ALERTMANAGER
+from prom_operator.config.prometheus.compat import NEWEST_KNOWN
+from prom_operator.config.prometheus.context import UNKNOWN_SCRAPE_CLASS
+from prom_operator.config.promql.dialect import FEATURE_FLAGS
+from prom_operator.operator import operator as new_operator
+
+_LAST_OF_V2 = (2, 55)
+_SELECTED = ("serviceMonitor", "podMonitor", "probe", "scrapeConfig", "rule")
+
+
+async def check_unselected(documents: Sequence[Document], namespace: str) -> list[SpecFinding]:
+    """Return why the newest release would skip a resource, unless Prometheus 2 would take it."""
+    found = await _skipped(documents, namespace, NEWEST_KNOWN)
+    confirmed = {finding.subject for finding in await _skipped(documents, namespace, _LAST_OF_V2)} if found else ()
+    return [finding for finding in found if finding.subject in confirmed]
+
+
+async def _skipped(documents: Sequence[Document], namespace: str, release: tuple[int, int]) -> list[SpecFinding]:
+    servers = (
+        _server("Prometheus", release, _SELECTED, enableFeatures=list(FEATURE_FLAGS), scrapeInterval="100y"),
+        _server(
+            "Alertmanager",
+            NEWEST_ALERTMANAGER,
+            ("alertmanagerConfig",),
+            alertmanagerConfigMatcherStrategy={"type": "None"},
+        ),
+    )
+    operator = new_operator()
+    world, keys = build_world(operator, [*documents, *servers], namespace)
+    found = []
+    for key in keys:
+        if (resource := world.resource(key)) is not None:
+            plan = await compute_plan(operator, key, resource, world)
+            found += [f for f in verdict.findings(plan.conditions) if f.subject and f.reason != UNKNOWN_SCRAPE_CLASS]
+            if (refusal := verdict.rejection(plan)) is not None:
+                subjects = ((d.kind, d.namespace or namespace, d.name) for d in documents)
+                message = f"Not checked, because one server cannot hold all of the input: {refusal.message}"
+                found += (SpecFinding(refusal.reason, message, error=False, subject=subject) for subject in subjects)
+    return found
+
+
+def _server(kind: str, release: tuple[int, int], selected: Sequence[str], **spec: Any) -> Document:
+    selectors: dict[str, Any] = {f"{name}{part}Selector": {} for name in selected for part in ("", "Namespace")}
+    spec |= {"version": f"v{release[0]}.{release[1]}.0", **selectors}
+    manifest = {"apiVersion": "monitoring.coreos.com/v1", "kind": kind, "metadata": {"name": "any"}, "spec": spec}
+    return Document(manifest, "", Position(0))

@@ -25,7 +25,10 @@ async def forecast(edit: Edit) -> Forecast:
     """Return the effects of an edit. Nothing is written to Kubernetes or to Elasticsearch."""
     resource = edit.after.resource(edit.key)
     if resource is None or resource.kind.one_shot is None:
-        return predict(await observe_edit(edit))
+        new = resource is not None and not resource.status and resource.hub.restore_from is None
+        return (
+            Forecast(added=created) if new and (created := edit.created_pods()) else predict(await observe_edit(edit))
+        )
     spec, restores = resource.spec, resource.kind.key == v1_restore.KIND.key
     found = find_cluster(edit.before, edit.key.namespace, spec.cluster_name)
     if found is None or found[1].spec is None:

@@ -63,6 +63,8 @@ async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
         return interruption
     if observed.importing:
         return forecast_import(observed, None if before is None else before.spec)
+    if live is None and not awaits_restore(observed) and (created := edit.created_pods()):
+        return Forecast(added=created, notes=tuple(_creation_notes(observed)))
     if edit.after.secrets is None:
         observed = reported.with_presumed_secrets(observed, {} if live is None else live.metadata.annotations)
     out_of_reach = reported.is_out_of_reach(observed, report)

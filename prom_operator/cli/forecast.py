@@ -42,7 +42,7 @@ async def prepare(world: World, keys: Iterable[Key]) -> Operator:
     """Return an operator that has read the Secrets and ConfigMaps that these servers refer to, if the user may."""
     cache = ReferenceCache()
     operator = new_operator(cache)
-    for key in keys:
+    for key in keys if world.lookup is not None else ():
         if key.kind in BUILDERS and (resource := world.resource(key)) is not None and resource.spec is not None:
             await _read_references(await operator.observe(key, resource, world), world, cache)
     return operator
@@ -93,8 +93,10 @@ async def forecast(edit: Edit) -> Forecast:
 async def _observe(key: Key, resource: CustomResource, world: World) -> Workload:
     cache = ReferenceCache()
     operator = new_operator(cache)
-    await _read_references(await operator.observe(key, resource, world), world, cache)
     observed: Workload = await operator.observe(key, resource, world)
+    if observed.unread:
+        await _read_references(observed, world, cache)
+        observed = await operator.observe(key, resource, world)
     for reference in observed.unread:
         raise LookupForbidden(f"{reference.source} {reference.namespace}/{reference.name}")
     return observed

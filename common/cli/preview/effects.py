@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
@@ -45,7 +46,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
     notes = () if client is None else await _validate_stateful_sets(client, plan, edit.operator)
     module = application.feature("forecast")
-    forecast: Forecast = await module.forecast(edit)
+    forecast: Forecast = await module.forecast(dataclasses.replace(edit, plan=plan))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
     return replace(
         forecast,

@@ -20,7 +20,8 @@ import msgspec
 
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.plan import Reason, SpecFinding, Step
+from common.control.plan import Apply, Plan, Reason, SpecFinding, Step
+from common.kube.resource import DEPLOYMENT, POD, PVC, STATEFUL_SET
 
 
 @dataclass(frozen=True)
@@ -34,6 +35,20 @@ class Edit:
     Secrets; the forecast then reports what depends on them as unknown."""
     after: World
     """The same objects, with the manifests applied. Those that change have a new resourceVersion."""
+    plan: Plan = Plan()  # noqa: RUF009 - immutable
+    """The first reconcile after the edit."""
+
+    def created_pods(self) -> tuple[str, ...]:
+        """Return the pods of a cluster that the first reconcile creates from nothing, which needs no simulation."""
+        if self.plan.provisional or any(self.before.owned(self.key, kind) for kind in (STATEFUL_SET, POD, PVC)):
+            return ()
+        applied = (step.action.object for step in self.plan.steps if isinstance(step.action, Apply))
+        return tuple(
+            f"{manifest['metadata']['name']}-{ordinal if manifest['kind'] == STATEFUL_SET.kind else '*'}"
+            for manifest in applied
+            if manifest["kind"] in (STATEFUL_SET.kind, DEPLOYMENT.kind)
+            for ordinal in range(manifest["spec"].get("replicas", 1))
+        )
 
 
 class Restart(msgspec.Struct, frozen=True):

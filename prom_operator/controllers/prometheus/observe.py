@@ -30,7 +30,7 @@ from prom_operator.server.observation.defaults import prometheus_defaults
 from prom_operator.server.observation.selectors import is_config_unmanaged
 from prom_operator.server.observe import selection, workload
 from prom_operator.server.observe.references import ReferenceCache
-from prom_operator.server.observe.views import effective_resources, find_referenced
+from prom_operator.server.observe.views import find_referenced
 from prom_operator.server.observe.zones import pods_have_zones
 from prom_operator.settings import settings_of
 
@@ -56,7 +56,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         unreadable=tuple(unreadable),
         told=selection.reported_bindings(key, world, cache),
         configured=_has_config_secret(key, names, world),
-        sidecars=any(_has_sidecar(item) for _, item in effective_resources(key.kind, world) if _is_sibling(key, item)),
+        sidecars=_namespace_has_sidecar(key, world),
         pods_have_zones=await pods_have_zones(spec, world),
         backup_search=_observe_backup_search(key, resource, world),
         initial_restore=_observe_initial_restore(key, resource.metadata, world),
@@ -78,12 +78,15 @@ def _references(key: Key, spec: PrometheusSpec, monitors: Iterable[Monitor]) -> 
     return frozenset(found)
 
 
-def _is_sibling(key: Key, item: CustomResource) -> bool:
-    return item.metadata.namespace == key.namespace and item.metadata.deletion_timestamp is None
+def _namespace_has_sidecar(key: Key, world: World) -> bool:
+    """A resource without a status has no earlier spec that could be in effect."""
+    siblings = world.custom[key.kind].unsorted(key.namespace)
+    names = [item.metadata.name for item in siblings if item.status or getattr(item.spec, "thanos", None)]
+    return any(_has_sidecar(found) for name in names if (found := world.resource(key._replace(name=name))))
 
 
 def _has_sidecar(item: CustomResource) -> bool:
-    return getattr(item.spec, "thanos", None) is not None
+    return getattr(item.spec, "thanos", None) is not None and item.metadata.deletion_timestamp is None
 
 
 def _has_config_secret(key: Key, names: PrometheusNames, world: World) -> bool:

@@ -39,7 +39,7 @@ def parse(quantity: str | int | float) -> Decimal:
     """Return the value, rounded up to nano precision as in the API server. Raises QuantityError."""
     text = str(quantity)
     if len(text) > _MAX_LENGTH or (value := _value(text)) is None:
-        raise QuantityError(f"{text[:_MAX_LENGTH]!r} is not a quantity; use a value such as 500m, 2 or 10Gi")
+        raise QuantityError(f"{text[:_MAX_LENGTH]!r} is not a quantity; use a value such as 10Gi, or 500m for CPU")
     return value
 
 

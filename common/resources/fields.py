@@ -68,7 +68,7 @@ IMAGE_PATTERN = r"^(?:[A-Za-z0-9][-A-Za-z0-9._/:@]*)\Z"
 TIME_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})"
 
 PATTERN_DESCRIPTIONS = {
-    QUANTITY_PATTERN: "a quantity such as 500m, 2 or 10Gi",
+    QUANTITY_PATTERN: "a quantity such as 10Gi, or 500m for CPU",
     PROMETHEUS_DURATION_PATTERN: "a duration such as 30s or 1h30m",
     GO_DURATION_PATTERN: "a duration such as 30s or 1h30m",
     PERIOD_PATTERN: "a duration such as 12h, 30d or 2w",

@@ -14,7 +14,8 @@ from typing import Any, NamedTuple
 import msgspec
 from msgspec import inspect as types
 
-from common.resources.fields import describe_pattern
+from common.resources.corrections import did_you_mean
+from common.resources.fields import QUANTITY_PATTERN, describe_pattern
 from common.resources.shapes import MAX_NAME_LENGTH, field_path
 from common.resources.spelling import nearest, nearest_field
 
@@ -85,10 +86,10 @@ class _Search(NamedTuple):
             return
         type_ = next((member for member in members if type(value) in _JSON_TYPES[type(member)]), None)
         if type_ is None:
-            yield Fault(path, _wrong_type(value, members))
+            yield Fault(path, _wrong_type(value, members, path[-1:]))
         elif isinstance(type_, types.StructType):
             yield from self._struct(value, type_, path)
-        elif problem := _broken_constraint(value, type_):
+        elif problem := _broken_constraint(value, type_, path[-1:]):
             yield Fault(path, problem)
         elif isinstance(type_, _SEQUENCES):
             for index, item in enumerate(value):
@@ -150,7 +151,7 @@ def _repeated_items(items: Sequence[Any], declared: types.Type, path: FieldPath)
             yield Fault((*path, index), message)
 
 
-def _broken_constraint(value: Any, type_: types.Type) -> str:
+def _broken_constraint(value: Any, type_: types.Type, name: FieldPath = ()) -> str:
     match type_:
         case types.LiteralType(values=values) if value not in values:
             similar = nearest(str(value), map(str, values))
@@ -161,8 +162,10 @@ def _broken_constraint(value: Any, type_: types.Type) -> str:
             within = all(bound is None or holds(value, bound) for bound, holds in bounds)
             return "" if within else f"Expected {_expected([type_])}"
         case types.StrType(pattern=pattern):
-            matches = pattern is None or re.search(pattern, value)
-            return _wrong_length(value, type_, "character") or ("" if matches else f"Expected {_expected([type_])}")
+            if pattern is None or re.search(pattern, value):
+                return _wrong_length(value, type_, "character")
+            expected = ". ".join(filter(None, (f"Expected {_expected([type_])}", did_you_mean(value, pattern, *name))))
+            return _wrong_length(value, type_, "character") or expected
         case types.ListType() | types.VarTupleType() | types.DictType():
             return _wrong_length(value, type_, "item")
         case _:
@@ -176,18 +179,20 @@ def _wrong_length(value: Any, type_: Any, unit: str) -> str:
     return ""
 
 
-def _wrong_type(value: Any, members: list[types.Type]) -> str:
+def _wrong_type(value: Any, members: list[types.Type], name: FieldPath) -> str:
     message = f"Expected {_expected(members)}, but got {_FOUND.get(type(value), 'null')}"
-    remedy = next(filter(None, (_remedy(value, member) for member in members)), "")
+    remedy = next(filter(None, (_remedy(value, member, name) for member in members)), "")
     return f"{message}. {remedy}" if remedy else message
 
 
-def _remedy(value: Any, type_: types.Type) -> str:
+def _remedy(value: Any, type_: types.Type, name: FieldPath) -> str:
     match value, type_:
         case False, types.LiteralType(values=values) if "Disabled" in values:
             return 'YAML reads an unquoted Off as a boolean: write Disabled, or "Off" in quotes'
         case bool(), types.StrType() | types.LiteralType():
             return "YAML reads unquoted true, false, yes, no, y, n, on and off as booleans: put the value in quotes"
+        case int() | float(), types.StrType(pattern=str(pattern)) if _is_amount(value, pattern):
+            return did_you_mean(value, pattern, *name)
         case int() | float(), types.StrType() if not _broken_constraint(str(value), type_):
             return "Put the value in quotes"
         case str(), types.IntType() | types.FloatType() if value.isdecimal():
@@ -198,6 +203,11 @@ def _remedy(value: Any, type_: types.Type) -> str:
             return "Start each item with a dash"
         case _:
             return ""
+
+
+def _is_amount(value: float, pattern: str) -> bool:
+    """Whether a number lacks a unit, as opposed to quotes."""
+    return pattern == QUANTITY_PATTERN or not re.search(pattern, str(value))
 
 
 def _guidance(declared: types.Type) -> str:

@@ -40,7 +40,9 @@ ALL_ROLES: tuple[Role, ...] = ("master", "data", "ingest")
 PullPolicy = Literal["Always", "IfNotPresent", "Never"]
 SetName = Annotated[str, matching("[a-z0-9]([-a-z0-9]*[a-z0-9])?", "a name such as data-hot"), Meta(max_length=30)]
 Plugin = Annotated[
-    str, matching("[A-Za-z0-9][-A-Za-z0-9._:/%+=?&~]*", "a name such as analysis-icu, or a URL"), Meta(max_length=500)
+    str,
+    matching(r"[A-Za-z0-9][-A-Za-z0-9._:/%+=?&~\[\]]*", "a name such as analysis-icu, or a URL"),
+    Meta(max_length=500),
 ]
 Zone = Annotated[
     str, matching("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?", "a zone such as eu-west-1a"), Meta(max_length=63)

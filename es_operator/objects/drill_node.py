@@ -23,7 +23,7 @@ MAX_SHARDS = 1_000_000
 OLDEST_WITH_SHARD_LIMIT = Version(6, 5, 0)
 CLUSTER_ONLY_SETTINGS = (
     "cluster.max_shards_per_node", "cluster.routing.", "cluster.remote.", "cluster.remote_store.", "search.remote.",
-    "gateway.", "http.", "network.", "transport.", "remote_cluster.", "remote_cluster_server.", "path.",
+    "discovery.", "gateway.", "http.", "network.", "transport.", "remote_cluster.", "remote_cluster_server.", "path.",
     "node.attr.remote_store.", "node.search.cache.", "xpack.searchable.snapshot.", "xpack.license.",
     "xpack.monitoring.collection.", "xpack.security.", "plugins.security.", "opendistro_security.",
 )  # fmt: skip

@@ -24,9 +24,10 @@ RESERVED_SETTINGS = (
     "cluster.name", "cluster.initial_master_nodes", "cluster.initial_cluster_manager_nodes",
     "node.name", "node.roles", "node.master", "node.data",
     "node.ingest", "node.attr.zone", "node.store.allow_mmap", "path.data", "http.port", "network.publish_host",
-    "discovery.", "xpack.security.enabled",
+    "discovery.type", "discovery.seed_hosts", "discovery.seed_providers", "discovery.zen.hosts_provider",
+    "discovery.zen.ping.unicast.hosts", "discovery.zen.minimum_master_nodes", "xpack.security.enabled",
 )  # fmt: skip
-"""Settings that the operator derives from other fields. An entry that ends in a dot is a prefix."""
+"""Settings that the operator derives from other fields."""
 
 
 def node_settings(
@@ -54,6 +55,16 @@ def node_settings(
     if zoned:
         settings[AWARENESS_SETTING] = "zone"
     return {**settings, **flatten_settings(observed.hub.config), **flatten_settings(group.node_set.config)}
+
+
+def uniform_settings(observed: Observation, version: Version) -> dict[str, Any]:
+    """Return the reserved settings that have one value on all nodes."""
+    return {
+        "cluster.name": observed.key.name,
+        "http.port": 9200,
+        "node.store.allow_mmap": observed.hub.allow_mmap,
+        **security_settings(version, secured=observed.tls.config.secured),
+    }
 
 
 def bootstrap_settings(
@@ -117,7 +128,7 @@ def java_options(version: Version, node_set: NodeSet) -> str:
 
 def is_reserved_setting(setting: str) -> bool:
     """Whether the operator manages this setting."""
-    return any(setting == name or (name.endswith(".") and setting.startswith(name)) for name in RESERVED_SETTINGS)
+    return setting in RESERVED_SETTINGS
 
 
 def render_settings(settings: Mapping[str, Any]) -> str:

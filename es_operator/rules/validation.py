@@ -9,13 +9,14 @@ from collections.abc import Callable
 from common.control.outcome import format_names
 from common.control.plan import Refused
 from common.kube.quantity import QuantityError, to_bytes
-from common.resources.fields import IMAGE_PATTERN, SUBDOMAIN_PATTERN
+from common.resources.corrections import did_you_mean
+from common.resources.fields import IMAGE_PATTERN, QUANTITY_PATTERN, SUBDOMAIN_PATTERN
 from common.resources.kind import InvalidResource
 from common.workload.names import MAX_NAME_LENGTH, check_name
 from es_operator.api.v1 import NodeSet
 from es_operator.api.versions import OLDEST_ELASTICSEARCH, OLDEST_OPENSEARCH, Version, product_name
 from es_operator.objects.names import duplicate_group_name, settings_file
-from es_operator.objects.settings import is_reserved_setting, security_settings
+from es_operator.objects.settings import is_reserved_setting, security_settings, uniform_settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
 from es_operator.rules.validation_security import SECURITY_CHECKS, check_security_plugin
@@ -175,7 +176,11 @@ def check_quantities(observed: Observation) -> None:
                 enough = False
             if not enough:
                 problem = f"{node_set.name}: {where} is {str(amount)[:40]!r}"
-                raise Refused("AmountInvalid", f"{problem}. Use a quantity such as 512Mi, 10Gi or 500m.")
+                remedy = (
+                    did_you_mean(amount, QUANTITY_PATTERN, where.rpartition(".")[2])
+                    or "Use a quantity such as 10Gi, or 500m for CPU."
+                )
+                raise Refused("AmountInvalid", f"{problem}. {remedy}")
 
 
 def check_heap_size(observed: Observation) -> None:
@@ -192,14 +197,17 @@ def check_heap_size(observed: Observation) -> None:
 
 
 def check_reserved_settings(observed: Observation) -> None:
-    """Reject settings that the operator manages."""
+    """Reject settings that the operator manages, unless they repeat its value."""
     version = observed.version or OLDEST_ELASTICSEARCH
     secured = security_settings(version, secured=True) if observed.tls.config.secured else {}
-    for where, config in [("config", observed.hub.config), *((s.name, s.config) for s in observed.hub.node_sets)]:
-        taken = [name for name in flatten_settings(config) if is_reserved_setting(name) or name in secured]
-        if taken:
-            names = format_names([name[:80] for name in taken])
-            raise Refused("SettingReserved", f"{where}: the operator derives {names} from other fields. Remove it.")
+    same = {name: str(value).lower() for name, value in uniform_settings(observed, version).items()}
+    free = () if observed.layout.zones else ("node.attr.zone",)
+    sets = ((s.name, s.config, f"spec.nodeSets[{i}].config") for i, s in enumerate(observed.hub.node_sets))
+    for where, config, field in [("config", observed.hub.config, "spec.config"), *sets]:
+        given = (name for name, value in flatten_settings(config).items() if same.get(name) != str(value).lower())
+        if taken := [name for name in given if (is_reserved_setting(name) or name in secured) and name not in free]:
+            message = f"the operator derives {format_names([name[:80] for name in taken])} from other fields"
+            raise Refused("SettingReserved", f"{where}: {message}. Remove it.", field=field)
 
 
 def check_storage_size(observed: Observation) -> None:

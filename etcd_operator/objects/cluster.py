@@ -19,6 +19,7 @@ from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.api.versions import Version
 from etcd_operator.objects import flags, names, quota, restore_containers
 from etcd_operator.objects import tls as tls_objects
+from etcd_operator.objects.environment import with_metrics_listener
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.resources import restore_resources, spec_resources
 from etcd_operator.observation.cluster import Observation
@@ -213,7 +214,7 @@ class ClusterObjects:
 
     def _pod_template(self) -> dict[str, Any]:
         observed = self._observed
-        user = observed.spec.pod_template
+        user = with_metrics_listener(observed.spec.pod_template)
         derived = self._record.default_quota
         options = with_frequent_snapshots(self._version, quota.with_derived_quota(observed.spec, derived), self._record)
         domain = names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)

@@ -13,6 +13,7 @@ from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT
 from etcd_operator.api.v1 import EtcdOptions
 from etcd_operator.api.versions import Version
 
+METRICS_URL = f"http://0.0.0.0:{METRICS_PORT}"
 SECONDS_PER_HOUR = 3600.0
 _METRICS_LISTENER_SINCE = Version(3, 3, 0)
 _CORRUPTION_CHECKS = {
@@ -41,10 +42,10 @@ _LIVEZ_SINCE = {(3, 4): Version(3, 4, 29), (3, 5): Version(3, 5, 11)}
 
 RESERVED_VARIABLES = frozenset(
     {
-        "ETCD_NAME", "ETCD_DATA_DIR", "ETCD_LISTEN_PEER_URLS", "ETCD_LISTEN_CLIENT_URLS", "ETCD_LISTEN_METRICS_URLS",
+        "ETCD_NAME", "ETCD_DATA_DIR", "ETCD_LISTEN_PEER_URLS", "ETCD_LISTEN_CLIENT_URLS",
         "ETCD_INITIAL_ADVERTISE_PEER_URLS", "ETCD_ADVERTISE_CLIENT_URLS", "ETCD_INITIAL_CLUSTER",
         "ETCD_INITIAL_CLUSTER_STATE", "ETCD_INITIAL_CLUSTER_TOKEN", "ETCD_FORCE_NEW_CLUSTER", "ETCD_CONFIG_FILE",
-        "ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV", "POD_NAME",
+        "ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV",
     }
 )  # fmt: skip
 """Environment variables that users may not set. etcd exits if both a flag and its variable are given."""
@@ -78,7 +79,7 @@ def etcd_flags(version: Version, options: EtcdOptions, env: frozenset[str] = fro
     """Return the flags other than the member's identity, omitting those whose variable the user sets in `env`."""
     flags: dict[str, str] = {}
     if version >= _METRICS_LISTENER_SINCE:
-        flags["listen-metrics-urls"] = f"http://0.0.0.0:{METRICS_PORT}"
+        flags["listen-metrics-urls"] = METRICS_URL
     flags.update(_compaction_flags(version, options, env))
     flags.update(_corruption_check_flags(version, options, env))
     if options.quota_backend is not None:

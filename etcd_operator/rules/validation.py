@@ -9,7 +9,7 @@ from common.workload.names import check_name
 from common.workload.schedule import schedule_error
 from etcd_operator.api.versions import OLDEST_SUPPORTED, parse_version
 from etcd_operator.objects.cluster import pvc_size, pvc_spec
-from etcd_operator.objects.flags import RESERVED_VARIABLES, etcd_env
+from etcd_operator.objects.environment import variable_conflict
 from etcd_operator.observation.cluster import Observation
 
 
@@ -55,9 +55,8 @@ def validate_version(observed: Observation) -> None:
 
 def validate_environment(observed: Observation) -> None:
     """Reject variables that duplicate the operator's flags: etcd exits if a setting is given both ways."""
-    taken = [name for name in etcd_env(observed.spec.pod_template) if name in RESERVED_VARIABLES]
-    if taken:
-        raise Refused("ReservedVariable", f"Environment variable {taken[0]} is reserved by the operator; remove it")
+    if conflict := variable_conflict(observed.spec.pod_template):
+        raise Refused("ReservedVariable", conflict, field="spec.podTemplate")
 
 
 def validate_storage_size(observed: Observation) -> None:

@@ -7,6 +7,8 @@ import re
 from functools import lru_cache
 from urllib.parse import SplitResult
 
+from common.resources.corrections import did_you_mean
+from common.resources.fields import PROMETHEUS_DURATION_PATTERN
 from common.workload.version import Version
 from prom_operator.config.regexp.parser import RegexError, matches_empty
 
@@ -58,6 +60,18 @@ def duration_ms(text: str) -> int | None:
         return None
     total = sum(int(n) * unit for n, unit in zip(match.groups("0"), _UNIT_MS.values(), strict=True))
     return total if total <= MAX_DURATION_MS else None
+
+
+def not_a_duration(text: str, example: str = "30s") -> str:
+    """Return the message for an invalid duration."""
+    meant = did_you_mean(text, PROMETHEUS_DURATION_PATTERN)
+    return f"{text!r} is not a duration" + (f". {meant}" if meant else f" such as {example}")
+
+
+def not_a_size(text: str) -> str:
+    """Return the message for an invalid size."""
+    meant = did_you_mean(text, rf"^(?:{_SIZE.pattern})\Z")
+    return f"{text!r} is not a size" + (f". {meant}" if meant else " such as 10GB")
 
 
 def size_bytes(text: str) -> int | None:

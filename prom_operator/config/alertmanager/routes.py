@@ -16,7 +16,7 @@ from prom_operator.config.alertmanager.compat import supported, unsupported_fiel
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.templates import go_release, notification_template_error
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.syntax import duration_ms, regex_error
+from prom_operator.config.syntax import duration_ms, not_a_duration, regex_error
 
 Section = dict[str, Any]
 QualifyName = Callable[[str], str]
@@ -121,7 +121,7 @@ def _group_by(spec: tuple[str, ...], path: str, *, utf8_names: bool) -> list[str
 def _duration(text: str, path: str, *, may_be_zero: bool) -> str:
     length = duration_ms(text)
     if length is None or not (length or may_be_zero):
-        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration such as 5m")
+        raise ConfigError("InvalidDuration", f"{path}: {not_a_duration(text, '5m')}")
     return text
 
 

@@ -12,7 +12,7 @@ from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import compat, http_client, relabeling
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
 from prom_operator.config.prometheus.limits import body_size, limits
-from prom_operator.config.syntax import duration_ms
+from prom_operator.config.syntax import duration_ms, not_a_duration
 
 DROP_FINISHED_PODS = relabeling.drop(["__meta_kubernetes_pod_phase"], "(Failed|Succeeded)")
 SAVE_JOB_NAME = relabeling.copy("job", "__tmp_prometheus_job_name")
@@ -41,7 +41,7 @@ def intervals(interval: str | None, timeout: str | None, context: PrometheusCont
 def _milliseconds(text: str, path: str) -> int:
     length = duration_ms(text)
     if length is None:
-        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration such as 30s")
+        raise ConfigError("InvalidDuration", f"{path}: {not_a_duration(text)}")
     return length
 
 

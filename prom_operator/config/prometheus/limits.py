@@ -9,7 +9,7 @@ from common.kube.quantity import QuantityError, parse
 from prom_operator.api.monitors import Histograms, ScrapeSpec
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus.context import PrometheusContext
-from prom_operator.config.syntax import size_bytes
+from prom_operator.config.syntax import not_a_size, size_bytes
 
 NUMERIC_LIMITS = (
     "sample_limit", "target_limit", "label_limit", "label_name_length_limit", "label_value_length_limit",
@@ -104,7 +104,7 @@ def body_size(own: str | None, context: PrometheusContext) -> str | None:
     enforced = context.spec.enforced_body_size_limit
     own_bytes = size_bytes(own) if own else None
     if own and own_bytes is None:
-        raise ConfigError("InvalidLimit", f"bodySizeLimit: {own!r} is not a size such as 10MB")
+        raise ConfigError("InvalidLimit", f"bodySizeLimit: {not_a_size(own)}")
     if not enforced or own_bytes is None:
         return own or enforced or None
     enforced_bytes = size_bytes(enforced)

@@ -10,9 +10,10 @@ from prom_operator.api.scraping import ScrapeClass
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import http_client, job, kubernetes_sd, relabeling, sharding
 from prom_operator.config.prometheus.context import JobSource
+from prom_operator.config.syntax import parse_url
 
 RESOURCE = "probes"
-_PROBER = re.compile(r"[a-zA-Z0-9_](?:[-a-zA-Z0-9_.]{0,252}[a-zA-Z0-9_.])?(?::\d{1,5})?")
+_PROBER = re.compile(r"(?:\w(?:[-\w.]{0,252}[\w.])?|\[[0-9a-fA-F:.]+\])(?::\d{1,5})?", re.ASCII)
 _SET_INSTANCE = relabeling.copy("__param_target", "instance")
 
 
@@ -53,9 +54,11 @@ def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, Any]]:
 
 def _check_prober(prober: Prober | None) -> Prober:
     """Check that the prober URL is `host[:port]`. It becomes `__address__`, where a full URL breaks every scrape."""
-    if prober is None or not _PROBER.fullmatch(prober.url):
+    if prober is None or not _PROBER.fullmatch(prober.url) or parse_url(f"//{prober.url}") is None:
         value = prober.url if prober is not None else ""
-        raise ConfigError("InvalidProber", f"prober.url: {value!r} is not an address such as blackbox-exporter:9115")
+        raise ConfigError(
+            "InvalidProber", f"prober.url: {value!r} is not an address such as blackbox-exporter:9115 or [::1]:9115"
+        )
     return prober
 
 

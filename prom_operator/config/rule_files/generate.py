@@ -20,7 +20,7 @@ from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.relabeling import LABEL_NAME, UTF8_NAMES_SINCE
 from prom_operator.config.rule_files.expression import checked_expression, enabled_features
 from prom_operator.config.rule_files.template import template_error
-from prom_operator.config.syntax import duration_ms
+from prom_operator.config.syntax import duration_ms, not_a_duration
 from prom_operator.config.yaml_text import dump_yaml
 
 MAX_FILE_BYTES = 2 * CHUNK_BYTES - 64 * 1024  # the ConfigMap limit, less room for metadata
@@ -202,7 +202,7 @@ def _is_label_name(name: str, reader: _Reader) -> bool:
 
 def _duration(text: str, path: str) -> str:
     if duration_ms(text) is None:
-        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration such as 5m")
+        raise ConfigError("InvalidDuration", f"{path}: {not_a_duration(text, '5m')}")
     return text
 
 

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Mapping
 
 from common.control.plan import Refused
-from prom_operator.config.syntax import duration_ms, parse_url
+from prom_operator.config.syntax import duration_ms, not_a_duration, parse_url
 from prom_operator.server.observation.workload import Workload
 
 _PORT_NAME = re.compile(r"(?=.{1,15}\Z)(?=.*[a-z])[a-z0-9]+(?:-[a-z0-9]+)*")
@@ -45,4 +45,4 @@ def refuse_durations(durations: Mapping[str, str | None]) -> None:
     """Raise Refused for the first invalid duration. The keys are paths in the spec."""
     for path, text in durations.items():
         if text and duration_ms(text) is None:
-            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 30s")
+            raise Refused("InvalidSpec", f"spec.{path}: {not_a_duration(text)}")

@@ -9,7 +9,7 @@ from __future__ import annotations
 from common.control.plan import Delete, Plan, Refused, Step
 from common.kube.resource import STATEFUL_SET
 from common.workload.pod_template import as_mapping
-from prom_operator.config.syntax import duration_ms
+from prom_operator.config.syntax import duration_ms, not_a_duration
 from prom_operator.server.observation.calls import RetainShard
 from prom_operator.server.observation.workload import Shard, Workload
 
@@ -20,7 +20,7 @@ def retention_seconds(observed: Workload) -> float:
     milliseconds = duration_ms(str(period))
     if milliseconds is None:
         path = "spec.shardRetentionPolicy.retain.retentionPeriod"
-        raise Refused("InvalidSpec", f"{path}: {period!r} is not a duration such as 3d")
+        raise Refused("InvalidSpec", f"{path}: {not_a_duration(period, '3d')}")
     return milliseconds / 1000 if observed.retains_shards else 0
 
 

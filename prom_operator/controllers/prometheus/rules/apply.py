@@ -17,7 +17,7 @@ from common.workload.version import Version
 from prom_operator.api.v1 import Query
 from prom_operator.config.packing import compress
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE
-from prom_operator.config.syntax import duration_ms, size_bytes
+from prom_operator.config.syntax import duration_ms, not_a_size, size_bytes
 from prom_operator.config.version import parse
 from prom_operator.controllers.prometheus.objects import manifests
 from prom_operator.controllers.prometheus.objects.files import PrometheusFiles, build_files
@@ -166,7 +166,7 @@ def _check_sizes(observed: Observation) -> None:
         ("enforcedBodySizeLimit", spec.enforced_body_size_limit),
     ):
         if text and size_bytes(text) is None:
-            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a size such as 10GB")
+            raise Refused("InvalidSpec", f"spec.{path}: {not_a_size(text)}")
 
 
 def _check_sidecar(observed: Observation) -> None:

@@ -85,7 +85,7 @@ async def forecast(edit: Edit) -> Forecast:
         notes=tuple(notes),
         unknown=tuple(_unknown(edit, before, after)) if running.pods or running.pvcs else (),
         # The plan lacks these while an adoption or a recreation comes first.
-        findings=tuple(item.finding for item in after.skipped),
+        findings=(*after.findings, *(item.finding for item in after.skipped)),
         selected=frozenset((*_selected(after), *(item.ref for item in after.skipped))),
     )
 

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.plan import Plan, Refused
+from common.control.plan import Plan, Refused, SpecFinding
 from prom_operator.config.errors import Skipped
 from prom_operator.controllers.alertmanager.objects import files as alertmanager_files
 from prom_operator.controllers.alertmanager.objects import manifests as alertmanager
@@ -52,6 +52,7 @@ class Desired:
     stateful_sets: dict[str, Manifest]
     files_digest: str
     skipped: tuple[Skipped, ...]
+    findings: tuple[SpecFinding, ...]
 
 
 def build_desired(observed: Workload) -> Desired:
@@ -61,7 +62,7 @@ def build_desired(observed: Workload) -> Desired:
     builder = BUILDERS[observed.key.kind]
     files = builder.files(observed)
     stateful_sets = {m["metadata"]["name"]: m for m in builder.stateful_sets(observed, files)}
-    return Desired(observed, stateful_sets, files.digest, files.skipped)
+    return Desired(observed, stateful_sets, files.digest, files.skipped, getattr(files, "findings", ()))
 
 
 def keeps_adopted_pods(name: str, before: Desired | None, after: Desired) -> bool:

@@ -5,8 +5,22 @@ from __future__ import annotations
 import gzip
 from collections.abc import Iterable
 
+from common.control.plan import SpecFinding
+
 MAX_SECRET_BYTES = 1024 * 1024 - 64 * 1024  # the API server's 1 MiB limit, less room for metadata
+NEARLY_TOO_LARGE = "ConfigurationNearlyTooLarge"
+_WARNING_SHARE = 0.8
 CHUNK_BYTES = 512 * 1024  # rule files per ConfigMap; as in prometheus-operator, this leaves room for metadata
+
+
+def size_warning(size: int, advice: str) -> tuple[SpecFinding, ...]:
+    """Return a warning if a compressed file that cannot be split is near the limit."""
+    if size < MAX_SECRET_BYTES * _WARNING_SHARE:
+        return ()
+    message = (
+        f"The compressed configuration fills over {_WARNING_SHARE:.0%} of a Secret, and is not applied once it is full"
+    )
+    return (SpecFinding(NEARLY_TOO_LARGE, f"{message}. {advice}", error=False),)
 
 
 def compress(text: str) -> bytes:

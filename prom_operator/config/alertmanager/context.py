@@ -24,6 +24,8 @@ class AlertmanagerContext(Struct, frozen=True, kw_only=True, dict=True):
     """The value of `alertmanagerConfigMatcherStrategy.type`."""
     features: tuple[str, ...] = ()
     file_system_mode: str | None = None
+    variables: frozenset[str] = frozenset()
+    """The environment variables of the config reloader."""
     generated: bytes | Raw = b"{}"
     """The data of the generated Secret, as JSON."""
 

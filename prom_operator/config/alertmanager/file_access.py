@@ -5,9 +5,6 @@ A receiver sends the content of such a file to an address of its author's choice
 
 from __future__ import annotations
 
-import base64
-import gzip
-import zlib
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
@@ -15,6 +12,7 @@ import msgspec
 
 from prom_operator.config.alertmanager.validation import integrations
 from prom_operator.config.errors import ConfigError
+from prom_operator.config.published import published_text
 from prom_operator.config.yaml_text import load_yaml
 
 GENERATED_KEY = "alertmanager.yaml.gz"
@@ -40,7 +38,7 @@ def file_references(receivers: Iterable[Mapping[str, Any]]) -> Iterator[tuple[st
 def loaded_references(secret_data: bytes | msgspec.Raw) -> frozenset[FileReference]:
     """Return the references in the generated Secret, given its data as JSON. An unreadable Secret has none."""
     try:
-        text = gzip.decompress(base64.b64decode(msgspec.json.decode(secret_data)[GENERATED_KEY])).decode()
+        text = published_text(secret_data, GENERATED_KEY)
         return frozenset(reference for _, reference in file_references(load_yaml(text, GENERATED_KEY)["receivers"]))
-    except (ValueError, LookupError, TypeError, AttributeError, OSError, EOFError, zlib.error, ConfigError):
+    except (LookupError, TypeError, AttributeError, ConfigError):
         return frozenset()

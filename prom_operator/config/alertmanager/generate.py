@@ -11,19 +11,19 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from common.workload.version import Version
+from prom_operator.config.alertmanager import user_config
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import ConfigFragment
 from prom_operator.config.alertmanager.integrations import check_globals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_root_route, check_route
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.yaml_text import compose_yaml, dump_yaml, load_yaml
+from prom_operator.config.strict.decode import LOADER, Format
+from prom_operator.config.yaml_text import compose_yaml, dump_yaml
 
 Section = Mapping[str, Any]
 
 NULL_RECEIVER_CONFIG = 'route:\n  receiver: "null"\nreceivers:\n- name: "null"\n'
 """The default, as in prometheus-operator: alerts are stored and displayed, but no notifications are sent."""
-_NAME_FIELDS = frozenset({"name", "receiver", "mute_time_intervals", "active_time_intervals"})
 MAX_LINE_CHARS = 2**31 - 1  # never fold lines
 
 
@@ -46,6 +46,9 @@ class BaseConfig(NamedTuple):
     """The global section."""
     receivers: frozenset[str] = frozenset()
     intervals: frozenset[str] = frozenset()
+    error: ConfigError | None = None
+    unchecked: tuple[str, ...] = ()
+    """The fields that may belong to a version that is newer than any known one."""
 
     def check_names(self, fragment: ConfigFragment) -> None:
         """Raise ConfigError if a name in the fragment is taken, as when the base was copied from a generated file."""
@@ -56,35 +59,36 @@ class BaseConfig(NamedTuple):
 
 def validate_config(text: str, context: AlertmanagerContext, path: str) -> BaseConfig:
     """Validate a base configuration, or raise ConfigError."""
-    parsed = load_yaml(text, path)
-    if not isinstance(parsed, dict):
+    base = read_config(text, context, path)
+    if base.error is not None:
+        raise base.error
+    return base
+
+
+def read_config(text: str, context: AlertmanagerContext, path: str) -> BaseConfig:
+    """Return a base configuration with its first error. Raises ConfigError only if it is no YAML mapping."""
+    root = compose_yaml(text, path, LOADER)
+    if not isinstance(root, yaml.MappingNode):
         raise ConfigError("InvalidYAML", f"{path}: must be a YAML mapping")
+    format_ = Format("alertmanager", context.version, user_config.rules(context), context.variables)
+    parsed, faults, unchecked = format_.decode(root, "alertmanager.Config")
+    receivers = [item or {} for item in parsed.get("receivers", ())]
+    intervals = [i for name in ("mute_time_intervals", "time_intervals") for i in parsed.get(name, ()) if i is not None]
+    base = BaseConfig(parsed.get("global", {}), _names(receivers), _names(intervals), unchecked=unchecked)
     try:
-        base = _check(_with_literal_names(parsed, load_yaml(text, path, _Loader)), context.version)
+        for fault in faults.values():
+            raise fault
+        route = check_root_route(parsed.get("route"))
+        check_globals(base.settings, context.version)
+        check_receivers(receivers, base.settings, context.version)
+        check_route(route, base.receivers, check_intervals(intervals, "time_intervals"))
     except ConfigError as problem:
-        raise ConfigError(problem.code, f"{path}: {problem.message}") from None
-    except (AttributeError, TypeError):
-        raise ConfigError("InvalidYAML", f"{path}: a field has the wrong type; check the lists and mappings") from None
+        return base._replace(error=ConfigError(problem.code, f"{path}: {problem.message}"))
     return base
 
 
-def _with_literal_names(parsed: Any, literals: Any, *, is_name: bool = False) -> Any:
-    """Restore the original spelling of names, because Alertmanager accepts `off` and `1` as names."""
-    if isinstance(parsed, dict) and isinstance(literals, dict):
-        return {k: _with_literal_names(v, literals.get(k), is_name=k in _NAME_FIELDS) for k, v in parsed.items()}
-    if isinstance(parsed, list) and isinstance(literals, list):
-        return [_with_literal_names(item, word, is_name=is_name) for item, word in zip(parsed, literals, strict=True)]
-    return literals if is_name and isinstance(parsed, bool | int | float) else parsed
-
-
-def _check(parsed: Section, version: Version) -> BaseConfig:
-    root, settings = check_root_route(parsed.get("route")), parsed.get("global") or {}
-    check_globals(settings, version)
-    receivers = check_receivers(parsed.get("receivers") or (), settings, version)
-    intervals = [*(parsed.get("mute_time_intervals") or ()), *(parsed.get("time_intervals") or ())]
-    base = BaseConfig(settings, receivers, check_intervals(intervals, "time_intervals"))
-    check_route(root, receivers, base.intervals)
-    return base
+def _names(entries: Iterable[Section]) -> frozenset[str]:
+    return frozenset(entry.get("name", "") for entry in entries)
 
 
 def merge_config(text: str, fragments: Iterable[ConfigFragment]) -> str:

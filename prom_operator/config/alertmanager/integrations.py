@@ -10,17 +10,18 @@ from typing import Any, NamedTuple
 
 from common.workload.version import Version
 from prom_operator.config.alertmanager.compat import URL_TEMPLATES_SINCE, requirement
-from prom_operator.config.alertmanager.connections import (
+from prom_operator.config.alertmanager.templates import plain_template_error
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.references import NOT_READ
+from prom_operator.config.strict.connections import (
     check_http,
+    check_sigv4,
     check_tls,
     check_url,
     has_authorization,
     is_url,
     split_host_port,
 )
-from prom_operator.config.alertmanager.templates import plain_template_error
-from prom_operator.config.errors import ConfigError
-from prom_operator.config.references import NOT_READ
 
 Section = Mapping[str, Any]
 
@@ -42,11 +43,13 @@ REQUIREMENTS: Mapping[str, tuple[Requirement, ...]] = {
         Requirement(("smarthost",), "smtp_smarthost"),
         Requirement(("from",), "smtp_from"),
     ),
+    "incidentio_configs": (Requirement(("url",)),),
     "jira_configs": (
         Requirement(("project",)),
         Requirement(("issue_type",)),
         Requirement(("api_url",), "jira_api_url"),
     ),
+    "mattermost_configs": (Requirement(("webhook_url",), "mattermost_webhook_url"),),
     "msteams_configs": _WEBHOOK_URL,
     "msteamsv2_configs": _WEBHOOK_URL,
     "opsgenie_configs": (Requirement(("api_key",), "opsgenie_api_key"),),
@@ -81,6 +84,7 @@ _RESERVED = frozenset({
     "entity_state",
 })  # fmt: skip
 _RESPONDERS = {"team": (0, 0), "teams": (0, 24), "user": (0, 0), "escalation": (0, 0), "schedule": (0, 0)}
+_OPTIONAL_SECRET_SINCE = (0, 27)
 _RESPONDER_TEMPLATES_SINCE = (0, 25)
 _SLACK_INHERITED_UPDATES_SINCE = (0, 35)
 _PARSE_MODES = frozenset({"", "Markdown", "MarkdownV2", "HTML"})
@@ -88,6 +92,8 @@ _PARSE_MODES = frozenset({"", "Markdown", "MarkdownV2", "HTML"})
 
 def check_integration(kind: str, spec: Section, settings: Section, version: Version, path: str) -> None:
     """Raise ConfigError if Alertmanager would reject the integration."""
+    if getattr(spec, "unchecked", False):
+        return
     for need in REQUIREMENTS.get(kind, ()):
         shared = (need.global_field, need.alternative)
         if not any(_is_set(spec, name) for name in need.fields) and not any(_is_set(settings, name) for name in shared):
@@ -95,7 +101,7 @@ def check_integration(kind: str, spec: Section, settings: Section, version: Vers
             raise ConfigError("InvalidReceiver", f"{path}: {' or '.join(need.fields)} is required{also}")
     _check_settings(spec, version, path)
     for name, value in spec.items():
-        if isinstance(value, str) and (kind, name) == ("webhook_configs", "url"):
+        if value and (kind, name) == ("webhook_configs", "url"):
             _check_webhook_url(value, version, f"{path}.url")
         elif isinstance(value, str) and _is_url(kind, name):
             check_url(value, f"{path}.{name}")
@@ -109,6 +115,9 @@ def check_globals(spec: Section, version: Version) -> None:
     for name, value in spec.items():
         if isinstance(value, str) and name.endswith("_url"):
             check_url(value, f"global.{name}")
+    url = spec.get("slack_api_url") or spec.get("slack_api_url_file")
+    if _is_set(spec, "slack_app_token") and url and url not in (spec.get("slack_app_url", SLACK_BOT_URL), NOT_READ):
+        raise ConfigError("InvalidReceiver", "global: set only one of slack_app_token and slack_api_url")
     if problem := _smarthost_error(spec, "smtp_smarthost"):
         raise ConfigError("InvalidReceiver", f"global{problem}")
 
@@ -118,7 +127,9 @@ def _check_settings(spec: Section, version: Version, path: str) -> None:
         if value and spec.get(f"{name}_file"):
             raise ConfigError("InvalidReceiver", f"{path}: set only one of {name} and {name}_file")
         if value and name == "http_config":
-            check_http(value, version, f"{path}.{name}")
+            check_http(value, f"{path}.{name}", needs_secret=version < _OPTIONAL_SECRET_SINCE)
+        if value and name == "sigv4":
+            check_sigv4(value, f"{path}.{name}")
         if value and name in ("tls_config", "smtp_tls_config"):
             check_tls(value, f"{path}.{name}")
 
@@ -158,12 +169,20 @@ def _integration_error(kind: str, spec: Section, settings: Section, version: Ver
             return ": set only one of html and monospace"
         case "webhook_configs" if (spec.get("max_alerts") or 0) < 0:
             return ".max_alerts: must not be negative"
+        case "jira_configs" if spec.get("api_type", "auto") not in ("auto", "cloud", "datacenter"):
+            return ".api_type: must be auto, cloud or datacenter"
+        case "incidentio_configs" if _is_set(spec, "alert_source_token") and has_authorization(spec.get("http_config")):
+            return ": set only one of alert_source_token and http_config.authorization"
+        case "mattermost_configs":
+            return next(filter(None, (_fields_error(part or {}) for part in (spec, *spec.get("attachments", ())))), "")
         case "sns_configs":
             return _sns_error(spec)
         case "email_configs":
             return _email_error(spec)
         case "opsgenie_configs":
-            return next(filter(None, (_responder_error(item, version) for item in spec.get("responders") or ())), "")
+            return next(
+                filter(None, (_responder_error(item or {}, version) for item in spec.get("responders") or ())), ""
+            )
         case "slack_configs":
             return (
                 _slack_error(spec) or _slack_token_error(spec, settings) or _slack_update_error(spec, settings, version)
@@ -172,11 +191,6 @@ def _integration_error(kind: str, spec: Section, settings: Section, version: Ver
 
 
 def _sns_error(spec: Section) -> str:
-    sigv4 = spec.get("sigv4") or {}
-    if bool(sigv4.get("access_key")) != bool(sigv4.get("secret_key")):
-        return ".sigv4: access_key and secret_key must be set together"
-    if sigv4.get("external_id") and not sigv4.get("role_arn"):
-        return ".sigv4.external_id: requires role_arn"
     if sum(1 for name in ("target_arn", "topic_arn", "phone_number") if spec.get(name)) % 2 == 0:
         return ": set exactly one of target_arn, topic_arn and phone_number"
     return ""
@@ -209,6 +223,8 @@ def _slack_update_error(spec: Section, settings: Section, version: Version) -> s
 
 
 def _slack_token_error(spec: Section, settings: Section) -> str:
+    if _is_set(spec, "api_url") and _is_set(spec, "app_token"):
+        return ": set only one of api_url and app_token"
     if _is_set(spec, "api_url") or _is_set(spec, "app_token") or _is_set(settings, "slack_api_url"):
         return ""
     if has_authorization(spec.get("http_config", settings.get("http_config"))):
@@ -218,14 +234,18 @@ def _slack_token_error(spec: Section, settings: Section) -> str:
 
 def _slack_error(spec: Section) -> str:
     """Check that required fields are not empty; the CRD schema only checks that they are present."""
-    for action in spec.get("actions") or ():
+    for action in (action for action in spec.get("actions") or () if action is not None):
         if not action.get("type") or not action.get("text"):
             return ".actions: each action requires a type and a text"
         if not action.get("url") and not action.get("name"):
             return ".actions: each action requires a url or a name"
         if action.get("confirm") and not action["confirm"].get("text"):
             return ".actions.confirm: text is required"
-    if not all(field.get("title") and field.get("value") for field in spec.get("fields") or ()):
+    return _fields_error(spec)
+
+
+def _fields_error(spec: Section) -> str:
+    if not all(field.get("title") and field.get("value") for field in spec.get("fields") or () if field is not None):
         return ".fields: each field requires a title and a value"
     return ""
 

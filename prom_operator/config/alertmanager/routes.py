@@ -43,14 +43,14 @@ def route(spec: Route, qualify: QualifyName, path: str, context: AlertmanagerCon
     if spec.receiver:
         config["receiver"] = qualify(spec.receiver)
     if spec.group_by:
-        config["group_by"] = _group_by(spec.group_by, f"{path}.groupBy", utf8_names=utf8_names)
+        config["group_by"] = group_by(spec.group_by, f"{path}.groupBy", utf8_names=utf8_names)
     for name, text, location in (
         ("group_wait", spec.group_wait, "groupWait"),
         ("group_interval", spec.group_interval, "groupInterval"),
         ("repeat_interval", spec.repeat_interval, "repeatInterval"),
     ):
         if text:
-            config[name] = _duration(text, f"{path}.{location}", may_be_zero=name == "group_wait")
+            config[name] = duration(text, f"{path}.{location}", may_be_zero=name == "group_wait")
     if spec.matchers:
         config["matchers"] = matchers(spec.matchers, f"{path}.matchers", context)
     if spec.continue_:
@@ -108,7 +108,8 @@ def _labels(spec: Iterable[KeyValue], context: AlertmanagerContext, path: str) -
     return {item.key: item.value for item in spec}
 
 
-def _group_by(spec: tuple[str, ...], path: str, *, utf8_names: bool) -> list[str]:
+def group_by(spec: tuple[str, ...], path: str, *, utf8_names: bool) -> list[str]:
+    """Return the labels to group by, or raise ConfigError."""
     if len(set(spec)) != len(spec):
         raise ConfigError("InvalidRoute", f"{path}: duplicate label name")
     if ALL_LABELS in spec:
@@ -118,9 +119,12 @@ def _group_by(spec: tuple[str, ...], path: str, *, utf8_names: bool) -> list[str
     return [label_name(name, path, utf8_names=utf8_names) for name in spec]
 
 
-def _duration(text: str, path: str, *, may_be_zero: bool) -> str:
+def duration(text: str, path: str, *, may_be_zero: bool) -> str:
+    """Return a valid duration, or raise ConfigError."""
     length = duration_ms(text)
-    if length is None or not (length or may_be_zero):
+    if length == 0 and not may_be_zero:
+        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration above zero, such as 5m")
+    if length is None:
         raise ConfigError("InvalidDuration", f"{path}: {not_a_duration(text, '5m')}")
     return text
 

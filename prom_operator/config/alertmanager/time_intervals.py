@@ -6,6 +6,7 @@ Source: Alertmanager, timeinterval/timeinterval.go.
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from typing import Any
 
 from common.workload.version import Version
@@ -40,6 +41,40 @@ def _period(spec: TimePeriod, version: Version, path: str) -> Section:
         "years": [_numeric_range(item, _year, f"{path}.years[{i}]") for i, item in enumerate(spec.years)],
     }
     return {name: ranges for name, ranges in config.items() if ranges}
+
+
+def check_period(version: Version, spec: Mapping[str, Any], path: str) -> None:
+    """Raise ConfigError for an invalid period in Alertmanager's own format. It has no numbers for weekdays."""
+    for i, item in enumerate(spec.get("times", ())):
+        if item is not None:
+            _times(
+                TimeRange(start_time=item.get("start_time", ""), end_time=item.get("end_time", "")),
+                f"{path}.times[{i}]",
+            )
+    for name, read in (
+        ("weekdays", _weekday_name),
+        ("months", _any_month),
+        ("years", _integer),
+        ("days_of_month", _integer),
+    ):
+        for i, text in enumerate(spec.get(name, ())):
+            if text is not None:
+                wraps = name == "days_of_month" or (name == "weekdays" and version >= WRAPPING_WEEKDAYS_SINCE)
+                first, last = _bounds(text, read, f"{path}.{name}[{i}]", wraps=wraps)
+                if name == "days_of_month":
+                    _days(DayOfMonthRange(start=first, end=last), f"{path}.{name}[{i}]")
+
+
+def _weekday_name(word: str) -> int | None:
+    return _WEEKDAYS.index(word) if word in _WEEKDAYS else None
+
+
+def _any_month(word: str) -> int | None:
+    return _month(word) or _integer(word)
+
+
+def _integer(word: str) -> int | None:
+    return int(word) if re.fullmatch(r"[-+]?[0-9]{1,18}", word) else None
 
 
 def _times(spec: TimeRange, path: str) -> Section:
@@ -83,7 +118,7 @@ def _bounds(text: str, read: Any, path: str, *, wraps: bool = False) -> tuple[in
 def _weekday(word: str) -> int | None:
     if word in ("0", "1", "2", "3", "4", "5", "6"):
         return int(word)
-    return _WEEKDAYS.index(word) if word in _WEEKDAYS else None
+    return _weekday_name(word)
 
 
 def _month(word: str) -> int | None:

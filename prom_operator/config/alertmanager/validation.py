@@ -54,7 +54,7 @@ def check_root_route(route: Section | None) -> Section:
     if not route or not route.get("receiver"):
         raise ConfigError("InvalidRoute", "route: the root route requires a default receiver")
     for name in ("match", "match_re", "matchers", "mute_time_intervals", "active_time_intervals", "continue"):
-        if route.get(name):
+        if route.get(name) and route[name] != [None]:
             raise ConfigError("InvalidRoute", f"route.{name}: not allowed on the root route")
     return route
 

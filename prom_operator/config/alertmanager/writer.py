@@ -18,6 +18,7 @@ from prom_operator.config.alertmanager.compat import set_fields, supported
 from prom_operator.config.certificates import check_certificates
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import Resolver, is_reference
+from prom_operator.config.strict.connections import check_url
 from prom_operator.config.syntax import duration_ms
 
 Section = dict[str, Any]
@@ -122,6 +123,8 @@ class SectionWriter:
         return {"basic_auth": {k: v for k, v in config.items() if v or k == "username"}} if any(config.values()) else {}
 
     def _oauth2(self, spec: OAuth2, path: str) -> Section:
+        if spec.token_url:
+            check_url(spec.token_url, f"{path}.token_url")
         spec = supported(spec, self._version)
         config: Section = {
             "client_id": self._values.either(spec.client_id, f"{path}.clientId"),

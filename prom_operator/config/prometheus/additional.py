@@ -3,17 +3,24 @@
 from __future__ import annotations
 
 import re
+import textwrap
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any
 
 import yaml
 
+from common.control.plan import SpecFinding
 from common.workload.yaml_loader import Loader
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.prometheus import sharding
+from prom_operator.config.prometheus import raw_jobs, sharding
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.references import NOT_READ
-from prom_operator.config.yaml_text import PlainScalar, load_yaml
+from prom_operator.config.strict.decode import LOADER, NOT_CHECKED, Format, Section
+from prom_operator.config.yaml_text import PlainScalar, compose_yaml, dump_items, load_yaml, scalar
 
+_JOB = "prometheus.ScrapeConfig"
 _STR_TAG = "tag:yaml.org,2002:str"
 _NUMBER_OR_BOOL = re.compile(r"[\w.+:-]+", re.ASCII)
 _GO_NON_STRING = re.compile(r"[yYnN]|[-+]?\.?[0-9][\w.+:-]*", re.ASCII)
@@ -48,24 +55,88 @@ def load_entries(text: str, path: str) -> list[dict[str, Any]]:
     return parsed
 
 
+@dataclass
+class Review:
+    """Collects what is wrong with the entries, which does not stop the rest of the configuration."""
+
+    context: PrometheusContext
+    """With the version that the image has."""
+    published: Callable[[], str] = str
+    """Returns the configuration that the pods have now."""
+    findings: dict[SpecFinding, None] = field(default_factory=dict)
+
+    def error(self, entry: Section, type_: str, path: str, place: str) -> ConfigError | None:
+        """Return why Prometheus would reject an entry, which is at `place` in the Secret of the field `path`."""
+        error, unchecked = _verdict(dump_items([entry]), type_, self.context)
+        if unchecked:
+            message = f"{place}: {', '.join(unchecked[:5])} was not checked, because the version is too new"
+            self.report(NOT_CHECKED, path, message, error=False)
+        return error and ConfigError(error.code, f"{place}: {error.message}")
+
+    def report(self, reason: str, path: str, message: str, *, error: bool = True) -> None:
+        """Record a finding about the field `path`."""
+        self.findings[SpecFinding(reason, f"spec.{path}: {message}", f"spec.{path}", error)] = None
+
+
+@lru_cache(maxsize=4096)
+def _verdict(text: str, type_: str, context: PrometheusContext) -> tuple[ConfigError | None, Sequence[str]]:
+    """Check the text that is published, in which merge keys and duplicates are already resolved."""
+    format_ = Format("prometheus", context.version, raw_jobs.rules(context), context.variables | {"POD_NAME"})
+    root = compose_yaml(text, "", LOADER)
+    assert root is not None  # noqa: S101 - the text has one entry
+    decoded = format_.decode(root.value[0], type_)
+    return next(iter(decoded.faults.values()), None), decoded.unchecked
+
+
+def alerting_entries(text: str, path: str, type_: str, review: Review) -> list[dict[str, Any]]:
+    """Return Alertmanagers or alert relabelings, or raise ConfigError: without one, alerts would go astray.
+
+    One that is already published is only reported.
+    """
+    entries = load_entries(text, path)
+    for i, entry in enumerate(entries):
+        if (error := review.error(entry, type_, path, f"entry {i}")) is not None:
+            if textwrap.indent(dump_items([entry]), "  ") not in review.published():
+                raise ConfigError(error.code, f"{path}: {error.message}")
+            review.report(error.code, path, error.message)
+    return entries
+
+
 def additional_scrape_configs(
-    text: str, taken: frozenset[str], context: PrometheusContext, path: str
+    text: str, taken: frozenset[str], context: PrometheusContext, path: str, review: Review
 ) -> list[dict[str, Any]]:
-    """Return the additional scrape jobs, with sharding rules if there are several shards."""
-    jobs = load_entries(text, path)
-    names = [job.get("job_name") for job in jobs]
-    for i, name in enumerate(names):
+    """Return the additional scrape jobs, with sharding rules if there are several shards.
+
+    An invalid job is replaced with its published version if that is valid, and is skipped otherwise.
+    """
+    jobs, names, result = load_entries(text, path), set(taken), []
+    for i, job in enumerate(jobs):
+        name = job.get("job_name")
         if not isinstance(name, str) or not name:
             raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has no job_name")
-        if name in taken or name in names[:i]:
+        if name in names:
             raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has a duplicate job_name")
-    return jobs if context.shards == 1 else [_sharded(job, context, path) for job in jobs]
+        names.add(name)
+        if (error := review.error(job, _JOB, path, f"job {name[:100]!r}")) is None:
+            result.append(job if context.shards == 1 else _sharded(job, context))
+            continue
+        previous = [old for old in _published_job(name, review.published()) if not review.error(old, _JOB, path, "")]
+        outcome = "Its previous version stays in effect" if previous else "The job is skipped"
+        review.report(error.code, path, f"{error.message}{'' if error.message.endswith('?') else '.'} {outcome}")
+        result += previous
+    return result
 
 
-def _sharded(job: dict[str, Any], context: PrometheusContext, path: str) -> dict[str, Any]:
+def _published_job(name: str, config: str) -> list[dict[str, Any]]:
+    """Parse only the one entry, because the whole file can have megabytes."""
+    line = re.compile(rf"^(?:- |  )job_name: {re.escape(scalar(name))}$", re.MULTILINE)
+    entries = (entry for entry in re.findall(r"^- .*\n(?:  .*\n)*", config, re.MULTILINE) if line.search(entry))
+    try:
+        return load_entries(next(entries, ""), "")
+    except ConfigError:
+        return []
+
+
+def _sharded(job: dict[str, Any], context: PrometheusContext) -> dict[str, Any]:
     steps = job.get("relabel_configs") or []
-    if not isinstance(steps, list) or not all(isinstance(step, dict) for step in steps):
-        raise ConfigError(
-            "InvalidScrapeConfig", f"{path}: relabel_configs of {job['job_name']!r} must be a list of mappings"
-        )
     return {**job, "relabel_configs": [*steps, *sharding.optional_steps(steps, context)]}

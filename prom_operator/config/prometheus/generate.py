@@ -10,6 +10,7 @@ from prom_operator.api.shared import SecretKey
 from prom_operator.api.v1 import PrometheusSpec, ScrapingSpec
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import additional, compat, remote, sharding
+from prom_operator.config.prometheus.additional import Review
 from prom_operator.config.prometheus.alerting import REPLICA_LABEL, alerting
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.fragment import ScrapeFragment
@@ -38,10 +39,11 @@ def server_config(
     rule_files: Sequence[str],
     values: Resolver,
     retention: dict[str, Any] | None = None,
+    review: Review | None = None,
 ) -> str:
     """Return the configuration of a server. Raises ConfigError if the Prometheus resource itself is invalid."""
     check_scrape_classes(context, values)
-    before = _header(name, context)
+    before, review = _header(name, context), review or Review(context)
     server_globals = {
         "evaluation_interval": spec.evaluation_interval or "30s",
         "rule_query_offset": spec.rule_query_offset or None,
@@ -56,19 +58,33 @@ def server_config(
             spec.alerting,
             context,
             values,
-            _additional_entries(spec.additional_alert_relabel_configs, "additionalAlertRelabelConfigs", values),
-            _additional_entries(spec.additional_alert_manager_configs, "additionalAlertManagerConfigs", values),
+            _additional_entries(
+                spec.additional_alert_relabel_configs, "additionalAlertRelabelConfigs", "relabel.Config", values, review
+            ),
+            _additional_entries(
+                spec.additional_alert_manager_configs,
+                "additionalAlertManagerConfigs",
+                "prometheus.AlertmanagerConfig",
+                values,
+                review,
+            ),
         ),
         "remote_write": _remote_write(context, values),
     }
     if spec.remote_read:
         remote.check_names(spec.remote_read, "remoteRead")
         after["remote_read"] = [remote.read_config(item, i, context, values) for i, item in enumerate(spec.remote_read)]
-    jobs = "".join(f.text for f in fragments) + _additional_jobs(context, fragments, values)
+    jobs = "".join(f.text for f in fragments) + _additional_jobs(context, fragments, values, review)
     return _render(before, jobs, after | _telemetry(context, values), context)
 
 
-def agent_config(name: str, context: PrometheusContext, fragments: Sequence[ScrapeFragment], values: Resolver) -> str:
+def agent_config(
+    name: str,
+    context: PrometheusContext,
+    fragments: Sequence[ScrapeFragment],
+    values: Resolver,
+    review: Review | None = None,
+) -> str:
     """Return the configuration of an agent, which has no rules, alerting or remote read.
 
     Jobs are in prometheus-operator's order: PodMonitors, additional scrape configs, then the other monitors.
@@ -81,7 +97,11 @@ def agent_config(name: str, context: PrometheusContext, fragments: Sequence[Scra
     }
     from_pods = [f for f in fragments if f.from_pods]
     rest = "".join(f.text for f in fragments if not f.from_pods)
-    jobs = "".join(f.text for f in from_pods) + _additional_jobs(context, fragments, values) + rest
+    jobs = (
+        "".join(f.text for f in from_pods)
+        + _additional_jobs(context, fragments, values, review or Review(context))
+        + rest
+    )
     return _render(_header(name, context), jobs, after, context)
 
 
@@ -166,13 +186,15 @@ def _external_labels(name: str, context: PrometheusContext) -> dict[str, str]:
     return dict(sorted((labels | zone).items()))
 
 
-def _additional_jobs(context: PrometheusContext, fragments: Sequence[ScrapeFragment], values: Resolver) -> str:
+def _additional_jobs(
+    context: PrometheusContext, fragments: Sequence[ScrapeFragment], values: Resolver, review: Review
+) -> str:
     path = "additionalScrapeConfigs"
     text = _secret(context.spec.additional_scrape_configs, path, values)
     if text is None:
         return ""
     taken = frozenset(job for f in fragments for job in f.jobs)
-    return dump_items(additional.additional_scrape_configs(text, taken, context, path))
+    return dump_items(additional.additional_scrape_configs(text, taken, context, path, review))
 
 
 def _secret(key: SecretKey | None, path: str, values: Resolver) -> str | None:
@@ -182,9 +204,11 @@ def _secret(key: SecretKey | None, path: str, values: Resolver) -> str | None:
     return values.secret(key, path)
 
 
-def _additional_entries(key: SecretKey | None, path: str, values: Resolver) -> list[dict[str, Any]] | None:
+def _additional_entries(
+    key: SecretKey | None, path: str, type_: str, values: Resolver, review: Review
+) -> list[dict[str, Any]] | None:
     text = _secret(key, path, values)
-    return None if text is None else additional.load_entries(text, path)
+    return None if text is None else additional.alerting_entries(text, path, type_, review)
 
 
 def _remote_write(context: PrometheusContext, values: Resolver) -> list[dict[str, Any]] | None:

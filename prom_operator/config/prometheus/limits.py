@@ -99,6 +99,11 @@ def protocols(spec: tuple[str, ...], context: PrometheusContext) -> list[str]:
     return [name for name in spec if context.version >= _PROTOCOLS[name]]
 
 
+def supported_protocols(context: PrometheusContext) -> list[str]:
+    """Return all protocols that this version supports."""
+    return protocols(tuple(_PROTOCOLS), context)
+
+
 def body_size(own: str | None, context: PrometheusContext) -> str | None:
     """Return the body size limit of a job. It defaults to the enforced limit, not to the global one."""
     enforced = context.spec.enforced_body_size_limit

@@ -92,7 +92,8 @@ def steps(spec: Iterable[RelabelConfig], version: Version, path: str, *, legacy_
 
 def _step(spec: RelabelConfig, version: Version, path: str, legacy_names: bool) -> Step:
     action = spec.action.lower()
-    _check(spec, action or "replace", version, path, legacy_names)
+    if (problem := step_error(spec, version, legacy_names=legacy_names)) is not None:
+        raise ConfigError("InvalidRelabeling", f"{path}: {problem}")
     step: Step = {}
     if spec.source_labels:
         step["source_labels"] = list(spec.source_labels)
@@ -111,7 +112,9 @@ def _step(spec: RelabelConfig, version: Version, path: str, legacy_names: bool) 
     return step
 
 
-def _check(spec: RelabelConfig, action: str, version: Version, path: str, legacy_names: bool) -> None:
+def step_error(spec: RelabelConfig, version: Version, *, legacy_names: bool) -> str | None:
+    """Return why Prometheus would reject a relabeling, or None."""
+    action = spec.action.lower() or "replace"
     problem = (
         _action_error(spec, action, version)
         or _label_name_error(spec, action, version, legacy_names)
@@ -119,8 +122,7 @@ def _check(spec: RelabelConfig, action: str, version: Version, path: str, legacy
     )
     if problem is None and spec.regex:
         problem = regex_error(spec.regex, prometheus_go(version))
-    if problem is not None:
-        raise ConfigError("InvalidRelabeling", f"{path}: {problem}")
+    return problem
 
 
 def _action_error(spec: RelabelConfig, action: str, version: Version) -> str | None:

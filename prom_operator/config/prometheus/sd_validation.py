@@ -16,15 +16,15 @@ from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus.http_client import check_url
 from prom_operator.config.prometheus.kubernetes_sd import LABEL_KEY, LABEL_VALUE
 
-_FILE = re.compile(r"[^*]*(\*[^/]*)?\.(json|yml|yaml|JSON|YML|YAML)")
+FILE_PATTERN = re.compile(r"[^*]*(\*[^/]*)?\.(json|yml|yaml|JSON|YML|YAML)")
 _HOST_AND_PORT = re.compile(r"[A-Za-z][-A-Za-z0-9.]*(?::[0-9]+)?")
 _TERM = (
     rf"\s*(?:!\s*{LABEL_KEY}|{LABEL_KEY}\s*(?:(?:==|!=|=)\s*{LABEL_VALUE}|[<>]\s*\d+"
     rf"|\s(?:in|notin)\s*\(\s*{LABEL_VALUE}\s*(?:,\s*{LABEL_VALUE}\s*)*\))?)\s*"
 )
-_LABELS = re.compile(rf"(?:{_TERM}(?:,{_TERM})*)?")
-_FIELDS = re.compile(r"(?:[^=!,\\]+(?:==|!=|=)(?:[^=,\\]|\\[\\,=])*(?:,|$))*")
-_ROLES = {
+LABEL_SELECTOR = re.compile(rf"(?:{_TERM}(?:,{_TERM})*)?")
+FIELD_SELECTOR = re.compile(r"(?:[^=!,\\]+(?:==|!=|=)(?:[^=,\\]|\\[\\,=])*(?:,|$))*")
+ROLES = {
     "kubernetes": ("pod", "service", "endpoints", "endpointslice", "node", "ingress"),
     "hetzner": ("hcloud", "robot"),
     "dockerswarm": ("services", "tasks", "nodes"),
@@ -44,8 +44,8 @@ def _invalid(path: str, what: str) -> ConfigError:
 
 def _check_role(spec: Any, path: str, of: str) -> str:
     role = str(spec.role).lower()
-    if role not in _ROLES[of]:
-        raise _invalid(f"{path}.role", f"{spec.role!r} must be one of {', '.join(_ROLES[of])}")
+    if role not in ROLES[of]:
+        raise _invalid(f"{path}.role", f"{spec.role!r} must be one of {', '.join(ROLES[of])}")
     return role
 
 
@@ -67,7 +67,7 @@ def _check_http_url(text: str, path: str) -> None:
 
 def file_sd_configs(spec: sd.FileSdConfig, path: str, version: Version) -> None:
     """Check the extensions and wildcards of the file patterns."""
-    if not spec.files or not all(_FILE.fullmatch(name) for name in spec.files):
+    if not spec.files or not all(FILE_PATTERN.fullmatch(name) for name in spec.files):
         raise _invalid(f"{path}.files", "paths must end in .json, .yml or .yaml, with * only in the file name")
 
 
@@ -94,7 +94,7 @@ def kubernetes_sd_configs(spec: sd.KubernetesSdConfig, path: str, version: Versi
     if len(set(requested)) != len(requested) or not allowed.issuperset(requested):
         raise _invalid(f"{path}.selectors", f"roles must be unique and one of {', '.join(sorted(allowed))}")
     for selector in spec.selectors:
-        if not _LABELS.fullmatch(selector.label or "") or not _FIELDS.fullmatch(selector.field or ""):
+        if not LABEL_SELECTOR.fullmatch(selector.label or "") or not FIELD_SELECTOR.fullmatch(selector.field or ""):
             raise _invalid(f"{path}.selectors", "expected a label such as a=b or a field such as spec.nodeName=x")
 
 

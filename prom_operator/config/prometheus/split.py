@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.plan import Refused
+from common.control.plan import Refused, SpecFinding
 from common.workload.version import Version
-from prom_operator.config.packing import MAX_SECRET_BYTES, compress
+from prom_operator.config.packing import MAX_SECRET_BYTES, compress, size_warning
 from prom_operator.config.prometheus.fragment import ScrapeFragment
 from prom_operator.config.yaml_text import dump_yaml
 
@@ -20,6 +20,10 @@ JOB_FILES_SINCE = (2, 43)
 """First version that supports `scrape_config_files`."""
 JOB_FILE_COUNTS = (2, 4, 8, 16)
 """Allowed numbers of job files. They double because every change of the number restarts the pods."""
+
+_UPGRADE = "Upgrade to Prometheus 2.43 or later, which can split it"
+_SHRINK_MAIN = "Move additionalScrapeConfigs to ScrapeConfigs"
+_SHRINK_JOBS = "Move some monitors to another Prometheus"
 
 RenderConfig = Callable[[Sequence[ScrapeFragment]], str]
 """Renders the main file with the given jobs."""
@@ -47,8 +51,17 @@ def split_config(
     if len(full) <= MAX_SECRET_BYTES:
         return (full,)
     if not divisible:
-        raise _too_large("The configuration", len(full), "Upgrade to Prometheus 2.43 or later, which can split it")
+        raise _too_large("The configuration", len(full), _UPGRADE)
     return _split(render, fragments, 0)
+
+
+def size_warnings(files: Sequence[bytes], version: Version) -> tuple[SpecFinding, ...]:
+    """Return a warning if one of the files of `split_config` is near the limit, and further splitting cannot help."""
+    main, *jobs = map(len, files)
+    if version < JOB_FILES_SINCE:
+        return size_warning(main, _UPGRADE)
+    at_most = len(jobs) == JOB_FILE_COUNTS[-1]
+    return size_warning(main if jobs else 0, _SHRINK_MAIN) or size_warning(max(jobs) if at_most else 0, _SHRINK_JOBS)
 
 
 def _split(render: RenderConfig, fragments: Sequence[ScrapeFragment], min_count: int) -> tuple[bytes, ...]:
@@ -57,12 +70,12 @@ def _split(render: RenderConfig, fragments: Sequence[ScrapeFragment], min_count:
     for count in (c for c in JOB_FILE_COUNTS if c >= min_count):
         main = compress(rest + dump_yaml({"scrape_config_files": [job_file(n + 1) for n in range(count)]}))
         if len(main) > MAX_SECRET_BYTES:
-            raise _too_large("The main configuration", len(main), "Move additionalScrapeConfigs to ScrapeConfigs")
+            raise _too_large("The main configuration", len(main), _SHRINK_MAIN)
         files = [compress(text) for text in _job_texts(fragments, count)]
         largest = max(map(len, files))
         if largest <= MAX_SECRET_BYTES:
             return (main, *files)
-    raise _too_large(f"One of {JOB_FILE_COUNTS[-1]} job files", largest, "Move some monitors to another Prometheus")
+    raise _too_large(f"One of {JOB_FILE_COUNTS[-1]} job files", largest, _SHRINK_JOBS)
 
 
 def _job_texts(fragments: Sequence[ScrapeFragment], count: int) -> Iterator[str]:

@@ -12,7 +12,7 @@ from prom_operator.api.shared import SecretKey
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import SelectedConfig
 from prom_operator.config.errors import ConfigError, Selected
-from prom_operator.config.references import references_in
+from prom_operator.config.references import references_in, reloader_variables
 from prom_operator.server.names import ALERTMANAGER, ServerNames
 from prom_operator.server.observation.workload import Workload
 
@@ -65,6 +65,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
             strategy=self.spec.alertmanager_config_matcher_strategy.type,
             features=self.spec.enable_features,
             file_system_mode=self.spec.alertmanager_config_file_system_mode,
+            variables=reloader_variables(self.spec.containers) | {"POD_NAME"},
             generated=self.generated,
         )
 

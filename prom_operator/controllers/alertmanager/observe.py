@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from msgspec import Raw
 from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.resource import SECRET
 from common.resources.kind import CustomResource
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
@@ -51,7 +49,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         unreadable=tuple(unreadable),
         base=base,
         mounted=_secret_revision(key, spec, world),
-        generated=_generated_data(key, world),
+        generated=workload.secret_data(key.namespace, ALERTMANAGER.config_secret(key.name), world),
     )
     if observed.version is not None:
         zero = (f"spec.{crd_name(spec, name)} (must be positive)" for name in zero_durations(spec))
@@ -93,8 +91,3 @@ def _secret_revision(key: Key, spec: AlertmanagerSpec, world: World) -> str:
     """Return the revision of the user's configuration Secret. A change triggers a volume refresh."""
     found = find_referenced("Secret", key.namespace, config_secret_key(key.name, spec).name, world)
     return "" if found is None else f"{found.metadata.uid} {found.metadata.resource_version}"
-
-
-def _generated_data(key: Key, world: World) -> bytes | Raw:
-    found = world.store(SECRET).get(key.namespace, ALERTMANAGER.config_secret(key.name))
-    return found.data if found is not None and isinstance(found.data, Raw) else b"{}"

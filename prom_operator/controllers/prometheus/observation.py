@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from functools import cached_property
 from typing import Any
 
-from msgspec import Struct
+from msgspec import Raw, Struct
 
 from common.snapshot.search import BackupSearch
 from common.workload.version import Version
@@ -56,6 +56,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """A Prometheus in this namespace has a Thanos sidecar, so the shared Service must expose its port."""
     configured: bool = False
     """The configuration Secret exists."""
+    generated: bytes | Raw = b"{}"
+    """Its data, as JSON."""
     pods_have_zones: bool = False
     """Kubernetes labels pods with their zone. Observed only if targets are sharded by zone."""
     backup_search: BackupSearch = BackupSearch()

@@ -56,6 +56,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         unreadable=tuple(unreadable),
         told=selection.reported_bindings(key, world, cache),
         configured=_has_config_secret(key, names, world),
+        generated=workload.secret_data(key.namespace, names.config_secret(key.name), world),
         sidecars=_namespace_has_sidecar(key, world),
         pods_have_zones=await pods_have_zones(spec, world),
         backup_search=_observe_backup_search(key, resource, world),

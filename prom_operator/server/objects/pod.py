@@ -8,9 +8,10 @@ from typing import Any
 
 from common.control.plan import Refused
 from common.workload.manifests import container_security, json_digest, pod_security
+from common.workload.version import Version
 from prom_operator.api.shared import Argument, TlsConfig
 from prom_operator.api.v1 import Storage
-from prom_operator.config.version import image_tag
+from prom_operator.config.version import image_tag, parse
 from prom_operator.server.observation.workload import data_volume_name
 
 USER, GROUP = 1000, 2000
@@ -31,6 +32,13 @@ def image(spec: Any, version: str, repository: str) -> str:
     if spec.sha:
         return f"{repository}@sha256:{spec.sha}"
     return f"{repository}:{spec.tag or image_tag(version)}"
+
+
+def version_of_image(spec: Any, container: str, declared: Version) -> Version:
+    """Return the version to check a user's configuration against. A custom image may be newer than spec.version."""
+    custom = str(container_patch(spec, container).get("image") or image(spec, str(declared), ""))
+    tag = custom.partition("@")[0].rpartition("/")[2].partition(":")[2]
+    return Version(declared.major + 1, 0, 0) if tag in ("latest", "main") else max(declared, parse(tag) or declared)
 
 
 def is_distroless(spec: Any, container: str) -> bool:

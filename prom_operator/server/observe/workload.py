@@ -107,6 +107,12 @@ def observe_workload(
     }
 
 
+def secret_data(namespace: str, name: str, world: World) -> bytes | Raw:
+    """Return the data of a Secret that the operator has generated, as JSON."""
+    found = world.store(SECRET).get(namespace, name)
+    return found.data if found is not None and isinstance(found.data, Raw) else b"{}"
+
+
 def omits_ids(key: Key, resource: CustomResource, world: World) -> bool:
     """Whether the platform assigns the user and group of a server's pods."""
     stateful_sets, pods = world.owned(key, STATEFUL_SET), world.owned(key, POD)

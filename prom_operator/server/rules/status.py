@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Plan, Step
+from common.control.plan import Condition, Plan, SpecFinding, Step
 from common.control.pvc_protection import terminating_pvcs_condition
+from common.control.verdict import failing
 from common.resources.kind import CustomResource
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
+from prom_operator.config.packing import NEARLY_TOO_LARGE
+from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.server.observation.bindings import BindingState, binding_changes
 from prom_operator.server.observation.calls import TellVerdicts
 from prom_operator.server.observation.workload import Workload
@@ -82,14 +85,23 @@ def at_risk_conditions(observed: Workload) -> tuple[Condition, ...]:
     return (Condition("AtRisk", "False", "NoPVCTerminating", "No PVC is being deleted."),) if reported else ()
 
 
-def config_complete(skipped: Iterable[Skipped], what: str) -> Condition:
-    """Return the ConfigurationComplete condition, which lists the skipped resources."""
-    excluded = list(skipped)
-    if not excluded:
+def config_complete(skipped: Iterable[Skipped], what: str, more: Sequence[SpecFinding] = ()) -> Condition:
+    """Return the ConfigurationComplete condition, which lists the skipped resources and the errors in `more`."""
+    excluded, errors = list(skipped), [finding for finding in more if finding.error]
+    found = (*errors, *(item.finding for item in excluded))
+    if not found:
         return Condition(COMPLETE, "True", "NothingLeftOut", f"Every selected {what} is in the configuration")
-    shown = reports.shortened(reports.listed(excluded, "; "))
-    reason = excluded[0].code if len({item.code for item in excluded}) == 1 else "SomeLeftOut"
-    return Condition(COMPLETE, "False", reason, f"Skipped {shown}", tuple(item.finding for item in excluded))
+    own = reports.listed([finding.message for finding in errors], "; ")
+    others = f"Skipped {reports.listed(excluded, '; ')}" if excluded else ""
+    reason = found[0].reason if len({finding.reason for finding in found}) == 1 else "SomeLeftOut"
+    return Condition(COMPLETE, "False", reason, reports.shortened("; ".join(filter(None, (own, others)))), found)
+
+
+def config_warnings(found: Sequence[SpecFinding]) -> Iterator[Condition]:
+    """Yield a condition for the fields that were not checked, and one for a size near the limit."""
+    for type_, reason in (("ConfigurationChecked", NOT_CHECKED), ("ConfigurationFits", NEARLY_TOO_LARGE)):
+        if own := [finding for finding in found if finding.reason == reason]:
+            yield failing(type_, own)
 
 
 def combine_plans(plan: Plan, other: Plan | None) -> Plan:

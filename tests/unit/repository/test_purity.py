@@ -10,6 +10,7 @@ MODULES = read_modules(Path(__file__).parents[3])
 ALLOWED = {
     ("common.kube.objects", "sys"),  # interns strings
     ("common.workload.templates", "importlib.resources"),  # loads the templates that ship with the code
+    ("prom_operator.config.strict.decode", "importlib.resources"),  # and the lists of fields
     ("prom_operator.config.errors", "traceback"),  # names the source line of an unexpected error
     ("prom_operator.config.errors", "pathlib"),
     ("prom_operator.config.certificates", "ssl"),  # these three parse PEM text in memory

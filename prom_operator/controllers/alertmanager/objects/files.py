@@ -6,19 +6,27 @@ import hashlib
 from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
+from msgspec.structs import replace
 
-from common.control.plan import Refused
+from common.control.plan import Refused, SpecFinding
 from prom_operator.config.alertmanager.base import base_config
+from prom_operator.config.alertmanager.context import AlertmanagerContext
+from prom_operator.config.alertmanager.file_access import GENERATED_KEY
 from prom_operator.config.alertmanager.fragment import ConfigFragment, config_fragment
-from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, BaseConfig, merge_config, validate_config
+from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, BaseConfig, merge_config, read_config
 from prom_operator.config.alertmanager.integrations import UNREAD_GLOBALS
 from prom_operator.config.errors import ConfigError, Skipped, as_config_error
-from prom_operator.config.packing import MAX_SECRET_BYTES, compress, pack_files
+from prom_operator.config.packing import MAX_SECRET_BYTES, compress, pack_files, size_warning
+from prom_operator.config.published import published_text
 from prom_operator.config.references import NOT_READ, references_in
+from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.config.yaml_text import dump_yaml
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.server.objects import web
+from prom_operator.server.objects.pod import version_of_image
 from prom_operator.server.objects.web import WebConfig
+
+_SHRINK = "Move some AlertmanagerConfigs to another Alertmanager"
 
 
 class AlertmanagerFiles(Struct, frozen=True, kw_only=True):
@@ -32,6 +40,8 @@ class AlertmanagerFiles(Struct, frozen=True, kw_only=True):
     gossip: WebConfig | None
     """The TLS configuration for cluster traffic, if any."""
     skipped: tuple[Skipped, ...]
+    findings: tuple[SpecFinding, ...]
+    """What is wrong with the base configuration, or with the size of the whole."""
     merged: int
     """The number of AlertmanagerConfigs in the configuration."""
     digest: str
@@ -45,10 +55,15 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
         text, assets = _base_config(observed)
         unread = observed.user_config == NOT_READ
         location = _config_location(observed)
-        base = BaseConfig(UNREAD_GLOBALS) if unread else validate_config(text, observed.context, location)
+        base = BaseConfig(UNREAD_GLOBALS) if unread else read_config(text, _image_context(observed), location)
         parts = list(_fragments(observed, base, skipped))
-        if parts:
-            text = merge_config(text, parts)
+        try:
+            text = merge_config(text, parts) if parts else text
+        except ConfigError as problem:
+            raise base.error or problem from None
+        # Refusing what an earlier release has already published would protect nothing, and stop all other changes.
+        if base.error is not None and text != published_text(observed.generated, GENERATED_KEY):
+            raise base.error
         web_config, gossip = web.web_config(observed), _cluster_tls(observed)
     except ConfigError as problem:
         raise Refused(problem.code, problem.message) from None
@@ -57,7 +72,7 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
         raise Refused(
             "ConfigurationTooLarge",
             f"The compressed configuration has {len(zipped)} bytes, but a Secret holds at most "
-            f"{MAX_SECRET_BYTES}; move some AlertmanagerConfigs to another Alertmanager",
+            f"{MAX_SECRET_BYTES}. {_SHRINK}",
         )
     files = dict(assets)
     for part in parts:
@@ -69,9 +84,23 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
         web_config=web_config,
         gossip=gossip,
         skipped=tuple(skipped),
+        findings=(*_findings(base, location), *size_warning(len(zipped), _SHRINK)),
         merged=len(parts),
         digest=_digest(observed, text, files),
     )
+
+
+def _image_context(observed: Observation) -> AlertmanagerContext:
+    context = observed.context
+    return replace(context, version=version_of_image(observed.spec, "alertmanager", context.version))
+
+
+def _findings(base: BaseConfig, location: str) -> Iterator[SpecFinding]:
+    if base.error is not None:
+        yield SpecFinding(base.error.code, f"{base.error.message} (a pod that restarts will not start)")
+    if base.unchecked:
+        message = f"{location}: {', '.join(base.unchecked[:5])} was not checked, because the version is too new"
+        yield SpecFinding(NOT_CHECKED, message, error=False)
 
 
 def _config_location(observed: Observation) -> str:

@@ -25,7 +25,7 @@ from prom_operator.server.rules.corrections import (
     uncorrected_spec,
 )
 from prom_operator.server.rules.selection_counts import selection_counts
-from prom_operator.server.rules.status import available_condition, config_complete
+from prom_operator.server.rules.status import available_condition, config_complete, config_warnings
 
 CONFIGURED = "Configured"
 
@@ -101,7 +101,8 @@ def apply(observed: Observation) -> Plan:
     conditions = (
         available_condition(observed),
         Condition("Reconciled", "True", "Applied", f"Merged {rendered.merged} AlertmanagerConfigs"),
-        config_complete(rendered.skipped, "AlertmanagerConfig"),
+        config_complete(rendered.skipped, "AlertmanagerConfig", rendered.findings),
+        *config_warnings(rendered.findings),
         configured_condition(observed),
     )
     counts = selection_counts([V1ALPHA1], (item.ref for item in observed.am_configs), rendered.skipped)

@@ -9,8 +9,8 @@ from common.resources.fields import duration_seconds, go_duration
 from common.workload.version import Version
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.config.alertmanager.compat import NEWEST_KNOWN, requirement, supported
-from prom_operator.config.alertmanager.connections import split_host_port
 from prom_operator.config.errors import crd_name
+from prom_operator.config.strict.connections import split_host_port
 from prom_operator.config.syntax import MAX_DURATION_MS, parse_url
 from prom_operator.controllers.alertmanager.objects.arguments import DURATIONS, is_clustered
 from prom_operator.controllers.alertmanager.observation import Observation

@@ -2,25 +2,31 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Iterator, Sequence
-from functools import partial
+from functools import cache, partial
 
 from msgspec import Struct
 
-from common.control.plan import Refused
-from prom_operator.config.errors import ConfigError, Skipped
+from common.control.plan import Refused, SpecFinding
+from prom_operator.config.errors import ConfigError, Skipped, field_of
 from prom_operator.config.packing import pack_files
+from prom_operator.config.prometheus.additional import Review
 from prom_operator.config.prometheus.fragment import Monitor, ReferenceValues, ScrapeFragment, scrape_fragment
 from prom_operator.config.prometheus.generate import MIN_RULE_DIRECTORIES, agent_config, server_config
-from prom_operator.config.prometheus.split import split_config
+from prom_operator.config.prometheus.split import size_warnings, split_config
+from prom_operator.config.published import published_text
 from prom_operator.config.references import Reference, Resolver, references_in
 from prom_operator.config.rule_files.generate import rule_files
 from prom_operator.controllers.prometheus.objects.pod import RULES_DIR
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server.objects import web
 from prom_operator.server.objects.manifests import files_digest
+from prom_operator.server.objects.pod import version_of_image
 from prom_operator.server.objects.web import WebConfig
 from prom_operator.server.observation.selectors import is_config_unmanaged
+
+CONFIG_KEY = "prometheus.yaml.gz"
 
 
 class PrometheusFiles(Struct, frozen=True):
@@ -34,6 +40,8 @@ class PrometheusFiles(Struct, frozen=True):
     """TLS files, one mapping for each Secret."""
     web_config: WebConfig
     skipped: tuple[Skipped, ...]
+    findings: tuple[SpecFinding, ...]
+    """What is wrong with the additional configuration, or with the size of the whole."""
     jobs: int
     rule_files: int
     digest: str
@@ -50,9 +58,11 @@ def build_files(observed: Observation) -> PrometheusFiles:
     directories = [f"{RULES_DIR}/{observed.names.rules_config_map(observed.name, n)}/*.yaml" for n in numbers]
     web_config = _web_config(observed)
     # Generated even if the user manages the configuration, so that errors show before a selector is added.
-    compressed = split_config(
-        partial(_render_config, observed, directories, values), fragments, observed.context.version, observed.job_files
-    )
+    context = observed.context
+    checked = dataclasses.replace(context, version=version_of_image(observed.spec, "prometheus", context.version))
+    review = Review(checked, cache(partial(published_text, observed.generated, CONFIG_KEY)))
+    render = partial(_render_config, observed, directories, values, review)
+    compressed = split_config(render, fragments, context.version, observed.job_files)
     files = dict(values.assets)
     for item in fragments:
         files.update(item.assets)
@@ -64,6 +74,7 @@ def build_files(observed: Observation) -> PrometheusFiles:
         assets=assets,
         web_config=web_config,
         skipped=tuple(skipped),
+        findings=(*review.findings, *size_warnings(compressed, context.version)),
         jobs=sum(len(f.jobs) for f in fragments),
         rule_files=sum(map(len, rules)),
         digest=files_digest((*rules, *assets, *web_files), b"".join(compressed)),
@@ -78,16 +89,16 @@ def _web_config(observed: Observation) -> WebConfig:
 
 
 def _render_config(
-    observed: Observation, directories: list[str], values: Resolver, fragments: Sequence[ScrapeFragment]
+    observed: Observation, directories: list[str], values: Resolver, review: Review, fragments: Sequence[ScrapeFragment]
 ) -> str:
     try:
         if observed.is_agent:
-            return agent_config(observed.name, observed.context, fragments, values)
+            return agent_config(observed.name, observed.context, fragments, values, review)
         return server_config(
-            observed.name, observed.spec, observed.context, fragments, directories, values, observed.retention
+            observed.name, observed.spec, observed.context, fragments, directories, values, observed.retention, review
         )
     except ConfigError as problem:
-        raise Refused(problem.code, f"spec.{problem.message}") from None
+        raise Refused(problem.code, f"spec.{problem.message}", field=field_of(problem.message)) from None
 
 
 def scrape_fragments(observed: Observation, skipped: list[Skipped]) -> Iterator[ScrapeFragment]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from prom_operator.controllers.prometheus.objects import pod
-from prom_operator.controllers.prometheus.objects.files import PrometheusFiles
+from prom_operator.controllers.prometheus.objects.files import CONFIG_KEY, PrometheusFiles
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server import names
 from prom_operator.server.objects import manifests as shared
@@ -28,7 +28,7 @@ def config_secrets(observed: Observation, rendered: PrometheusFiles) -> list[str
 
 def config_secret(observed: Observation, name: str, compressed: bytes) -> Manifest:
     """Build a Secret with the configuration or one part of it."""
-    return shared.secret(observed, name, {"prometheus.yaml.gz": compressed})
+    return shared.secret(observed, name, {CONFIG_KEY: compressed})
 
 
 def governing_service(observed: Observation) -> Iterator[Manifest]:

@@ -245,7 +245,8 @@ def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> I
     else:
         message = f"{rendered.jobs} scrape jobs, {rendered.rule_files} rule files"
         yield Condition("Reconciled", "True", "Applied", message)
-    yield config_complete(rendered.skipped, "monitor and rule")
+    yield config_complete(rendered.skipped, "monitor and rule", rendered.findings)
+    yield from status.config_warnings(rendered.findings)
 
 
 def apply(observed: Observation) -> Plan:

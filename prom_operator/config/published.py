@@ -1,0 +1,17 @@
+"""Reads the configuration that the pods have now, from the data of the generated Secret."""
+
+from __future__ import annotations
+
+import base64
+import gzip
+import zlib
+
+import msgspec
+
+
+def published_text(secret_data: bytes | msgspec.Raw, key: str) -> str:
+    """Return a compressed file, given the Secret's data as JSON. It is empty if there is none, or it is unreadable."""
+    try:
+        return gzip.decompress(base64.b64decode(msgspec.json.decode(secret_data)[key])).decode()
+    except (ValueError, LookupError, TypeError, OSError, EOFError, zlib.error):
+        return ""

@@ -1,0 +1,1 @@
+"""The generator of prom_operator/config/strict/fields."""

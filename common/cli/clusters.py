@@ -62,6 +62,11 @@ class Cluster:
         """The label selector of the objects that it owns, including its Jobs and their pods."""
         return f"{KIND}={self.kind.key},{INSTANCE}={self.name}"
 
+    @property
+    def argument(self) -> str:
+        """How a suggested command names it."""
+        return f"-n {self.namespace} {self}"
+
     def __str__(self) -> str:
         return f"{self.kind.names[0]}/{self.name}"
 

@@ -98,5 +98,5 @@ def wait_for_rollout(api: Api, cluster: Cluster, old_pods: set[str], timeout: fl
         if (progress := f"{len(old_pods) - len(left)}/{len(old_pods)} replaced") != reported:
             note(reported := progress)
         if timeout and time.monotonic() >= deadline:
-            raise CommandError(f"Timed out; the restart continues. {state}. See `triad why {cluster}`.")
+            raise CommandError(f"Timed out; the restart continues. {state}. See `triad why {cluster.argument}`.")
         time.sleep(POLL_SECONDS)

@@ -30,6 +30,7 @@ COMMANDS = {
     "connect": ("connect", "Forward a local port to a cluster, with credentials for its client."),
     "doctor": ("doctor", "Check permissions, storage classes, images and bucket access."),
     "report": ("report", "Write a support archive without secrets."),
+    "schemas": ("schemas", "Write JSON Schemas for editors and kubeconform."),
     "completion": ("completion", "Print the completion script for a shell."),
 }
 """The module in `commands` that has a function of the command's name, and its summary. Help needs no import."""

@@ -18,6 +18,7 @@
     Degraded: For etcd and Elasticsearch, `True` when there is a fault, even if the cluster is still available.
     AtRisk: Set to `True` when a PVC is being deleted. etcd also reports risky configurations here.
     FieldsNotActedOn: Set to `True` when the spec has fields that have no effect. The message lists them.
+    ValuesPlausible: Set to `False` when the spec has an [implausible value](../cli/input.md#implausible-values).
     SnapshotsSucceed: Whether the scheduled snapshots work. Only resources with a schedule have it.
     DrillFailed: For etcd and Elasticsearch, `True` when the last restore drill failed. Only clusters with a drill have
       it.
@@ -33,6 +34,8 @@
     Valid: The spec is accepted.
     InvalidSpec: A field has an invalid value, or the API server rejects the StatefulSet that results from the spec. |
       Correct the field that the message names.
+    ImplausibleValue: A value is valid, but probably not what was meant, such as `512m` of memory. | Use the value that
+      the message suggests.
     NameTaken: An object that this resource needs belongs to another resource or was created by another tool. | Delete
       that object or its owner, or use another name.
     PreexistingObject: The operator manages an object that someone else created, and never deletes it (event). | Move
@@ -102,7 +105,8 @@
     ObjectLocked: Object Lock protects an object. On a True `SnapshotsSucceed`, the snapshot was stored and retention
       kept expired ones. | See [Object Lock](../s3.md#use-versioning-and-object-lock).
     Failed: The run failed without a more specific reason. | Read the logs of the Job.
-    InvalidSchedule: The schedule of a snapshot or drill is not a valid cron expression. | Use a value such as `0 3 * *
+    SecretIncomplete: The Secret of the destination has no usable S3 keys. | Add what the message names.
+    InvalidSchedule: The schedule of a snapshot or drill, or its time zone, is not valid, or it is never due. | Use a value such as `0 3 * *
       *` or `@daily`.
     DoesNotStart: The pod of the Job cannot start. | Describe the Job and its pod, and check the ServiceAccount, image,
       volumes and scheduling.

@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 import os
 import re
+import shutil
 import sys
+import textwrap
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -16,6 +18,7 @@ if TYPE_CHECKING:
     from rich.text import Text
 
 COLUMN_GAP = 3  # as in kubectl
+MIN_PROSE_WIDTH = 32
 
 
 class Styled(NamedTuple):
@@ -87,19 +90,55 @@ def warn(message: str) -> None:
     note(Styled("Warning: ", "yellow"), message)
 
 
-def table(header: Sequence[str], rows: Iterable[Sequence[Part]], indent: str = "") -> list[Line]:
-    """Return aligned columns, as kubectl prints them. Nothing is truncated or wrapped. `header` may be empty."""
+def terminal_width() -> int | None:
+    """Return the number of columns, or None if the output goes to a pipe or a file."""
+    return shutil.get_terminal_size().columns if sys.stdout.isatty() else None
+
+
+def table(
+    header: Sequence[str],
+    rows: Iterable[Sequence[Part]],
+    indent: str = "",
+    *,
+    optional: Sequence[str] = (),
+    prose: bool = False,
+    width: int | None = None,
+) -> list[Line]:
+    """Return aligned columns, as kubectl prints them. `header` may be empty.
+
+    A table that is wider than the terminal gets narrower gaps, and then loses the `optional` columns in that order.
+    With `prose`, the last column is wrapped, or moves below its row if there is little room for it.
+    """
     cells: list[Sequence[Part]] = [[Styled(name, "bold") for name in header]] if header else []
     cells += rows
-    widths = [[_width(cell) for cell in row] for row in cells]
-    columns = [max(column) + COLUMN_GAP for column in zip(*widths, strict=True)]
-    return [
-        [
-            indent,
-            *(p for cell, used, total in zip(row, sizes, columns, strict=True) for p in (cell, " " * (total - used))),
-        ]
-        for row, sizes in zip(cells, widths, strict=True)
-    ]
+    sizes = [[_width(cell) for cell in row] for row in cells]
+    widths = dict(enumerate(max(column) for column in zip(*sizes, strict=True)))
+    text_width = widths.popitem()[1] if prose and widths else 0
+    width, gap = (width or terminal_width() or sys.maxsize) - len(indent), COLUMN_GAP
+    if sum(widths.values()) + gap * (len(widths) - (not prose)) + min(text_width, MIN_PROSE_WIDTH) > width:
+        gap -= 1
+        for name in (name for name in optional if name in header):
+            if sum(widths.values()) + gap * (len(widths) - 1) > width:
+                del widths[header.index(name)]
+    used = sum(widths.values()) + gap * len(widths)
+    below = width - used < min(text_width, MIN_PROSE_WIDTH)
+    lines: list[Line] = []
+    for number, (row, size) in enumerate(zip(cells, sizes, strict=True)):
+        line = [indent, *(part for i, total in widths.items() for part in (row[i], " " * (total + gap - size[i])))]
+        margin = 2 if below else used
+        texts = _wrapped(row[-1], width - margin) if prose and not (below and header and not number) else []
+        if not below and texts:
+            line.append(texts.pop(0))
+        lines += [line] if plain(line) else []
+        lines += ([indent, " " * margin, text] for text in texts)
+    return lines
+
+
+def _wrapped(part: Part, width: int) -> list[Part]:
+    """A word is never broken, so that names and URLs can be copied."""
+    text = printable(_text(part))
+    texts = [text] if len(text) <= width else textwrap.wrap(text, width, break_long_words=False, break_on_hyphens=False)
+    return [text if isinstance(part, str) else Styled(text, part.style) for text in texts if text]
 
 
 def write_data(data: Any, form: str) -> None:

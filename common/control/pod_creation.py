@@ -129,7 +129,8 @@ class PodCreation:
         except Forbidden:
             if shortage.checks == 1 or (isinstance(workload, Job) and _has_run(workload)):
                 return
-            cause = f"see `kubectl describe {kind.kind.lower()} {meta.name}`, since the operator may not list events"
+            command = f"kubectl -n {meta.namespace} describe {kind.kind.lower()} {meta.name}"
+            cause = f"see `{command}`, since the operator may not list events"
         if not cause:
             return
         denied = bool(_DENIED.search(cause))

@@ -10,6 +10,7 @@ from msgspec import Struct
 
 from common.manifests.document import Document, Finding, Position
 from common.manifests.near_miss import near_miss
+from common.manifests.predecessors import predecessor
 from common.resources.fields import Embedded, EmbeddedList, Label, ObjectName
 from common.resources.kind import Kind
 from common.resources.spelling import nearest_field, normalize
@@ -55,6 +56,7 @@ def check_documents(documents: Iterable[Document], kinds: Iterable[Kind], *, com
     resources = [kind.resource for kind in served.values()]
     findings: list[Finding] = []
     seen: dict[tuple[str, str, str], Document] = {}
+    foreign: list[Finding] = []
     for document in documents:
         if kind := served.get((document.api_version, document.kind)):
             findings += check(document, kind)
@@ -65,9 +67,11 @@ def check_documents(documents: Iterable[Document], kinds: Iterable[Kind], *, com
             seen[identity] = document
         elif (position := document.at("kind")).replaces:
             findings.append(_finding(document, ("kind",), _duplicate(("kind",), position), error=position.conflicts))
+        elif finding := predecessor(document):
+            foreign.append(finding)
         elif finding := near_miss(document, resources, complete=complete):
             findings.append(finding)
-    return findings
+    return findings if seen else [*findings, *foreign]  # beside triad's own resources, they are no mistake
 
 
 def check(document: Document, kind: Kind) -> list[Finding]:

@@ -75,6 +75,8 @@ def _version(kind: Kind) -> dict[str, Any]:
 
 def _object_schema(kind: Kind) -> Schema:
     spec = structural_schema(kind.spec, preserve_unknown=kind.preserve_unknown)
+    for name in kind.descriptions.keys() & spec.get("properties", {}).keys():
+        spec["properties"][name] = {"description": kind.descriptions[name], **spec["properties"][name]}
     if not kind.preserve_unknown:
         spec = explain_patterns(spec)
     if kind.spec_rules:

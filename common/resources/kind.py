@@ -180,6 +180,8 @@ class Kind:
     readiness: Readiness | None = None
     container_resources: Mapping[str, str] = field(default_factory=dict)
     """By the kind of a workload, the fields that set the requests and limits of its containers."""
+    descriptions: Mapping[str, str] = field(default_factory=dict)
+    """By name, for the fields of the spec that have no description of their own."""
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:

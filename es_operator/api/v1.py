@@ -237,7 +237,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=11,
+    revision=12,
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",
         "Deployment": "spec.kibana.resources",

@@ -19,7 +19,7 @@
     EckDataMigrated: Set to `False` when a new cluster started empty next to the PVCs of an ECK cluster of the same name.
     DisksHaveRoom: Set to `False` when disks are nearly full.
     MemoryLimited: Set to `False` when a node set has neither a memory limit nor a heap size.
-    MemoryMapped: Set to `False` when memory mapping is disabled.
+    MemoryMapped: Set to `False` when memory mapping is disabled, which is the default. It is not a warning.
     CertificatesAsAsked: Set to `False` when a certificate is unusable or expires soon.
     UsersAsAsked: Set to `False` when a user or role cannot be configured as specified.
     CredentialsInSecrets: Set to `False` when a legacy resource contains credentials in plain text.
@@ -178,7 +178,6 @@
       check what blocks the rollout in `status.pendingNodes`.
     DestinationUnsupported: This version cannot use a field of the destination, or two destinations name different
       roles. | Change the field that the message names.
-    SecretIncomplete: The Secret of the destination has no usable S3 keys. | Add what the message names.
     KeysNotRead: The nodes do not find the S3 keys in their keystore. | Check whether the image contains a keystore of
       its own.
     Busy: Another operation is using the repository. | Try again when it has finished.

@@ -58,5 +58,7 @@ def _certificate(api: Api, cluster: Cluster, role: CertRole, secret: str) -> tup
     data = read_data(api, cluster, secret)
     keys = find_secret_keys(role, data)
     if keys is None:
-        raise CommandError(f"Secret {secret} lacks {describe_missing_keys(role, data)}. See `triad why {cluster}`.")
+        raise CommandError(
+            f"Secret {secret} lacks {describe_missing_keys(role, data)}. See `triad why {cluster.argument}`."
+        )
     return data[keys.certificate], data[keys.key], data[keys.authorities]

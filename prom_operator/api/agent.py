@@ -9,6 +9,7 @@ from msgspec.structs import fields
 from common.kube.resource import Resource
 from common.resources.fields import doc
 from common.resources.kind import Column, Kind, Scale
+from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import CONTAINER_RESOURCES
 from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, CommonSpec, PrometheusSpec, PrometheusStatus
 
@@ -39,6 +40,7 @@ KIND = Kind(
         *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
+    descriptions=DESCRIPTIONS,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
     revision=5,
     family="agent",

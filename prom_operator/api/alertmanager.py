@@ -9,6 +9,7 @@ from msgspec import Meta, field
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Duration, Embedded, ObservedGeneration, doc
 from common.resources.kind import Column, Kind, Scale
+from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.notifiers import HttpConfig, SecretUrl
 from prom_operator.api.pods import PodSettings
 from prom_operator.api.shared import (
@@ -239,6 +240,7 @@ KIND = Kind(
         *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
+    descriptions=DESCRIPTIONS,
     revision=3,
     scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),
     family="alertmanager",

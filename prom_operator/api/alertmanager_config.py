@@ -14,6 +14,7 @@ from common.kube.resource import Resource
 from common.resources.fields import EmbeddedList, doc
 from common.resources.kind import Kind
 from prom_operator.api import notifiers
+from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import SpecStruct
 
 
@@ -127,6 +128,7 @@ def _kind(version: str, *, storage: bool) -> Kind:
         short_names=("amcfg",),
         categories=("prometheus-operator",),
         preserve_unknown=True,
+        descriptions=DESCRIPTIONS,
         revision=2,
         storage=storage,
     )

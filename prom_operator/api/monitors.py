@@ -9,6 +9,7 @@ from msgspec import field
 from common.kube.resource import POD_MONITOR, SERVICE_MONITOR, Resource
 from common.resources.fields import Duration, IntOrString, Quantity, doc
 from common.resources.kind import Kind
+from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import (
     AttachMetadata,
     BasicAuth,
@@ -192,6 +193,7 @@ def _kind(resource: Resource, spec: type[SpecStruct], short: str) -> Kind:
         short_names=(short,),
         categories=("prometheus-operator",),
         preserve_unknown=True,
+        descriptions=DESCRIPTIONS,
         revision=2,
     )
 

@@ -9,6 +9,7 @@ from msgspec import field
 from common.kube.resource import Resource
 from common.resources.fields import Duration, IntOrText, doc
 from common.resources.kind import Kind
+from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import SpecStruct
 
 PROMETHEUS_RULE = Resource("monitoring.coreos.com", "v1", "PrometheusRule", "prometheusrules")
@@ -56,4 +57,5 @@ PROMETHEUS_RULE_KIND = Kind(
     short_names=("promrule",),
     categories=("prometheus-operator",),
     preserve_unknown=True,
+    descriptions=DESCRIPTIONS,
 )

@@ -10,6 +10,7 @@ from common.kube.resource import Resource
 from common.resources.fields import Duration, doc
 from common.resources.kind import Kind
 from prom_operator.api import discoveries as sd
+from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.monitors import ScrapeSpec
 from prom_operator.api.shared import BasicAuth, OAuth2, RelabelConfig, SafeAuthorization, SafeTlsConfig, SecretKey
 
@@ -81,5 +82,6 @@ SCRAPE_CONFIG_KIND = Kind(
     short_names=("scfg",),
     categories=("prometheus-operator",),
     preserve_unknown=True,
+    descriptions=DESCRIPTIONS,
     revision=2,
 )

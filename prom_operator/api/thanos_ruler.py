@@ -10,6 +10,7 @@ from common.kube.resource import Resource
 from common.resources.fields import Duration, doc
 from common.resources.kind import Column, Kind
 from prom_operator.api.alertmanager import AlertmanagerStatus
+from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.pods import PodSettings
 from prom_operator.api.scraping import RemoteWrite
 from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, check_number
@@ -93,6 +94,7 @@ KIND = Kind(
         *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
+    descriptions=DESCRIPTIONS,
     revision=3,
     family="ruler",
     container_resources={"StatefulSet": "spec.resources, and in spec.containers for config-reloader"},

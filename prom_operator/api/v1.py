@@ -19,6 +19,7 @@ from common.resources.fields import (
     doc,
 )
 from common.resources.kind import Column, Kind, Scale
+from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.scraping import (
     AlertingSpec,
     ApiServer,
@@ -351,6 +352,7 @@ KIND = Kind(
         *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
+    descriptions=DESCRIPTIONS,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
     revision=6,
     container_resources={"StatefulSet": f"{CONTAINER_RESOURCES}, and spec.thanos.resources for a sidecar"},

@@ -87,7 +87,7 @@ def _check_server(namespace: Namespace, cluster: Cluster) -> Iterator[Finding]:
         yield DISCOVERY.failed(f"{account} of {cluster} does not exist", "Create it, or correct serviceAccountName.")
         return
     if not (configs := _configurations(namespace, cluster)):
-        yield DISCOVERY.not_checked(f"{cluster} has no valid configuration yet", f"Run `triad why {cluster}`.")
+        yield DISCOVERY.not_checked(f"{cluster} has no valid configuration yet", f"Run `triad why {cluster.argument}`.")
         return
     needs, findings = discovery_permissions(configs, namespace.name), []
     for scope, needed in needs.items():

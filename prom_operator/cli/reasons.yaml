@@ -3,7 +3,10 @@
   entries:
     Reconciled: Whether the spec is applied to a Prometheus, PrometheusAgent, Alertmanager or ThanosRuler. It is
       `Unknown` while the operator waits.
-    ConfigurationComplete: Whether every selected monitor, rule and AlertmanagerConfig is part of the configuration.
+    ConfigurationComplete: Whether every selected monitor, rule, AlertmanagerConfig and additional scrape job is part
+      of the configuration.
+    ConfigurationChecked: Set to `False` when your own configuration has fields that the operator cannot check.
+    ConfigurationFits: Set to `False` when a configuration that cannot be split further nears the size of a Secret.
     Configured: Whether an Alertmanager runs with a base configuration that you supplied.
     ReloadSucceeded: Whether the last reload succeeded in every ready pod. See
       [Failed reloads](../prometheus/failure-modes.md#failed-reloads).
@@ -20,6 +23,10 @@
     DowngradeNotPossible: The older version could not read the data, or would start with the wrong retention. | Follow
       the steps in the message. See [Upgrades](../prometheus/upgrades.md).
     ArgumentTaken: An additional argument is one that the operator sets. | Use the corresponding spec field instead.
+    ConfigurationNearlyTooLarge: The compressed configuration fills over 80% of a Secret. | Select fewer resources, or
+      divide them among several instances.
+    FieldsNotChecked: The version is newer than the operator knows, so unknown fields are published as they are. | Check
+      them with that version's `promtool` or `amtool`, or upgrade the operator.
     ConfigurationTooLarge: The compressed configuration does not fit into a Secret. | Select fewer resources, or divide
       them among several instances.
     WouldDeleteVolumes: A new volume name would recreate the StatefulSet and delete its PVCs. | First set
@@ -113,6 +120,7 @@
     InvalidRoute: An Alertmanager route is invalid, for example because its receiver does not exist.
     InvalidMatcher: An Alertmanager matcher is invalid.
     InvalidTimeInterval: An Alertmanager time interval is invalid.
+    InvalidConfiguration: Configuration that you supplied as YAML has a field or a value that the server would refuse.
     InvalidYAML: Configuration that you supplied as YAML cannot be parsed or merged.
     TooLarge: The output for one resource does not fit into a Secret or ConfigMap. Split the resource.
     NotUnderstood: The operator failed to process the resource. Report this as a bug.

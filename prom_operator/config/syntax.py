@@ -68,10 +68,10 @@ def not_a_duration(text: str, example: str = "30s") -> str:
     return f"{text!r} is not a duration" + (f". {meant}" if meant else f" such as {example}")
 
 
-def not_a_size(text: str) -> str:
+def not_a_size(text: str, example: str = "10GB") -> str:
     """Return the message for an invalid size."""
     meant = did_you_mean(text, rf"^(?:{_SIZE.pattern})\Z")
-    return f"{text!r} is not a size" + (f". {meant}" if meant else " such as 10GB")
+    return f"{text!r} is not a size" + (f". {meant}" if meant else f" such as {example}")
 
 
 def size_bytes(text: str) -> int | None:

@@ -43,7 +43,9 @@ def list_snapshots(
     elif snapshots:
         terminal.show(snapshot_table(snapshots, api.now()))
         if windows:
-            terminal.show([[""], ["Recoverable with `triad restore --to`:"], *window_table(windows)])
+            terminal.show(
+                [[""], [f"Recoverable with `triad restore {subject.argument} --to`:"], *window_table(windows)]
+            )
     else:
         terminal.note(f"No snapshots of {subject} found.")
     others = {url_of(subject, other): other.origin for other in reversed(places)}
@@ -63,10 +65,11 @@ def snapshot_table(snapshots: Sequence[StoredSnapshot], now: float) -> list[Line
         details = ("-" if (value := read(one)) is None else str(value) for read in columns.values())
         return [one.name, one.time, units.duration(now - epoch(one.time)), state, *details]
 
-    return terminal.table(("NAME", "TAKEN", "AGE", "STATE", *columns), map(row, reversed(snapshots)))
+    optional = ("TAKEN", "VERSION", "SAMPLES FROM", "SCHEDULE", "INDICES", "SIZE")
+    return terminal.table(("NAME", "TAKEN", "AGE", "STATE", *columns), map(row, reversed(snapshots)), optional=optional)
 
 
 def window_table(windows: Sequence[RecoverableWindow]) -> list[Line]:
     """Return a table of a continuous backup's unbroken ranges, with the newest last."""
     rows = ([w.timeline, f"{w.first_revision}-{w.last_revision}", w.first_time, w.last_time] for w in reversed(windows))
-    return terminal.table(("TIMELINE", "REVISIONS", "FROM", "UNTIL"), rows)
+    return terminal.table(("TIMELINE", "REVISIONS", "FROM", "UNTIL"), rows, optional=("REVISIONS",))

@@ -44,6 +44,11 @@ class Subject:
         """The UID of the live resource, if there is one."""
         return str(self.live.object["metadata"]["uid"]) if self.live else ""
 
+    @property
+    def argument(self) -> str:
+        """How a suggested command names it."""
+        return f"-n {self.namespace} {self}"
+
     def __str__(self) -> str:
         return f"{self.kind.names[0]}/{self.name}"
 

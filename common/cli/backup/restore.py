@@ -60,7 +60,7 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     rows += subject.feature.restore_effects(api, request)
     if found.target is not None and found.target.warning:
         rows.append(("Warning", found.target.warning))
-    terminal.show(terminal.table((), ([terminal.Styled(f"{a}:", "bold"), b] for a, b in rows)), stderr=True)
+    terminal.show(terminal.table((), ([terminal.Styled(f"{a}:", "bold"), b] for a, b in rows), prose=True), stderr=True)
     if not (options.dry_run or flags.yes):
         action = f"This overwrites data of {subject}." if target.template is None else f"This creates {target.name}."
         terminal.confirm(action, target.name)
@@ -105,7 +105,7 @@ def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> tuple[Place, Li
     snapshots = read_bucket(api, subject, place, select=wanted, image=flags.image).snapshots
     if not snapshots:
         what = "no complete snapshot" if wanted == LATEST else f"no snapshot {wanted}"
-        raise CommandError(f"There is {what} in {url}. `triad backups {subject}` lists the snapshots.")
+        raise CommandError(f"There is {what} in {url}. `triad backups {subject.argument}` lists the snapshots.")
     if broken := [snapshot for snapshot in snapshots if snapshot.state not in (COMPLETE, PARTIAL)]:
         raise CommandError(f"Snapshot {broken[0].name} is {broken[0].state}. Select another one with --from.")
     return place, Listing(snapshots=snapshots)

@@ -84,7 +84,7 @@ def _follow(api: Api, kind: Resource, created: Object, timeout: float) -> Object
                 raise CommandError(f"{kind.kind} {name} was deleted before it finished.")
             if (resource.get("status") or {}).get("phase") in FINAL_PHASES:
                 return resource
-            line = progress(resource.get("status") or {}, answered - started)
+            line = progress(resource.get("status") or {}, answered - started, namespace)
             if line and line != shown:
                 terminal.note(terminal.Styled(f"{units.duration(answered - started):>5}  ", "dim"), shown := line)
     except KeyboardInterrupt:
@@ -92,7 +92,7 @@ def _follow(api: Api, kind: Resource, created: Object, timeout: float) -> Object
     raise CommandError(f"Timed out after {timeout:g}s. {continues}")
 
 
-def progress(status: Object, elapsed: float) -> str:
+def progress(status: Object, elapsed: float, namespace: str) -> str:
     """Describe an unfinished resource; empty if there is nothing to say yet."""
     conditions = {condition.get("type"): condition for condition in status.get("conditions") or ()}
     if conditions.get("Accepted", {}).get("status") == "False":
@@ -100,6 +100,6 @@ def progress(status: Object, elapsed: float) -> str:
     if "ReconcileFailed" in conditions:
         return f"Failing: {conditions['ReconcileFailed'].get('message', '')}"
     if not status.get("phase"):
-        return "No operator has picked it up. Run `triad doctor`." if elapsed > SILENT_OPERATOR_SECONDS else ""
+        return f"No operator has picked it up. Run `triad doctor -n {namespace}`." * (elapsed > SILENT_OPERATOR_SECONDS)
     message = status.get("message") or conditions.get("Succeeded", {}).get("message", "")
     return f"{status['phase']}: {message} {status.get('progress', '')}".rstrip(": ")

@@ -79,7 +79,7 @@ def check_target(api: Api, subject: Subject, target: Target) -> None:
         if current is None or current["metadata"]["uid"] != subject.uid or "deletionTimestamp" in current["metadata"]:
             raise CommandError(f"{subject} was deleted or replaced in the meantime. Nothing was changed.")
         if as_mapping(current.get("spec")).get("paused") is True:
-            raise CommandError(f"{subject} is paused. Run `triad resume {subject}` first.")
+            raise CommandError(f"{subject} is paused. Run `triad resume {subject.argument}` first.")
         return
     if any(api.get(known.resource, subject.namespace, target.name) for known in subject.feature.CLUSTER_KINDS):
         raise CommandError(f"{subject.application.title} {target.name} already exists. Give --into a new name.")

@@ -44,7 +44,7 @@ def restart(
     api = session.api
     cluster = find_cluster(api, session.namespace, name)
     if editing.is_paused(cluster):
-        raise CommandError(f"{cluster} is paused. Run `triad resume {cluster}` first.")
+        raise CommandError(f"{cluster} is paused. Run `triad resume {cluster.argument}` first.")
     module: editing.Restart = cluster.application.feature("restart")
     patch = module.restart_patch(cluster, timestamp(api.now()))
     old_pods = {pod["metadata"]["uid"] for pod in member_pods(api, cluster)}

@@ -54,7 +54,7 @@ def choose_pod(api: Api, cluster: Cluster, endpoint: Endpoint, current: str = ""
     """Return a ready pod, and `current` if possible. Without one, a running pod may still answer."""
     running = [pod for pod in member_pods(api, cluster) if pod["status"].get("phase") == "Running"]
     if not running:
-        raise CommandError(f"{cluster} has no running pod. See `triad why {cluster}`.")
+        raise CommandError(f"{cluster} has no running pod. See `triad why {cluster.argument}`.")
 
     def rank(pod: Object) -> tuple[bool, ...]:
         preferred = endpoint.preferred_pods.items() <= pod["metadata"]["labels"].items()
@@ -67,7 +67,7 @@ def deployed_stateful_set(api: Api, cluster: Cluster) -> Object:
     """Return one of the cluster's StatefulSets, whose annotations record the TLS settings in effect."""
     for stateful_set in api.list_(STATEFUL_SET, cluster.namespace, cluster.selector):
         return stateful_set
-    raise CommandError(f"{cluster} has no StatefulSet yet. See `triad why {cluster}`.")
+    raise CommandError(f"{cluster} has no StatefulSet yet. See `triad why {cluster.argument}`.")
 
 
 def read_data(api: Api, cluster: Cluster, name: str, *keys: str, config_map: bool = False) -> dict[str, bytes]:
@@ -75,8 +75,8 @@ def read_data(api: Api, cluster: Cluster, name: str, *keys: str, config_map: boo
     resource = CONFIG_MAP if config_map else SECRET
     found = api.get(resource, cluster.namespace, name)
     if found is None:
-        raise CommandError(f"{resource.kind} {name} of {cluster} does not exist. See `triad why {cluster}`.")
+        raise CommandError(f"{resource.kind} {name} of {cluster} does not exist. See `triad why {cluster.argument}`.")
     data = {k: v.encode() if config_map else base64.b64decode(v) for k, v in found.get("data", {}).items()}
     if missing := [key for key in keys if key not in data]:
-        raise CommandError(f"{resource.kind} {name} lacks {', '.join(missing)}. See `triad why {cluster}`.")
+        raise CommandError(f"{resource.kind} {name} lacks {', '.join(missing)}. See `triad why {cluster.argument}`.")
     return data

@@ -53,10 +53,14 @@ def _probe(namespace: Namespace, subject: Subject, place: Place, images: set[str
         finding = BUCKETS.ok(f"{subject} can list {url}")
     except BucketError as error:
         if not error.checked:
-            return BUCKETS.not_checked(f"{url} of {subject}: {error}", f"Run `triad backup {subject}` to try it.")
+            return BUCKETS.not_checked(
+                f"{url} of {subject}: {error}", f"Run `triad backup {subject.argument}` to try it."
+            )
         finding = BUCKETS.failed(f"{subject}: {error}", remedy)
         if "CredentialsMissing" in str(error) and subject.application.package == "es_operator":
-            finding = BUCKETS.not_checked(finding.message, "If only the nodes have a role, try it with `triad backup`.")
+            finding = BUCKETS.not_checked(
+                finding.message, f"If only the nodes have a role, try `triad backup {subject.argument}`."
+            )
     except CommandError:
         return BUCKETS.failed(f"{subject}: Secret {place.destination.secret_name} for {url} does not exist", remedy)
     except ApiError as error:

@@ -77,4 +77,4 @@ def as_text(findings: Sequence[Finding], *, namespaces: bool) -> list[Line]:
     totals = Counter(finding.result for finding in findings)
     summary = [count(totals[r], r) if r == "warning" else f"{totals[r]} {r}" for r in _STYLES if totals[r]]
     header = ("NAMESPACE", "CHECK", "RESULT", "DETAILS")
-    return [*table(header[first:], (row[first:] for row in rows)), [], [", ".join(summary)]]
+    return [*table(header[first:], (row[first:] for row in rows), prose=True), [], [", ".join(summary)]]

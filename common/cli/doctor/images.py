@@ -71,7 +71,9 @@ def judge_images(
             yield IMAGES.failed(f"{some(names, 2)} needs {image}, whose last pull failed: {_cause(causes[-1])}", _FIX)
         elif image not in pulled:
             scheduled = all(name.startswith("CronJob ") for name in names)
-            remedy = "Run `triad backup` to try it now." if scheduled else "Run triad doctor again once a pod starts."
+            remedy = (
+                "Run `triad backup NAME` to try it now." if scheduled else "Run triad doctor again once a pod starts."
+            )
             yield IMAGES.not_checked(f"No pod has pulled {image}, which {names[-1]} will need", remedy)
     if working := (pulled & users.keys()) - failing.keys():
         yield IMAGES.ok(f"{count(len(working), 'image')} pulled")

@@ -13,9 +13,10 @@ from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Check, Finding, count, some
 from common.cli.doctor.permissions import Account
 from common.cli.doctor.survey import Survey, Unreadable, clusters_of, name_of, qualified
+from common.cli.status.causes import Cause, Events, pod_causes
 from common.cli.units import duration
 from common.control.condition import epoch
-from common.kube.resource import DEPLOYMENT, LEASE
+from common.kube.resource import CORE_EVENT, DEPLOYMENT, LEASE, POD
 from common.workload.names import APPLICATION
 from common.workload.pod_template import as_mappings
 
@@ -168,16 +169,34 @@ def _check_installations(survey: Survey, application: Application) -> Iterator[F
     for installation in responsible:
         lease_name = f"{application.operator_name}.triad.dev"
         lease = survey.get(LEASE, installation.namespace, lease_name) if installation.elects_leader else None
-        yield judge_installation(installation, lease, survey.api.now())
+        yield judge_installation(installation, lease, survey.api.now(), _pod_causes(survey, installation))
 
 
-def judge_installation(installation: Installation, lease: Object | None, now: float) -> Finding:
-    """Judge an operator by its Deployment and its Lease."""
+def _pod_causes(survey: Survey, installation: Installation) -> list[Cause]:
+    """Return why pods of the operator are not ready, as far as the user may see."""
+    deployment, namespace = installation.deployment, installation.namespace
+    if deployment.get("status", {}).get("availableReplicas", 0) >= deployment["spec"]["replicas"]:
+        return []
+    labels = ",".join(
+        f"{name}={value}" for name, value in deployment["spec"]["selector"].get("matchLabels", {}).items()
+    )
+    pods, events = [], []
+    with suppress(Unreadable):
+        pods = survey.by_namespace(POD, namespace, labels).get(namespace, [])
+        events = survey.by_namespace(CORE_EVENT, namespace).get(namespace, [])
+    return [cause for pod in pods for cause in pod_causes(pod, Events(events), survey.api.now())]
+
+
+def judge_installation(
+    installation: Installation, lease: Object | None, now: float, causes: Sequence[Cause] = ()
+) -> Finding:
+    """Judge an operator by its Deployment, its Lease, and why its pods are not ready."""
     deployment = installation.deployment
     available, desired = deployment.get("status", {}).get("availableReplicas", 0), deployment["spec"]["replicas"]
     logs = f"Run `kubectl -n {installation.namespace} logs deployment/{name_of(deployment)}`."
+    detail, remedy = _diagnosis(installation, causes)
     if not available:
-        return OPERATORS.failed(f"{installation} has no available pod", logs if desired else "Scale it up.")
+        return OPERATORS.failed(f"{installation} has no available pod{detail}", remedy if desired else "Scale it up.")
     if installation.elects_leader:
         held = (lease or {}).get("spec", {})
         expires = epoch(held["renewTime"]) + held.get("leaseDurationSeconds", 0) if held.get("renewTime") else 0
@@ -185,8 +204,19 @@ def judge_installation(installation: Installation, lease: Object | None, now: fl
             return OPERATORS.failed(f"No pod of {installation} holds the leader Lease", logs)
     message = f"{installation} runs {installation.container['image']}"
     if available < desired:
-        return OPERATORS.warning(f"{message}, but only {available} of {desired} pods are available", logs)
+        return OPERATORS.warning(f"{message}, but only {available} of {desired} pods are available{detail}", remedy)
     return OPERATORS.ok(message)
+
+
+def _diagnosis(installation: Installation, causes: Sequence[Cause]) -> tuple[str, str]:
+    """Return the end of a message, and the remedy. A pod that has not started has no log."""
+    describe = f"Run `kubectl -n {installation.namespace} describe"
+    for cause in causes:
+        return f": {cause.reason}: {cause.message}", cause.remedy or f"{describe} {cause.object}`."
+    for condition in as_mappings(installation.deployment.get("status", {}).get("conditions")):
+        if (condition.get("type"), condition.get("status")) == ("ReplicaFailure", "True"):
+            return f": {condition.get('message')}", "Raise the quota, or ask an administrator about the policy."
+    return "", f"{describe} pods -l {APPLICATION}={deployment_name(installation.application)}`."
 
 
 def judge_statuses(clusters: Sequence[Cluster], now: float) -> Iterator[Finding]:
@@ -196,7 +226,7 @@ def judge_statuses(clusters: Sequence[Cluster], now: float) -> Iterator[Finding]
         waited = now - _last_edit(cluster.object["metadata"])
         message = f"{cluster} in namespace {cluster.namespace} has not been reconciled for {duration(waited)}"
         if waited < RECONCILE_SECONDS:
-            yield OPERATORS.warning(message, "Run triad doctor again in a minute.")
+            yield OPERATORS.warning(message, f"Run triad doctor -n {cluster.namespace} again in a minute.")
         else:
             name = deployment_name(cluster.application)
             yield OPERATORS.failed(message, f"Make sure that {name} runs and watches this namespace.")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
@@ -10,6 +11,8 @@ from common.cli.doctor import buckets, images, operators, rbac, secrets, storage
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.survey import Namespace, Survey, Unreadable
+
+_COMMAND = re.compile(r"`(?:triad \w+|kubectl)(?![^`]* -n )(?=[ `])|(?<=Run )triad doctor")
 
 
 def run_checks(survey: Survey, *, jobs: bool) -> list[Finding]:
@@ -22,8 +25,14 @@ def run_checks(survey: Survey, *, jobs: bool) -> list[Finding]:
         *rbac.check_operator_accounts(survey),
     ]
     for namespace in survey.namespaces:
-        findings += (replace(finding, namespace=namespace.name) for finding in _check_namespace(namespace, jobs=jobs))
+        findings += (_in_namespace(finding, namespace.name) for finding in _check_namespace(namespace, jobs=jobs))
     return findings
+
+
+def _in_namespace(finding: Finding, namespace: str) -> Finding:
+    """Also add the namespace to the commands of the remedy that lack it."""
+    remedy = _COMMAND.sub(rf"\g<0> -n {namespace}", finding.remedy)
+    return replace(finding, namespace=namespace, remedy=remedy)
 
 
 def _check_namespace(namespace: Namespace, *, jobs: bool) -> Iterator[Finding]:

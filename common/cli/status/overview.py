@@ -111,7 +111,7 @@ def summarize(cluster: Cluster, workload: Workload | None, snapshots: Sequence[O
         "desired": summary.desired,
         "version": summary.version or _deployed_version(workload.pod if workload else None),
         "created": cluster.object["metadata"]["creationTimestamp"],
-        **({"lastBackup": _last_backup(cluster, own)} if backed_up else {}),
+        **(_backups(cluster, own) if backed_up else {}),
         "blockers": [_finding_data(finding) for finding in state.blockers],
         "warnings": [_finding_data(f) | {"advisory": f.reason in module.ADVISORY_REASONS} for f in found],
     }
@@ -125,6 +125,19 @@ def _deployed_version(pod: Object | None) -> str:
 
 def _finding_data(finding: Finding) -> Data:
     return {"reason": finding.reason, "message": finding.message}
+
+
+def _backups(cluster: Cluster, snapshots: Sequence[Object]) -> Data:
+    """Return the newest snapshot, and the end of a continuous backup if more can be recovered from that."""
+    last = _last_backup(cluster, snapshots)
+    streams = [s for s in mappings(cluster.object, "status", "continuousBackup") if value(s, int, "lastRevision")]
+    # A stream's lastTime stands still while nothing is written, so only its lag shows that it is current.
+    healthy = cluster.condition("ContinuousBackupHealthy").get("status") == "True"
+    lags = [value(stream, int, "lagSeconds") for stream in streams if healthy and "lagSeconds" in stream]
+    end = max((value(stream, str, "lastTime") for stream in streams), key=seconds, default="")
+    if not lags and seconds(end) <= seconds(last or ""):
+        return {"lastBackup": last}
+    return {"lastBackup": last, "recoveryPoint": {"time": end, **({"lagSeconds": min(lags)} if lags else {})}}
 
 
 def _last_backup(cluster: Cluster, snapshots: Sequence[Object]) -> str | None:

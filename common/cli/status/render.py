@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+import re
+import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from common.cli.status.overview import Data
 from common.cli.status.values import seconds, value
-from common.cli.terminal import Line, Part, Styled, plain, table
+from common.cli.terminal import MIN_PROSE_WIDTH, Line, Part, Styled, plain, table
 from common.cli.units import duration, size
 
-MIN_MESSAGE_WIDTH = 32
 CERTIFICATE_WARNING_SECONDS = 14 * 86400
 _GOOD = ("Ready", "Succeeded", "Scheduled")
 _TRANSIENT = ("Progressing", "Paused", "Stale", "Unknown", "Deleting", "Deleted")
@@ -31,7 +32,7 @@ _MEMBER_COLUMNS: dict[str, tuple[str, Callable[[Any], Part]]] = {
 
 
 def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width: int | None = None) -> list[Line]:
-    """Return a header and one line for each cluster. Messages are shortened to fit into `width`."""
+    """Return a header and a row for each cluster. Messages are shortened to fit into `width`."""
     header = ("NAMESPACE", "NAME", "STATE", "READY", "VERSION", "LAST BACKUP", "AGE")
     rows = [
         (
@@ -45,26 +46,30 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
         )[not namespaces :]
         for item in items
     ]
-    lines, messages = table(header[not namespaces :], rows), [_headline(item) for item in items]
+    messages, optional = [_headline(item) for item in items], ("AGE", "VERSION", "READY")
     if not any(messages):
-        return lines
+        return table(header[not namespaces :], rows, optional=optional, width=width)
     if width is not None:
-        room = max(MIN_MESSAGE_WIDTH, width - len(plain([*lines[0], "|"])))
+        room = width - len(plain([*table(header[not namespaces :], rows, width=sys.maxsize)[0], "|"]))
+        room = room if room >= MIN_PROSE_WIDTH else max(MIN_PROSE_WIDTH, width - 2)  # on a line of its own
         messages = [text if len(text) <= room else text[: room - 3] + "..." for text in messages]
-    column: list[Part] = [Styled("MESSAGE", "bold"), *messages]
-    return [[*line, last] for line, last in zip(lines, column, strict=True)]
+    with_messages = ((*row, message) for row, message in zip(rows, messages, strict=True))
+    return table((*header[not namespaces :], "MESSAGE"), with_messages, optional=optional, prose=True, width=width)
 
 
 def detail_lines(data: Data, now: float) -> list[Line]:
     """Return the description of one cluster."""
-    lines = [_title(data), *table((), _summary_rows(data, now), indent="  ")]
+    lines = [_title(data), *table((), _summary_rows(data, now), indent="  ", prose=True)]
     members = data["members"]
     if columns := {key: column for key, column in _MEMBER_COLUMNS.items() if any(key in m for m in members)}:
         rows = ([cell(m[key]) if key in m else "-" for key, (_, cell) in columns.items()] for m in members)
-        lines += [[], *table([title for title, _ in columns.values()], rows)]
+        lines += [
+            [],
+            *table([title for title, _ in columns.values()], rows, optional=("NODE", "VOLUME", "RESTARTS", "VERSION")),
+        ]
     if data["blockers"]:
         lines += [[], [Styled("Blocked by", "bold")], *(_finding(finding, "red") for finding in data["blockers"])]
-        lines.append([f"  For the cause and the remedy, run: triad why -n {data['namespace']} {data['reference']}"])
+        lines.append([f"  For the cause and the remedy, run: triad why {_argument(data)}"])
     if data["warnings"]:
         lines += [[], [Styled("Warnings", "bold")], *(_finding(finding, "yellow") for finding in data["warnings"])]
     return lines
@@ -74,7 +79,7 @@ def why_lines(data: Data, now: float) -> list[Line]:
     """Return the explanation of what blocks a resource."""
     if not data["blockers"] and not data["causes"]:
         also = ", ".join(warning["reason"] for warning in data["warnings"])
-        rest = f" It has warnings ({also}), which `triad status` shows." if also else ""
+        rest = f" It has warnings ({also}), which `triad status {_argument(data)}` shows." if also else ""
         state = "has " if data["state"] == "Succeeded" else "is "
         return [[f"{data['reference']} {state}", _state(data), f". Nothing blocks it.{rest}"]]
     lines: list[Line] = [_title(data)]
@@ -84,7 +89,7 @@ def why_lines(data: Data, now: float) -> list[Line]:
     for cause in data["causes"]:
         lines += _section("Cause: ", cause, {"Objects": ", ".join(cause["objects"]), "Remedy": cause.get("remedy")})
     for warning in data["warnings"]:
-        lines += _section("Warning: ", warning, {"Remedy": warning.get("remedy")})
+        lines += _section("Warning: ", warning, {"Remedy": _for_resource(warning.get("remedy", ""), data)})
     return lines
 
 
@@ -130,7 +135,10 @@ def _when(timestamp: str, now: float) -> str:
 def _last_backup(item: Data, now: float) -> str:
     if "lastBackup" not in item:
         return "-"
-    return _ago(item["lastBackup"], now) if item["lastBackup"] else "none"
+    point = item.get("recoveryPoint") or {"time": item["lastBackup"]}
+    if "lagSeconds" in point:
+        return f"{duration(point['lagSeconds']) if point['lagSeconds'] else '<10s'} behind"
+    return _ago(point["time"], now) if point["time"] else "none"
 
 
 def _summary_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
@@ -148,8 +156,17 @@ def _summary_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
         left = seconds(expiry) - now
         text = f"{'expire' if left > 0 else 'expired'} {_when(expiry, now)}"
         yield "Certificates:", Styled(text, "red" if left < CERTIFICATE_WARNING_SECONDS else "")
+    yield from _backup_rows(data, now)
+
+
+def _backup_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
     if "lastBackup" in data:
-        yield "Last backup:", _when(data["lastBackup"], now) if data["lastBackup"] else "none"
+        point, snapshot = data.get("recoveryPoint", {}), _when(data["lastBackup"] or "none", now)
+        if "lagSeconds" in point:
+            yield "Last backup:", f"continuous, {_last_backup(data, now)}"
+        elif point:
+            yield "Last backup:", f"continuous, until {_when(point['time'], now)}"
+        yield "Last snapshot:" if point else "Last backup:", snapshot
     for backup in data.get("continuousBackup", ()):
         yield "Recoverable:", _window(backup)
         if gap := value(backup, dict, "lastGap"):
@@ -175,7 +192,7 @@ def _window(backup: Data) -> str:
 
 def _section(label: str, finding: Data, fields: dict[str, str | None]) -> list[Line]:
     rows = [(f"{name}:", text) for name, text in {"Message": finding.get("message"), **fields}.items() if text]
-    return [[], [label, Styled(finding["reason"], "bold")], *table((), rows, indent="  ")]
+    return [[], [label, Styled(finding["reason"], "bold")], *table((), rows, indent="  ", prose=True)]
 
 
 def _since(blocker: Data, now: float) -> str:
@@ -192,9 +209,18 @@ def _since(blocker: Data, now: float) -> str:
     return f"{text}. This reason was reported {_when(blocker['reasonReportedTime'], now)}."
 
 
+def _argument(data: Data) -> str:
+    return f"-n {data['namespace']} {data['reference']}"
+
+
+def _for_resource(remedy: str, data: Data) -> str:
+    """Complete a command that a general remedy names."""
+    return re.sub(r"`triad (resume|restart|status)`", lambda found: f"`triad {found[1]} {_argument(data)}`", remedy)
+
+
 def _remedy(blocker: Data, data: Data) -> str:
     if "remedy" in blocker or "meaning" not in blocker:
-        return str(blocker.get("remedy", ""))
+        return _for_resource(blocker.get("remedy", ""), data)
     if data["causes"]:
         return "If it lasts, fix the cause below."
     return "Wait. The operator continues by itself when it can." if data["state"] == "Progressing" else ""

@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import gc
-import shutil
-import sys
 import time
 from collections.abc import Iterator, Sequence
 from contextlib import closing
@@ -46,7 +44,7 @@ class ListView:
 
     def lines(self, data: Data, now: float) -> list[Line]:
         """Return the text."""
-        width = shutil.get_terminal_size().columns if sys.stdout.isatty() else None
+        width = terminal.terminal_width()
         items = data["items"]
         return render.overview_lines(items, now, namespaces=self.namespace is None, width=width) if items else []
 

@@ -173,6 +173,11 @@ def _integration_error(kind: str, spec: Section, settings: Section, version: Ver
             return ".api_type: must be auto, cloud or datacenter"
         case "incidentio_configs" if _is_set(spec, "alert_source_token") and has_authorization(spec.get("http_config")):
             return ": set only one of alert_source_token and http_config.authorization"
+    return _nested_error(kind, spec, settings, version)
+
+
+def _nested_error(kind: str, spec: Section, settings: Section, version: Version) -> str:
+    match kind:
         case "mattermost_configs":
             return next(filter(None, (_fields_error(part or {}) for part in (spec, *spec.get("attachments", ())))), "")
         case "sns_configs":

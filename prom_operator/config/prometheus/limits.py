@@ -109,7 +109,7 @@ def body_size(own: str | None, context: PrometheusContext) -> str | None:
     enforced = context.spec.enforced_body_size_limit
     own_bytes = size_bytes(own) if own else None
     if own and own_bytes is None:
-        raise ConfigError("InvalidLimit", f"bodySizeLimit: {not_a_size(own)}")
+        raise ConfigError("InvalidLimit", f"bodySizeLimit: {not_a_size(own, '10MB')}")
     if not enforced or own_bytes is None:
         return own or enforced or None
     enforced_bytes = size_bytes(enforced)

@@ -27,6 +27,7 @@ RELEASES = {
     "prometheus": ((2, 42), (2, 53), (2, 55), (3, 5), (3, 14), (3, 16)),
 }
 MAX_FAULTS = 20
+_INVALID_YAML = "InvalidYAML"
 _UNTAGGED = {
     "targetgroup.Group": {"targets": "[]string", "labels": "map[string]string"},
     "timeinterval.TimeRange": {"start_time": "string", "end_time": "string"},
@@ -120,9 +121,9 @@ class _Decoder:
     def run(self, node: yaml.Node, type_: str, name: str) -> Decoded:
         return Decoded(self._value(node, type_, "", name), self._faults, tuple(self._unchecked))
 
-    def _fail(self, path: str, problem: str) -> None:
+    def _fail(self, path: str, problem: str, reason: str = INVALID) -> None:
         if len(self._faults) < MAX_FAULTS:
-            self._faults.setdefault(path, ConfigError(INVALID, f"{path}: {problem}" if path else problem))
+            self._faults.setdefault(path, ConfigError(reason, f"{path}: {problem}" if path else problem))
 
     def _value(self, node: yaml.Node, type_: str, path: str, name: str) -> Any:
         short = type_.rpartition(".")[2]
@@ -144,7 +145,7 @@ class _Decoder:
 
     def _list(self, node: yaml.Node, type_: str, path: str, name: str) -> list[Any]:
         if not isinstance(node, yaml.SequenceNode):
-            self._fail(path, "must be a list; start each item with a dash")
+            self._fail(path, "must be a list; start each item with a dash", _INVALID_YAML)
             return []
         return [self._value(item, type_, f"{path}[{index}]", name) for index, item in enumerate(node.value)]
 
@@ -159,7 +160,7 @@ class _Decoder:
         try:
             return node.value if convert is None else convert(Scalar(node.value, _is_plain(node)))
         except ValueError as expected:
-            self._fail(path, f"must be {expected}")
+            self._fail(path, f"must be {expected}", "InvalidURL" if type_.endswith("URL") else INVALID)
             return None
 
     def _struct(self, node: yaml.Node, type_: str, path: str, name: str) -> Struct:
@@ -199,7 +200,7 @@ class _Decoder:
     def _entries(self, node: yaml.Node, path: str, *, overrides: bool = False) -> Iterator[tuple[str, yaml.Node]]:
         """Yield the entries with those of merge keys. Only in a struct may one of those be overridden."""
         if not isinstance(node, yaml.MappingNode):
-            self._fail(path, "must be a mapping")
+            self._fail(path, "must be a mapping", _INVALID_YAML)
             return
         seen: set[str] = set()
         for key, item in node.value:

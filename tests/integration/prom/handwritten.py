@@ -24,11 +24,11 @@ from tests.support.mutations import dumped, mistyped, mutated
 from tests.support.prom.promtool import promtool
 
 VALUES = (
-    None, "", "x", "a b", "a-b", "...", "(", "a|b", "{{ .x }}", "{{", "true", True, False, 0, 1, -1, 1.5, "5", "0", "0s",
-    "30s", "2m", "5 minutes", "1d", "10MB", "10M", "http://h.example.com", "h.example.com", "h.example.com:25",
-    "http://h:x", "ftp://h", "/run/file", "a=b", 'a="b', "a=~(", "a b=c", "a.b=c", "{a=b,}", "=b", "25:00", "friday:monday",
-    "may", "3:1", "Mars/Phobos", "TLS13", "basic", "pod", "replace", "labelkeep", "v1", "utf8", "team", [], {}, ["x"],
-    ["a", "a"], [None], [{}], {"a": "b"}, {"a-b": "c"}, {"a": ["b"]},
+    None, "", "x", "a b", "a-b", "...", "(", "a|b", "{{ .x }}", "{{", "true", True, False, 0, 1, -1, 1.5, "5", "0",
+    "0s", "30s", "2m", "5 minutes", "1d", "10MB", "10M", "http://h.example.com", "h.example.com", "h.example.com:25",
+    "http://h:x", "ftp://h", "/run/file", "a=b", 'a="b', "a=~(", "a b=c", "a.b=c", "{a=b,}", "=b", "25:00",
+    "friday:monday", "may", "3:1", "Mars/Phobos", "TLS13", "basic", "pod", "replace", "labelkeep", "v1", "utf8", "team",
+    [], {}, ["x"], ["a", "a"], [None], [{}], {"a": "b"}, {"a-b": "c"}, {"a": ["b"]},
 )  # fmt: skip
 SERVER_IS_STRICTER = re.compile("certificate and key must be set together|minVersion .* is higher than")
 """The server refuses these when it creates the client. The tools of older releases do not get that far."""

@@ -27,3 +27,7 @@ Elasticsearch: [
   UnknownHostException,
 ]
 Prometheus: [Underscores, VerifyClientCertIfGiven]
+Go types and values in configurations: [
+  AnyURL, Base2Bytes, HostPort, JiraFieldConfig, Local, Location, Matchers, MatchRegexps, Null, SecretURL,
+  TracingClientType, ValidationScheme,
+]

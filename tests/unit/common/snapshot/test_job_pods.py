@@ -184,7 +184,7 @@ def test_an_unknown_time_zone_is_reported_and_does_not_block_the_cluster(zone):
     cluster = resource("EtcdCluster", "db", spec)
     kinds = {o["kind"] for o in applied(ETCD, cluster).values()}
     assert "StatefulSet" in kinds and "CronJob" not in kinds
-    assert f"timeZone '{zone}' is not a time zone such as Europe/Berlin" in str(plan(ETCD, cluster)["status"])
+    assert f"timeZone '{zone}' is not a time zone" in str(plan(ETCD, cluster)["status"])
 
 
 @pytest.mark.parametrize(

@@ -28,7 +28,7 @@ def test_valid_schedule_is_accepted(schedule: str) -> None:
         ("* 24 * * *", "hour: '24' is not between 0 and 23"),
         ("* * 0 * *", "day of the month: '0' is not between 1 and 31"),
         ("* * * 13 *", "month: '13' is not between 1 and 12"),
-        ("* * * * 7", "day of the week: '7' is not between 0 and 6"),
+        ("* * * * 8", "day of the week: '8' is not between 0 and 7"),
         ("* * L * *", "day of the month: 'L' is not between"),
         ("* * * * mon#1", "'mon#1' is not a number"),
         ("5-1 * * * *", "'5-1' ends before it begins"),

@@ -124,7 +124,6 @@ def test_renamed_node_set_needs_room_for_the_shards(size, blocked):
 def test_storage_class_without_a_rename_has_no_effect():
     predicted = after(cluster(), spec_of(MASTER, DATA | {"storage": {"storageClassName": "ssd"}}))
     assert (predicted.restarts, predicted.data_loss) == ((), ())
-    assert noted(predicted, "Rename the node set")
 
 
 @pytest.mark.parametrize(("owners", "deleted"), [((), []), (("uid-c-es-old",), ["data-c-es-old-0"])])

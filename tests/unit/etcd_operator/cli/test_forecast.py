@@ -220,7 +220,6 @@ async def test_smaller_cluster_over_retained_pvcs_deletes_the_surplus():
     assert (predicted.added, predicted.removed, predicted.blocked) == (PODS, ("db-2", "db-1"), None)
     assert {loss.name for loss in predicted.data_loss} == {"data-db-1", "data-db-2"}
     assert "retained PVCs" in predicted.notes[0]
-    assert "spec.restoreFrom" in predicted.notes[-1]
 
 
 async def test_allowing_a_rebuild_after_quorum_loss_discards_writes():

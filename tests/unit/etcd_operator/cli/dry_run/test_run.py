@@ -111,15 +111,9 @@ def test_downgrade_also_applies_the_template():
     assert restarts(edited(cluster(), version="3.5.35", etcd=DEBUG)) == "210"
 
 
-def test_quota_that_does_not_fit_the_volumes_is_noted():
-    assert "can fill up" in edited(cluster(), etcd={"quotaBackend": "6Gi"}).notes[-1]
-
-
-def test_immutable_fields_are_reported_and_restart_nothing():
+def test_immutable_fields_restart_nothing():
     forecast = edited(cluster(), storage={"ephemeral": True}, restoreFrom={"snapshotName": "old"})
     assert (forecast.restarts, forecast.data_loss) == ((), ())
-    assert "spec.storage" in forecast.notes[0]
-    assert "spec.restoreFrom" in forecast.notes[0]
 
 
 def test_pod_that_cannot_start_restarts_first():

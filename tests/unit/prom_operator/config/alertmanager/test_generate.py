@@ -157,8 +157,10 @@ def test_invalid_base_config_is_rejected() -> None:
     assert refusal(own="route: {receiver: x}") == f"InvalidRoute: {where}: route.receiver: undefined receiver 'x'"
     assert refusal(own="a: [") == f"InvalidYAML: {where}: invalid YAML in line 2"
     assert refusal(own="[]") == f"InvalidYAML: {where}: must be a YAML mapping"
-    assert refusal(own="route: []") == f"InvalidRoute: {where}: route: the root route requires a default receiver"
-    assert "global.smtp_smarthost: 'mail' is not" in refusal(own=f"global: {{smtp_smarthost: mail}}\n{BASE_CONFIG}")
+    assert refusal(own="route: {}") == f"InvalidRoute: {where}: route: the root route requires a default receiver"
+    assert "global.smtp_smarthost: must be an address" in refusal(
+        own=f"global: {{smtp_smarthost: mail}}\n{BASE_CONFIG}"
+    )
     assert "global.http_config: no_proxy" in refusal(own=f"global: {{http_config: {{no_proxy: a}}}}\n{BASE_CONFIG}")
     assert ("global.pagerduty_url: must be a URL") in refusal(
         own=f"global: {{pagerduty_url: example.com}}\n{BASE_CONFIG}"

@@ -226,8 +226,8 @@ def test_unquoted_scalars_keep_their_meaning_for_prometheus(word: str) -> None:
 def test_go_numbers_and_booleans_stay_unquoted(value: str, written: str) -> None:
     """Python parses numbers and booleans differently, and Prometheus rejects the file if one is quoted."""
     cluster = Cluster(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
-    cluster.secret("s", more=f"- job_name: a\n  value: {value}\n")
-    assert f"  value: {written}\n" in config_text(cluster.plan())
+    cluster.secret("s", more=f"- job_name: a\n  metrics_path: {value}\n")
+    assert f"  metrics_path: {written}\n" in config_text(cluster.plan())
 
 
 @pytest.mark.parametrize("value", ["!!int {a: [b]}", '!!float "[1"', '!!bool "a: b"', '!!int ""'])

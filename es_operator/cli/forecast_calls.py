@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.certificates import calls as tls
 from common.control.storage import GrowClaim
 from es_operator.observation import calls
+from es_operator.observation.auth import LoadUsers
 
 DisruptiveCall = (
     calls.RestartNode | calls.ReplaceBrokenPod | calls.ReplaceShutOutNode | calls.ResumeBootstrap
@@ -24,7 +25,7 @@ ObjectCall = (
 InertCall = (
     calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
     | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
-    | tls.MakeAuthority | tls.DropAuthority | tls.Trust
+    | LoadUsers | tls.MakeAuthority | tls.DropAuthority | tls.Trust
 )  # fmt: skip
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

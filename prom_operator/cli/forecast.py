@@ -24,6 +24,7 @@ from prom_operator.cli.forecast_pods import Running, predict_pods
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
+from prom_operator.controllers.restore.observation import CreateClaim
 from prom_operator.operator import operator as new_operator
 from prom_operator.server.names import RULER, SERVER
 from prom_operator.server.observation import calls
@@ -33,7 +34,7 @@ from prom_operator.server.observe.references import ReferenceCache, ReferencedDa
 KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
     | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
-    | calls.ResumeRollout | calls.CreateRestore | GrowClaim
+    | calls.ResumeRollout | calls.CreateRestore | CreateClaim | GrowClaim
 )  # fmt: skip
 """None of these replaces a pod or deletes data, so the effects of an edit follow from the desired objects alone."""
 

@@ -10,9 +10,9 @@ from common.control.offline import build_world
 from common.control.plan import SpecFinding
 from common.control.planner import compute_plan
 from common.manifests.document import Document, Position
+from common.workload.pod_template import as_mapping
 from prom_operator.config.alertmanager.compat import NEWEST_KNOWN as NEWEST_ALERTMANAGER
 from prom_operator.config.prometheus.compat import NEWEST_KNOWN
-from prom_operator.config.prometheus.context import UNKNOWN_SCRAPE_CLASS
 from prom_operator.config.promql.dialect import FEATURE_FLAGS
 from prom_operator.operator import operator as new_operator
 
@@ -28,8 +28,17 @@ async def check_unselected(documents: Sequence[Document], namespace: str) -> lis
 
 
 async def _skipped(documents: Sequence[Document], namespace: str, release: tuple[int, int]) -> list[SpecFinding]:
+    named = (as_mapping(document.object.get("spec")).get("scrapeClass") for document in documents)
+    classes = [{"name": name} for name in sorted({name for name in named if name and isinstance(name, str)})]
     servers = (
-        _server("Prometheus", release, _SELECTED, enableFeatures=list(FEATURE_FLAGS), scrapeInterval="100y"),
+        _server(
+            "Prometheus",
+            release,
+            _SELECTED,
+            enableFeatures=list(FEATURE_FLAGS),
+            scrapeInterval="100y",
+            scrapeClasses=classes,
+        ),
         _server(
             "Alertmanager",
             NEWEST_ALERTMANAGER,
@@ -43,7 +52,7 @@ async def _skipped(documents: Sequence[Document], namespace: str, release: tuple
     for key in keys:
         if (resource := world.resource(key)) is not None:
             plan = await compute_plan(operator, key, resource, world)
-            found += [f for f in verdict.findings(plan.conditions) if f.subject and f.reason != UNKNOWN_SCRAPE_CLASS]
+            found += [f for f in verdict.findings(plan.conditions) if f.subject]
             if (refusal := verdict.rejection(plan)) is not None:
                 subjects = ((d.kind, d.namespace or namespace, d.name) for d in documents)
                 message = f"Not checked, because one server cannot hold all of the input: {refusal.message}"

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster
-from tests.bench import baseline, catch_up, command, continuous, table, unrelated
+from tests.bench import baseline, catch_up, command, continuous, plan, table, unrelated
 from tests.bench.account import as_in_a_pod
 from tests.bench.clusters import ELASTICSEARCH, ETCD, Run
 from tests.bench.environment import environment
@@ -55,7 +55,9 @@ def main() -> int:
         default=1000,
         help=("number of etcd clusters to create at once; Elasticsearch gets half as many"),
     )
-    parser.add_argument("--listed", type=int, default=1000, help="number of clusters that `triad status` lists")
+    parser.add_argument(
+        "--listed", type=int, default=1000, help="number of clusters that `triad status` lists and `triad plan` reads"
+    )
     parser.add_argument("--prometheuses", type=int, default=100)
     parser.add_argument("--monitors", type=int, default=500)
     parser.add_argument(
@@ -105,6 +107,7 @@ def _runs(options: argparse.Namespace) -> dict[str, tuple[type[OperatorProcess],
 async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs = {name: partial(_measure, name, *run) for name, run in _runs(options).items()}
     runs["status"] = partial(command.measure, options.listed)
+    runs["plan"] = partial(asyncio.to_thread, plan.measure, options.listed)
     runs["unrelated"] = partial(unrelated.measure, options.unrelated, LOGS)
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)
     runs["etcd-catch-up"] = partial(asyncio.to_thread, catch_up.measure)

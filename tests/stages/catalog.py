@@ -111,7 +111,7 @@ RELEASE = (
         "prom-releases",
         ".venv/bin/python -m pytest tests/integration/prom_releases",
         ("tests/integration/prom_releases",),
-        builds=(*OLDER_PROMETHEUS_BUILDS, *NEWEST_BUILDS, "thanos"),
+        builds=(*OLDER_PROMETHEUS_BUILDS, *NEWEST_BUILDS, f"alertmanager-{OLDER_ALERTMANAGER}", "thanos"),
     ),
     Stage(
         "prom-rollouts",
@@ -137,6 +137,7 @@ RELEASE = (
     _nodes("nodes", "cluster etcd prometheus"),
     _nodes("es-nodes", "elasticsearch"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),
+    Stage("verdicts", ".venv/bin/python -m pytest -s tests/integration/verdicts", ("tests/integration/verdicts",)),
     Stage("denials", ".venv/bin/python -m pytest tests/integration/denials", ("tests/integration/denials",)),
     _e2e("denied-writes", "denials", "each_write"),
     Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),

@@ -19,7 +19,6 @@ from prom_operator.config.references import Resolver
 ENDPOINT_SLICES_SINCE = (2, 21)
 SCHEME_CHECKED_SINCE = (3, 6)
 """First version that applies the name validation scheme to the configuration itself."""
-UNKNOWN_SCRAPE_CLASS = "UnknownScrapeClass"
 ZONE_VARIABLES = frozenset({"TOPOLOGY_ZONE", "INZONE_SHARD"})
 _NON_JOB_FIELDS = frozenset(
     name
@@ -81,7 +80,7 @@ class PrometheusContext:
             if item.name == name or (not name and item.default):
                 return item
         if name:
-            raise ConfigError(UNKNOWN_SCRAPE_CLASS, f"scrapeClass: {name!r} is not defined in the Prometheus resource")
+            raise ConfigError("UnknownScrapeClass", f"scrapeClass: {name!r} is not defined in the Prometheus resource")
         return ScrapeClass(name="")
 
     def discovery_role(self, desired: str | None) -> str:

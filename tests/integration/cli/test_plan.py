@@ -94,6 +94,7 @@ def test_rejections_name_their_source_and_line(triad):
         "line": line,
         "field": "spec.version",
         "message": "1.8.0 is not supported; use 2.x or 3.x",
+        "reason": "UnsupportedVersion",
     }
     assert "rejects the resulting StatefulSet" in rejections["pods"]["message"]
     assert rejections["everywhere"]["by"] == "API server"

@@ -4,8 +4,6 @@ import json
 
 import pytest
 
-from common.cli.main import main
-
 ETCD = """\
 apiVersion: data.triad.dev/v1
 kind: EtcdCluster
@@ -17,18 +15,6 @@ spec:
   version: 3.6.16
 """
 PROMETHEUS = "apiVersion: monitoring.coreos.com/v1\nkind: Prometheus\nmetadata: {name: p}\nspec:\n  version: v1.8.0\n"
-
-
-@pytest.fixture
-def plan(tmp_path, monkeypatch, capsys):
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "absent"))
-
-    def run(text, *flags):
-        (tmp_path / "db.yaml").write_text(text)
-        return main(["plan", "-f", "db.yaml", *flags]), *capsys.readouterr()
-
-    return run
 
 
 def test_new_cluster_among_foreign_documents(plan):
@@ -77,3 +63,22 @@ def test_objects_in_the_files_exist(plan):
     code, out, _ = plan(f"{PROMETHEUS.replace('v1.8.0', 'v3.5.0')}---\n{stateful_set}", "--offline")
     assert code == 0
     assert "will be updated\n  Note       Next: Recreating StatefulSet prometheus-p" in out
+
+
+@pytest.mark.parametrize(
+    "foreign",
+    [
+        "{apiVersion: elasticsearch.k8s.elastic.co/v1, kind: Elasticsearch, metadata: {name: a}}",
+        "{apiVersion: apps/v1, kind: StatefulSet, spec: {template: {spec: {containers: [{image: bitnami/etcd:3.5}]}}}}",
+        "image: {registry: docker.io, repository: bitnamilegacy/elasticsearch}",
+    ],
+)
+def test_manifest_of_another_operator_or_chart_points_to_the_migration_page(plan, foreign):
+    assert "To move the cluster, see docs/migrating.md" in plan(foreign, "--offline")[2]
+    assert plan(f"{ETCD}---\n{foreign}", "--offline")[2] == ""
+
+
+def test_secret_that_the_api_server_cannot_store_is_an_error(plan):
+    secret = f"apiVersion: v1\nkind: Secret\nmetadata: {{name: a}}\nstringData: {{a: {'x' * (1 << 20)}"
+    assert plan(secret + "}", "--offline")[0] == 0
+    assert "1,048,577 bytes, but a Secret holds at most 1,048,576" in plan(secret + "x}", "--offline")[2]

@@ -1,0 +1,57 @@
+"""The output for pull requests."""
+
+from common.cli.preview.forecast import Forecast, Restart
+from common.cli.preview.result import Preview, Report
+from common.cli.preview.review import MARKER, markdown, workflow_commands
+from common.manifests.document import Finding
+
+BROKEN = """\
+apiVersion: data.triad.dev/v1
+kind: EtcdCluster
+metadata: {name: db}
+spec:
+  version: 3.6.16
+  size: 2
+  snapshots:
+    - name: nightly
+      schedule: "30 25 * * *"
+      destination: {bucket: backups}
+"""
+
+
+def updated(name, **effects):
+    return Preview("data.triad.dev/v1", "EtcdCluster", "team", name, "update", forecast=Forecast(**effects))
+
+
+def test_annotations_have_the_file_and_the_line(plan):
+    code, out, _ = plan(BROKEN, "--offline", "-o", "github")
+    assert code == 1
+    assert [line.rpartition("::")[0] for line in out.splitlines()] == [
+        "::error file=db.yaml,line=9,title=EtcdCluster default/db",
+        "::warning file=db.yaml,line=1,title=EtcdCluster default/db",
+        "::notice file=db.yaml,line=1,title=EtcdCluster default/db",
+    ]
+
+
+def test_input_that_cannot_be_read_is_reported_in_both_forms(plan):
+    assert plan("a: b\n\tc: d\n", "--offline", "-o", "github")[1].startswith("::error file=db.yaml,line=2,")
+    code, out, _ = plan("", "--offline", "-o", "markdown")
+    assert (code, out) == (1, f"{MARKER}\n\n### triad plan failed\n\n```text\nThe input has no objects.\n```\n")
+
+
+def test_text_cannot_become_a_command_or_markup():
+    report = Report(findings=[Finding("a,b:c.yaml", 3, "", "100%\n::stop-commands::x ```\n@all \x1b")])
+    assert list(workflow_commands(report)) == [
+        "::error file=a%2Cb%3Ac.yaml,line=3,title=triad plan::100%25%0A::stop-commands::x ```%0A@all \\x1b"
+    ]
+    assert markdown(report).endswith("````diff\n- error: a,b:c.yaml:3: 100% ::stop-commands::x ``` @all \\x1b\n````\n")
+
+
+def test_long_comment_fits_and_starts_with_what_matches_the_gate():
+    harmless = [updated(f"db{number}", notes=("x" * 100,)) for number in range(1000)]
+    report = Report([*harmless, updated("last", restarts=(Restart("last-0", "why", 1),))], gates=["restart"])
+    text = markdown(report)
+    assert len(text) < 65536
+    assert text.index("the plan matches restart") < text.index("team/last") < text.index("team/db0 ")
+    assert "more sections do not fit" in text
+    assert next(workflow_commands(report)) == "::error title=triad plan::--fail-on: the plan matches restart."

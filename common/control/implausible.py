@@ -17,7 +17,7 @@ CONDITION, REASON = "ValuesPlausible", "ImplausibleValue"
 
 def refuse_new_mistakes(key: Key, resource: CustomResource, world: World) -> None:
     """Raise Refused for a value that no pod could work with, if a new cluster or an edit introduces it."""
-    fatal = [mistake for mistake in mistakes(accepted_spec.json_in_effect(resource)) if mistake.fatal]
+    fatal = [mistake for mistake in _mistakes(resource, accepted_spec.json_in_effect(resource)) if mistake.fatal]
     if not fatal or accepted_spec.is_paused(resource):
         return
     if accepted := accepted_spec.accepted_json(resource):
@@ -36,9 +36,14 @@ def with_mistakes(plan: Plan, resource: CustomResource) -> Plan:
     if not plan.conditions or plan.rejects_spec or one_shot.is_final(resource.kind, plan.status):
         return plan
     spec = msgspec.json.encode(resource.spec) if runs_once else accepted_spec.json_in_effect(resource)
-    found = [_finding(mistake, error=runs_once and mistake.fatal) for mistake in mistakes(spec)]
+    found = [_finding(mistake, error=runs_once and mistake.fatal) for mistake in _mistakes(resource, spec)]
     others = tuple(condition for condition in plan.conditions if condition.type != CONDITION)
     return msgspec.structs.replace(plan, conditions=(*others, verdict.failing(CONDITION, found)) if found else others)
+
+
+def _mistakes(resource: CustomResource, spec: bytes) -> list[Mistake]:
+    """The legacy kinds have their own reasons for a malformed quantity."""
+    return [mistake for mistake in mistakes(spec) if not (mistake.malformed and resource.kind.legacy)]
 
 
 def _finding(mistake: Mistake, *, error: bool) -> SpecFinding:

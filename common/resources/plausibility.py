@@ -9,14 +9,17 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from common.resources.corrections import did_you_mean
+from common.resources.fields import QUANTITY_PATTERN, describe_pattern
 from common.resources.validate import FieldPath, format_path
 
 MEBIBYTE = 1 << 20
 MAX_CORES = 250
 _AMOUNT = re.compile(r"(?P<number>[0-9]{1,18}(?:\.[0-9]{1,18})?)(?P<unit>m|Mi?|)")
 _TAG_OR_DIGEST = re.compile(r"(?::[^:/@]*)?(?:@.*)?\Z", re.DOTALL)
+_RESOURCES = ("cpu", "memory", "ephemeral-storage", "storage")
 _SIZES = {
-    **dict.fromkeys(("memory", "ephemeral-storage", "storage"), ("requests", "limits")),
+    **dict.fromkeys(_RESOURCES[1:], ("requests", "limits")),
     **dict.fromkeys(("size", "maxsize"), ("storage",)),
     **dict.fromkeys(("quotabackend", "maxrequest"), ("etcd",)),
     "sizelimit": ("emptydir",),
@@ -33,6 +36,8 @@ class Mistake(NamedTuple):
     message: str
     fatal: bool
     """Whether pods cannot work with it. A request that is too low only misleads the scheduler."""
+    malformed: bool = False
+    """Whether it is no quantity at all. No schema covers the parts of core objects that a spec embeds."""
 
     @property
     def field(self) -> str:
@@ -55,7 +60,7 @@ def _search(spec: Any, root: FieldPath) -> Iterator[Mistake]:
             for name, item in value.items():
                 if isinstance(item, dict | list):
                     pending.append(((*path, name), item))
-                elif (found := _mistake((*path, name), str(item), value)) is not None:
+                elif item is not None and (found := _mistake((*path, name), str(item), value)) is not None:
                     yield found
 
 
@@ -63,6 +68,9 @@ def _mistake(path: FieldPath, value: str, siblings: dict[str, Any]) -> Mistake |
     parent, name = (str(step).lower() for step in path[-2:])
     if name in ("repository", "baseimage") and parent in ("spec", "template", "thanos") and not siblings.get("image"):
         return _tagged_repository(path, value)
+    if parent in ("requests", "limits") and name in _RESOURCES and not re.match(QUANTITY_PATTERN, value.strip()):
+        message = f"Expected {describe_pattern(QUANTITY_PATTERN)}. {did_you_mean(value, QUANTITY_PATTERN, name)}"
+        return Mistake(path, value, message.rstrip(), fatal=True, malformed=True)
     amount = _AMOUNT.fullmatch(value)
     if amount is None or not (number := float(amount["number"])):
         return None

@@ -18,7 +18,7 @@ from msgspec import Struct
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.control.plan import Apply, Condition, Delete, Plan, Reason, Step
+from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
 from common.snapshot.arguments import bucket_options, format_args, s3_mounts, without_empty
@@ -201,7 +201,10 @@ def _condition(search: BackupSearch, application: Application, *, awaited: bool,
 def _progress(search: BackupSearch) -> Condition:
     if not search.locations:
         message = "The optional restore searches the destinations of the snapshot schedules, but there is no schedule"
-        return Condition(CONDITION, "Unknown", SEARCH_FAILED, f"{message}. Add one, or remove the optional restore.")
+        message += ". Add one, or remove the optional restore."
+        return Condition(
+            CONDITION, "Unknown", SEARCH_FAILED, message, (SpecFinding(SEARCH_FAILED, message, "spec.restoreFrom"),)
+        )
     for name, location in search.locations.items():
         job, unreadable = search.jobs.get(name), f"Cannot tell whether {location.url} has earlier backups: "
         if job is not None and job.problem:

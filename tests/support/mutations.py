@@ -23,6 +23,8 @@ def mutated(random, original, values, fields=lambda path: ()):
     value = copy.deepcopy(original)
     parent, key, path = random.choice(list(places(value)))
     old, roll, other = parent[key], random.random(), copy.deepcopy(random.choice(values))
+    if (alike := [item for item in values if type(item) is type(old)]) and roll >= 0.8:
+        other = copy.deepcopy(random.choice(alike))
     if roll < 0.15:
         del parent[key]
     elif roll < 0.27 and isinstance(key, str):

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from common.cli.applications import Application
 from common.cli.preview.forecast import Edit, Forecast, unknown_effect
-from common.control import one_shot, verdict
+from common.control import accepted_spec, one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
 from common.control.key import Key
 from common.control.operator import Operator, World
@@ -44,7 +44,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         return Forecast(notes=("It carries the record of an earlier run, so it does not run again.",))
     if (rejection := _rejection(resource, plan)) is not None:
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
-    notes = () if client is None else await _validate_stateful_sets(client, plan, edit.operator)
+    notes = () if client is None else await _validate_stateful_sets(client, plan, edit.operator, resource)
     module = application.feature("forecast")
     forecast: Forecast = await module.forecast(dataclasses.replace(edit, plan=plan))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
@@ -78,13 +78,16 @@ def _rejection(resource: CustomResource, plan: Plan) -> SpecFinding | None:
     return verdict.rejection(plan)
 
 
-async def _validate_stateful_sets(client: Client, plan: Plan, operator: Operator) -> tuple[str, ...]:
+async def _validate_stateful_sets(
+    client: Client, plan: Plan, operator: Operator, resource: CustomResource
+) -> tuple[str, ...]:
     """Raise Refused if the API server rejects a StatefulSet, or return a note if it could not be asked."""
     try:
         with suppress(NotFound, Conflict):  # the namespace is new, or the StatefulSet has just changed
             await dry_run_stateful_sets(client, plan.steps, operator.name)
     except Invalid as error:
-        raise Refused("InvalidSpec", f"The API server rejects the resulting StatefulSet: {error.message}") from None
+        reason = "InvalidSpec" if accepted_spec.stored_spec(resource) else "Invalid"  # a new one is a failed write
+        raise Refused(reason, f"The API server rejects the resulting StatefulSet: {error.message}") from None
     except Forbidden:
         return ("You may not patch the resulting StatefulSet, so the API server has not validated it.",)
     return ()

@@ -89,5 +89,5 @@ async def test_plan_and_the_operators_agree(tmp_path):
         outcomes[outcome] += 1
         wrong += [f"{outcome}: {problem}\n{json.dumps(manifest)}"] if problem else []
     print(f"{len(wrong)} of {COUNT} disagree: {dict(outcomes)}")
-    assert not wrong, "\n\n".join(wrong)
+    assert not wrong, "\n\n".join(wrong[:50])
     assert len(outcomes) == 5, "the mutations should cause every outcome"

@@ -26,9 +26,18 @@ KINDS = {
 EXAMPLES = [d for path in sorted(ROOT.glob("deploy/*/examples/*.yaml")) for d in yaml.safe_load_all(path.read_text())]
 _NOT_ABOUT_THE_SPEC = {
     "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
-    "SpecRecorded", "Accepted", "Paused", "MemoryMapped", "EarlierBackupsIgnored", "ReconcileFailed",
+    "SpecRecorded", "Accepted", "Paused", "MemoryMapped", "ReconcileFailed",
 }  # fmt: skip
-_NO_PROBLEM = {"NoneYet", "NothingInTheWay", "NothingLeftOut", "ByTLS", "AsWritten", "NoPodReady", "NoPVCTerminating"}
+_NO_PROBLEM = {
+    "NoneYet",
+    "SearchingBackups",
+    "NothingInTheWay",
+    "NothingLeftOut",
+    "ByTLS",
+    "AsWritten",
+    "NoPodReady",
+    "NoPVCTerminating",
+}
 
 
 def _secret(name, **data):

@@ -14,7 +14,6 @@ _GROUPS = {
     "opensearch.opster.io": "the OpenSearch operator",
     "opensearch.org": "the OpenSearch operator",
     "druid.gardener.cloud": "etcd-druid",
-    "operator.etcd.io": "etcd-io/etcd-operator",
 }
 _BITNAMI_IMAGE = re.compile(r"(?:^|/)bitnami\w*/(?:etcd|elasticsearch|opensearch)(?:[:@]|$)")
 

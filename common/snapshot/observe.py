@@ -265,7 +265,7 @@ def job_start_error(job: Job, pods: Sequence[Pod]) -> str:
     if job.status.start_time and not job.status.active and not pods:
         return (
             "FailedCreate: its pod was rejected, for example for its ServiceAccount, user ID or a quota; "
-            f"see kubectl describe job {job.metadata.name}"
+            f"see kubectl -n {job.metadata.namespace} describe job {job.metadata.name}"
         )
     return pod_start_error(pods)
 

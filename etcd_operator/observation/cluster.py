@@ -240,7 +240,8 @@ class Observation(Struct, frozen=True, kw_only=True):
         """The reasons why pods are not running, as a suffix for a message; empty if all are running."""
         message = [f"; {p.name}: {p.complaint}" for p in self.pods if p.complaint]
         if self.missing_pods:
-            message.append(f"; {self.missing_pods[0]} is missing: see kubectl describe statefulset {self.key.name}")
+            command = f"kubectl -n {self.key.namespace} describe statefulset {self.key.name}"
+            message.append(f"; {self.missing_pods[0]} is missing: see {command}")
         return "".join(message)[:500]
 
     @property

@@ -53,7 +53,8 @@ def pod_problem(pod: Pod, now: float) -> str:
             return ": ".join(part for part in (waiting.reason, last or waiting.message) if part)[:_MAX_MESSAGE_LENGTH]
         creating = waiting is not None and waiting.reason == "ContainerCreating"
         if creating and _seconds_since_scheduled(pod, now) >= CONTAINER_CREATION_TIMEOUT_SECONDS:
-            return f"its container is stuck in ContainerCreating; see kubectl describe pod {pod.metadata.name}"
+            command = f"kubectl -n {pod.metadata.namespace} describe pod {pod.metadata.name}"
+            return f"its container is stuck in ContainerCreating; see {command}"
     for condition in pod.status.conditions:
         if condition.type == "PodScheduled" and condition.status == "False":
             return f"{condition.reason}: {condition.message}"[:_MAX_MESSAGE_LENGTH]

@@ -26,9 +26,11 @@ DAYS_AND_WEEKS = ("maxAge", "validity", "autoCompactionRetention")
 
 
 def widened(node, name=""):
-    """Give a released schema the units d and w, and the maximum lengths that its patterns imply."""
+    """Add to a released schema the units d and w, IPv6 in URLs, and the maximum lengths that its patterns imply."""
     if isinstance(node, list):
         return [widened(item) for item in node]
+    if isinstance(node, str):
+        return node.replace("%+=?&~]", r"%+=?&~\[\]]")
     if not isinstance(node, dict):
         return node
     node = {key: widened(value, key) for key, value in node.items()}

@@ -16,6 +16,7 @@ from common.cli.preview.findings import with_findings
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.live import preview_outcomes
 from common.cli.preview.namesakes import with_namesakes
+from common.cli.preview.pod_references import with_pod_references
 from common.cli.preview.result import Preview
 from common.cli.session import Session
 from common.cli.status.values import value
@@ -81,6 +82,7 @@ def preview_live(session: Session, documents: Sequence[Document], *, allow_new: 
     outcomes = [run.result() for run in runs]
     # A namespace's users cannot read these, and what the operators then assume is reported with each cluster.
     previews = preview_outcomes(session, [o for o in outcomes if o.resource.namespaced or not o.unknown])
+    previews = with_pod_references(session, previews, documents)
     clusters = [kind.resource for application in applications() for kind in application.clusters]
     return _checked(with_namesakes(session, previews, clusters, allow_new=allow_new), session.namespace)
 

@@ -91,3 +91,13 @@ def test_finding_is_placed_in_the_patch_that_has_the_value(triad, overlay):
     assert (finding["file"], finding["line"]) == (str(folder / "edit.yaml"), 8)
     (folder / "edit.yaml").unlink()
     assert "kustomize" in triad("plan", "-k", folder, "--offline", code=1).stderr
+
+
+def test_service_account_must_be_in_the_cluster_or_in_the_input(cluster, namespace, triad):
+    resource = etcd(podTemplate={"spec": {"serviceAccountName": "db"}})
+    account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "db"}}
+    (finding,) = by_name(triad.json("plan", "-f", "-", stdin=text(resource), code=1))["EtcdCluster/db"]["findings"]
+    assert (finding["reason"], finding["field"]) == ("FailedCreate", "spec.podTemplate.spec.serviceAccountName")
+    triad("plan", "-f", "-", stdin=text(resource, account))
+    cluster.apply(account, namespace)
+    triad("plan", "-f", "-", stdin=text(resource))

@@ -17,7 +17,7 @@ why a streamer takes a snapshot or ends a timeline: [
   MessageTooLarge, StreamDamaged,
 ]
 cert-manager: [Issuer]
-schemas and HTTP: [Items, Length, Properties, ClusterDomain, DNSTimeoutInSecond, Accept, Bearer, OAuth]
+schemas and HTTP: [Items, Length, Maximum, Minimum, Properties, ClusterDomain, DNSTimeoutInSecond, Accept, Bearer, OAuth]
 etcd: [
   Authenticate, AuthDisable, AuthEnable, AuthStatus, Disable, RoleAdd, RoleDelete, RoleGet, RoleGrantPermission, RoleList,
   RoleRevokePermission, UserAdd, UserChangePassword, UserDelete, UserGet, UserGrantRole, UserList, UserRevokeRole,
@@ -29,5 +29,5 @@ Elasticsearch: [
 Prometheus: [Underscores, VerifyClientCertIfGiven]
 Go types and values in configurations: [
   AnyURL, Base2Bytes, HostPort, JiraFieldConfig, Local, Location, Matchers, MatchRegexps, Null, SecretURL,
-  TracingClientType, ValidationScheme,
+  TracingClientType, ValidationScheme, Legacy,
 ]

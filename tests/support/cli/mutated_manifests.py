@@ -38,6 +38,7 @@ _NO_PROBLEM = {
     "NoPodReady",
     "NoPVCTerminating",
 }
+_NO_KUBELET = "has earlier backups: The pod of Job"
 
 
 def _secret(name, **data):
@@ -71,6 +72,8 @@ def mutations(count, seed=0):
         index, name = random.randrange(len(seeds)), f"m{number}"
         original = {key: value for key, value in seeds[index]["spec"].items() if not key.endswith("Selector")}
         spec = mutated(random, original, VALUES, fields[index])
+        if isinstance(spec.get("zones"), list):  # each gets a StorageClass, which all namespaces share
+            spec["zones"] = [f"{zone}{number}" if isinstance(zone, str) and zone else zone for zone in spec["zones"]]
         manifest = {**copy.deepcopy(seeds[index]), "metadata": {"name": name, "labels": {"case": name}}, "spec": spec}
         judge = manifest
         if manifest["kind"] in SELECTED:
@@ -101,6 +104,7 @@ def disagreement(entry, conditions, *, selected):
         ours = {entry["rejection"]["reason"]} if entry["rejection"] else set()
     else:
         problems = [c for c in conditions if c["type"] not in _NOT_ABOUT_THE_SPEC and c["reason"] not in _NO_PROBLEM]
+        problems = [c for c in problems if _NO_KUBELET not in c["message"]]
         text = " ".join(c["message"] for c in problems)
         theirs = {c["reason"] for c in problems}
         ours = {f["reason"] for f in entry["findings"] if f["reason"] in theirs or f["message"] not in text}

@@ -151,10 +151,10 @@ WRONG: tuple[tuple[dict[str, Any], str], ...] = (
     ({"storageType": "ABS"}, "spec.storageType: Expected PersistentVolume or S3, but got 'ABS'"),
     ({"sets": [{"name": "a"}, {}]}, "spec.sets[1].name: Required, but missing"),
     ({"sets": [{"name": "A b"}]}, "spec.sets[0].name: Expected lower-case letters, digits and '-'"),
-    ({"storage": {"size": "ten"}}, "spec.storage.size: Expected a quantity such as 500m, 2 or 10Gi"),
+    ({"storage": {"size": "ten"}}, "spec.storage.size: Expected a quantity such as 10Gi, or 500m for CPU"),
     (
         {"storage": {"size": 1.5}},
-        "spec.storage.size: Expected a quantity such as 500m, 2 or 10Gi, but got a number. Put",
+        "spec.storage.size: Expected a quantity such as 10Gi, or 500m for CPU, but got a number. Did you mean 1.5Gi?",
     ),
     ({"storage": []}, "spec.storage: Expected a mapping with fields such as size, but got a list"),
     ({"storage": {"storageClassName": "A B"}}, "spec.storage.storageClassName: Expected a lower-case DNS name"),

@@ -92,5 +92,5 @@ async def test_without_permission_to_list_events_the_shortage_is_still_reported(
             case.api.answers.append(failure(403, "Forbidden"))
             messages = await case.check()
         assert messages == [
-            "Job job cannot create a pod: see `kubectl describe job job`, since the operator may not list events"
+            "Job job cannot create a pod: see `kubectl -n a describe job job`, since the operator may not list events"
         ]

@@ -56,10 +56,11 @@ def test_all_findings_are_reported_in_the_order_of_the_lines(findings):
         'YAML reads an unquoted Off as a boolean: write Disabled, or "Off" in quotes',
         "10: spec.snapshots[0].schedule: Required, but missing. Cron expression, macro such as @daily, or interval "
         "such as @every 2h",
-        "11: spec.snapshots[0].destination.bucket: Expected a bucket name such as my-backups, without s3:// or a path",
+        "11: spec.snapshots[0].destination.bucket: Expected a bucket name such as my-backups, without s3:// or a path"
+        ". Did you mean bkt?",
         "11: spec.snapshots[0].destination.endpoint: Expected a URL such as https://s3.example.com, including http:// "
-        "or https://",
-        "12: spec.snapshots[0].retention.maxAge: Expected a duration such as 12h, 30d or 2w",
+        "or https://. Did you mean https://minio:9000?",
+        "12: spec.snapshots[0].retention.maxAge: Expected a duration such as 12h, 30d or 2w. Did you mean 30d?",
         "13: spec.service: nodePort requires type NodePort or LoadBalancer; set the type, or remove nodePort",
         "15: spec.paused: Duplicate key, which replaces the one on line 14. Remove one of them",
     ]

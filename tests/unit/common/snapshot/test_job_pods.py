@@ -202,5 +202,5 @@ def test_a_legacy_backup_inherits_from_the_cluster_that_it_dials(endpoint, inher
     ("status", "rejected"), [({}, False), ({"startTime": "t", "active": 1}, False), ({"startTime": "t"}, True)]
 )
 def test_a_job_whose_pod_was_rejected_says_so(status, rejected):
-    job = msgspec.convert({"metadata": {"name": "db-snapshot"}, "status": status}, Job)
-    assert ("kubectl describe job db-snapshot" in job_start_error(job, [])) == rejected
+    job = msgspec.convert({"metadata": {"namespace": "a", "name": "db-snapshot"}, "status": status}, Job)
+    assert ("kubectl -n a describe job db-snapshot" in job_start_error(job, [])) == rejected

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from common.workload.schedule import every_seconds, schedule_error
+from common.workload.schedule import cron_job_schedule, every_seconds, schedule_error
 
 
 @pytest.mark.parametrize(
@@ -56,3 +56,12 @@ def test_invalid_schedule_is_explained(schedule: str, expected: str) -> None:
 def test_only_every_has_a_period() -> None:
     assert every_seconds("@every 1h30m") == 5400
     assert every_seconds("@hourly") is None
+
+
+@pytest.mark.parametrize(
+    ("weekdays", "written"),
+    [("7", "0"), ("5-7", "0,5,6"), ("fri-sun", "0,5,6"), ("1,7", "1,0"), ("1-7/2", "0,1,3,5"), ("*/7", "*/7")],
+)
+def test_cron_job_gets_sunday_as_0(weekdays: str, written: str) -> None:
+    assert schedule_error(f"0 3 7 * {weekdays}") == ""
+    assert cron_job_schedule(f"0 3 7 * {weekdays}") == f"0 3 7 * {written}"

@@ -218,3 +218,13 @@ async def test_s3_keys_can_be_removed(monkeypatch: pytest.MonkeyPatch) -> None:
         before, _ = await env.keep()
         await write_keystore(KeepKeys((), (7,), remove_s3_keys=True), KEY, env.resource, env.world, env.client)
         assert opened((await env.secret()).data[keystore_file_name(7)], 7) == {SEED_ENTRY: before[SEED_ENTRY]}
+
+
+def test_aws_key_names_are_read_even_if_an_earlier_release_rejected_the_secret() -> None:
+    data = {"AWS_ACCESS_KEY_ID": b"a", "AWS_SECRET_ACCESS_KEY": b"b\n"}
+    assert parse_s3_credentials(data) == {"access_key": "a", "secret_key": "b"}
+    held = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", complaint="needs the keys")})
+    observed = running(spec_of(snapshots=[SCHEDULE]), keystore=held, s3_secrets={"s3": "1"})
+    assert KeepKeys(("s3",), (7,)) not in calls(analyzed(observed))
+    snapshots = msgspec.structs.replace(observed.snapshots, secret_keys={"s3": frozenset(data)})
+    assert KeepKeys(("s3",), (7,)) in calls(analyzed(replaced(observed, snapshots=snapshots)))

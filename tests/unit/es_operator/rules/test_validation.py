@@ -113,3 +113,17 @@ def test_existing_cluster_without_a_content_node_gets_its_stateful_set_back() ->
 def test_a_volume_never_shrinks() -> None:
     assert refusal(asks_for(running(), spec_of(node_set(storage={"size": "1Gi"})))) == "StorageShrinks"
     assert analyze(asks_for(running(), spec_of(node_set(storage={"size": "10240Mi"})))).steps
+
+
+@pytest.mark.parametrize(
+    "config",
+    [{"discovery.find_peers_interval": "2s"}, {"node.attr.zone": "a"}, {"http": {"port": 9200}, "cluster.name": "c"}],
+)
+def test_settings_that_do_not_contradict_the_operator_are_accepted(config: dict[str, Any]) -> None:
+    assert not analyze(new(spec_of(config=config))).rejects_spec
+
+
+def test_urls_take_ipv6_addresses() -> None:
+    destination = {"bucket": "backups", "secretName": "s3", "endpoint": "https://[2001:db8::1]:9000"}
+    schedule = {"name": "a", "schedule": "@daily", "destination": destination}
+    assert not analyze(new(spec_of(plugins=["https://[2001:db8::1]/icu.zip"], snapshots=[schedule]))).rejects_spec

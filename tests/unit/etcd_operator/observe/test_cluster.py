@@ -116,7 +116,7 @@ async def test_oom_kill_is_reported_instead_of_the_log() -> None:
 async def test_pod_stuck_in_container_creating_is_reported_and_recreated() -> None:
     """It may be waiting for a missing ConfigMap. Without a reported problem, it would outlive a corrected template."""
     reported = await complaint({"reason": "ContainerCreating"}, scheduled="1969-12-31T23:55:00Z")
-    assert "kubectl describe pod db-0" in reported
+    assert "kubectl -n default describe pod db-0" in reported
     assert await complaint({"reason": "PodInitializing"}, scheduled="1969-12-31T00:00:00Z") == ""  # it restores
     first = cluster("abc", known=False, outdated="abc", complaints={"a": reported})
     first = msgspec.structs.replace(first, record=ClusterRecord(()))
@@ -128,7 +128,7 @@ def test_pods_that_are_never_created_are_reported() -> None:
     observed = cluster("abcd", learner="d", unstarted="d")
     observed = msgspec.structs.replace(observed, pods=observed.pods[:3], now=1000.0, unsettled_since=900.0)
     (reason,) = analyze(observed).reasons
-    assert "db-3 is missing: see kubectl describe statefulset db" in reason.message
+    assert "db-3 is missing: see kubectl -n default describe statefulset db" in reason.message
     for since in (0.0, 990.0):  # it restarts
         assert "is missing" not in str(analyze(msgspec.structs.replace(observed, unsettled_since=since)).reasons)
 

@@ -6,6 +6,7 @@ import pytest
 
 from common.cli.clusters import Cluster
 from common.cli.doctor.operators import Installation, check_kinds, judge_installation, judge_statuses, judge_version
+from common.cli.status.causes import Events, pod_causes
 from common.control.condition import epoch
 from etcd_operator.cli import APPLICATION
 from prom_operator.cli import APPLICATION as PROMETHEUS
@@ -82,3 +83,14 @@ def test_remedy_for_a_missing_crd_replaces_no_other():
     finding = kinds_finding(lambda resource: resource.kind == "PrometheusSnapshot")
     assert finding.result == "warning"
     assert "crds | kubectl create -f -" in finding.remedy and "apply" not in finding.remedy
+
+
+def test_pending_pod_is_diagnosed_without_its_log():
+    unschedulable = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "No cpu"}
+    pod = {"metadata": {"name": "a", "uid": "u"}, "status": {"phase": "Pending", "conditions": [unschedulable]}}
+    pending = installation(available=0)
+    finding = judge_installation(pending, None, 0, list(pod_causes(pod, Events([]), 0)))
+    assert finding.message.endswith("has no available pod: Unschedulable: No cpu") and "logs" not in finding.remedy
+    denied = {"type": "ReplicaFailure", "status": "True", "message": "exceeded quota"}
+    pending.deployment["status"]["conditions"] = [denied]
+    assert judge_installation(pending, None, 0).message.endswith("has no available pod: exceeded quota")

@@ -28,4 +28,4 @@ def test_the_manifest_and_the_chart_grant_what_an_operator_is_expected_to_have(a
 
 
 def test_every_command_that_reaches_the_cluster_is_checked():
-    assert set(command_permissions(applications())) == set(COMMANDS) - {"completion"}
+    assert set(command_permissions(applications())) == set(COMMANDS) - {"completion", "schemas"}

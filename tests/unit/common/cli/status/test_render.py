@@ -74,3 +74,39 @@ def test_details_show_the_window_of_each_continuous_backup():
         f"{revisions}; not reporting; schedule c, timeline 1-a",
         "Recoverable: nothing yet (schedule d)",
     ]
+
+
+@pytest.mark.parametrize(
+    ("healthy", "stream", "shown"),
+    [
+        ("True Streaming", {"lagSeconds": 0}, "<10s behind"),
+        ("True Streaming", {"lagSeconds": 40}, "40s behind"),
+        ("False StreamerDown", {"lagSeconds": 0}, "10m ago"),
+        ("False StreamerDown", {"lastTime": "2026-12-25T00:00:00Z"}, "3h ago"),
+    ],
+)
+def test_last_backup_is_the_recovery_point(healthy, stream, shown):
+    streams = [{"schedule": "a", "lastRevision": 9, "lastTime": "2026-12-26T16:34:21Z", **stream}]
+    cluster = sample("etcd", f"ContinuousBackupHealthy={healthy}", lastSnapshotTime=CREATED, continuousBackup=streams)
+    item = summarize(cluster, None, [])
+    assert f"   {shown}   " in listed(item)[1] and item["lastBackup"] == CREATED
+
+
+def test_default_without_mmap_is_no_warning():
+    warnings = summarize(sample("es", "MemoryMapped=False NotAllowed"), None, [])["warnings"]
+    assert "NotAllowed" not in [warning["reason"] for warning in warnings]
+
+
+def test_list_fits_80_columns_and_keeps_names_whole():
+    item = summarize(sample("etcd", f"Degraded=True Alarm {'word ' * 40}"), None, [])
+    item |= {"namespace": "payments-production", "reference": "etcd/settlement-ledger-primary"}
+    lines = list(map(plain, overview_lines([item], NOW, namespaces=True, width=80)))
+    assert max(map(len, lines)) <= 80
+    assert lines[1].split()[:3] == [item["namespace"], item["reference"], "Degraded"] and "Alarm" in lines[2]
+
+
+def test_suggested_command_has_the_namespace():
+    cluster = sample("etcd", "Progressing=False Paused")
+    blocker = blocker_data(cluster, cluster_state(cluster).blockers[0], Events([]))
+    data = summarize(cluster, None, []) | {"blockers": [blocker], "causes": []}
+    assert f"`triad resume -n {cluster.namespace} etcd/db`" in plain(why_lines(data, NOW)[-1])

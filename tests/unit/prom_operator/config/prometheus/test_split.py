@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
+import pytest
+
 from common.control.plan import Delete, Plan
 from prom_operator.api.monitors import POD_MONITOR_KIND
 from tests.support.prom.large_monitors import large_monitor
@@ -119,3 +121,14 @@ def test_only_the_oversized_monitor_is_skipped() -> None:
     huge = pod_monitor("huge", [large_monitor(0, kib=1000)])
     assert "default/huge" in skipped_message(huge)
     assert jobs(Cluster(prometheus(**EVERYTHING), huge, pod_monitor()).plan()) == {"prometheus-p": ["m"]}
+
+
+@pytest.mark.parametrize(
+    ("version", "count", "reason"),
+    [("v2.42.0", 6, None), ("v2.42.0", 8, "ConfigurationNearlyTooLarge"), ("v3.5.0", 8, None)],
+)
+def test_limit_is_reported_before_it_is_reached_unless_the_file_can_be_split(version, count, reason):
+    monitors = [pod_monitor(f"m{number}", [large_monitor(number)]) for number in range(count)]
+    plan = Cluster(prometheus(version=version, **EVERYTHING), *monitors).plan()
+    assert not plan.rejects_spec
+    assert next((c.reason for c in plan.conditions if c.type == "ConfigurationFits"), None) == reason

@@ -77,6 +77,7 @@ lint: venv ## Run ruff, mypy, import-linter, actionlint and shellcheck, and chec
 	$(BIN)/mypy
 	$(BIN)/lint-imports --no-cache
 	"$$($(TOOL) actionlint)" -verbose -pyflakes= -shellcheck="$$($(TOOL) shellcheck)" .github/workflows/*.yaml
+	sed -n '/^# .github/,/^          fi$$/p' docs/cli/pull-requests.md | "$$($(TOOL) actionlint)" -pyflakes= -shellcheck="$$($(TOOL) shellcheck)" -
 	"$$($(TOOL) shellcheck)" .ci/run deploy/push.sh
 	@long=$$(find . \( -path ./$(VENV) -o -path ./.git -o -path ./$(OUT) \) -prune -o \( -name '*.py' -o -name '*.j2' \) -exec awk 'END {if (NR > 400) print FILENAME ": " NR " lines, but the limit is 400"}' {} \;); \
 	if [ -n "$$long" ]; then echo "$$long" >&2; exit 1; fi

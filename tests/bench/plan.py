@@ -27,7 +27,8 @@ def measure(resources):
             rounds = [[_cpu_seconds(file) for file in files] for _ in range(ROUNDS)]
             one, many = map(statistics.median, zip(*rounds, strict=True))
             ratio = round(many / one, 1)
-            results[name] = {"one_s": round(one, 2), "many_s": round(many, 2), "ratio": ratio, "met": ratio <= GOAL}
+            figures = {"one_s": round(one, 2), "many_s": round(many, 2), "ratio": ratio, "met": ratio <= GOAL}
+            results |= {f"{name}_{figure}": value for figure, value in figures.items()}
     return results
 
 

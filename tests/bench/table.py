@@ -40,6 +40,7 @@ UNRELATED = (
     "etcd_alone_mb", "etcd_ratio", "elasticsearch_alone_mb", "elasticsearch_ratio", "prometheus_alone_mb",
     "prometheus_ratio",
 )  # fmt: skip
+PLAN = tuple(f"{name}_{figure}" for name in ("etcd", "elasticsearch", "prometheus") for figure in ("one_s", "ratio"))
 CATCH_UP = ("alone_p99_ms", "recovering_p99_ms", "ratio", "recovering_max_ms", "recovery_s", "etcd_growth_mb")
 ASKED = ("requests_per_minute", "largest_kb")
 
@@ -60,6 +61,7 @@ ROWS = {
     "elasticsearch-many": Row("## Many clusters", "**triad: 500 Elasticsearch clusters**", MANY),
     "unrelated": Row("## Unrelated objects", "**triad: 10,000 objects**", UNRELATED),
     "status": Row("## The status command", "**triad: 1,000 clusters**", STATUS),
+    "plan": Row("## The plan command", "**triad: 1,000 resources**", PLAN),
     "prometheus": Row("## Prometheus", "**triad: Prometheus**", MONITORS),
     "prometheus-operator": Row("## Prometheus", "**prometheus-operator v0.95.2**", MONITORS),
     "prometheus-tenfold": Row("## Prometheus", "**triad: ten times the monitors**", MONITORS),

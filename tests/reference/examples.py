@@ -74,6 +74,8 @@ def _check_yaml(text: str, earlier: list[Manifest]) -> list[str]:
         return [f"not YAML: {error}"]
     if text.startswith("# values.yaml"):
         return [problem for values in documents for problem in _check_values(values)]
+    if text.startswith(("# .github/", "# .pre-commit")):  # `make lint` checks the workflow
+        return []
     if not documents or not all(isinstance(d, dict) and {"apiVersion", "kind"} <= d.keys() for d in documents):
         return ["a fragment: give every object apiVersion and kind, or start the block with `# values.yaml`"]
     if text.startswith("# kustomization.yaml"):

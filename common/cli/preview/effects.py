@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Iterable, Iterator
+from collections.abc import Awaitable, Callable, Iterable, Iterator
 from contextlib import suppress
+from functools import partial
+from itertools import takewhile
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -14,13 +17,16 @@ from common.control import accepted_spec, one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.plan import Call, Plan, Refused, SpecFinding
+from common.control.plan import Apply, Call, Delete, Plan, Refused, SpecFinding
 from common.control.planner import compute_plan
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
+from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
 from common.resources.kind import CustomResource
 
 _REPEATED_RESTORE = ("AlreadyRestored", "Imported")
+_VALIDATED_KINDS = frozenset(resource.kind for resource in (SERVICE, DEPLOYMENT, CRON_JOB, STORAGE_CLASS))
+"""The other kinds into which the operators copy values that only the API server can judge."""
 
 
 async def prepared_operator(application: Application, world: World, keys: Iterable[Key]) -> Operator:
@@ -44,7 +50,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         return Forecast(notes=("It carries the record of an earlier run, so it does not run again.",))
     if (rejection := _rejection(resource, plan)) is not None:
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
-    notes = () if client is None else await _validate_stateful_sets(client, plan, edit.operator, resource)
+    notes = () if client is None else await _validate_objects(client, plan, edit.operator, resource)
     module = application.feature("forecast")
     forecast: Forecast = await module.forecast(dataclasses.replace(edit, plan=plan))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
@@ -78,16 +84,24 @@ def _rejection(resource: CustomResource, plan: Plan) -> SpecFinding | None:
     return verdict.rejection(plan)
 
 
-async def _validate_stateful_sets(
+async def _validate_objects(
     client: Client, plan: Plan, operator: Operator, resource: CustomResource
 ) -> tuple[str, ...]:
-    """Raise Refused if the API server rejects a StatefulSet, or return a note if it could not be asked."""
-    try:
-        with suppress(NotFound, Conflict):  # the namespace is new, or the StatefulSet has just changed
-            await dry_run_stateful_sets(client, plan.steps, operator.name)
-    except Invalid as error:
-        reason = "InvalidSpec" if accepted_spec.stored_spec(resource) else "Invalid"  # a new one is a failed write
-        raise Refused(reason, f"The API server rejects the resulting StatefulSet: {error.message}") from None
-    except Forbidden:
-        return ("You may not patch the resulting StatefulSet, so the API server has not validated it.",)
+    """Raise Refused if the API server rejects an object of the plan, or return a note if it could not be asked."""
+    checks: list[tuple[str, Callable[[], Awaitable[Any]]]] = [
+        (STATEFUL_SET.kind, partial(dry_run_stateful_sets, client, plan.steps, operator.name))
+    ]
+    for action in takewhile(lambda action: not isinstance(action, Delete), (step.action for step in plan.steps)):
+        if isinstance(action, Apply) and (kind := action.object["kind"]) in _VALIDATED_KINDS:
+            checks.append((kind, partial(client.apply, action.object, operator.name, dry_run=True)))
+    for kind, check in checks:
+        try:
+            with suppress(NotFound, Conflict):  # the namespace is new, or the object has just changed
+                await check()
+        except Invalid as error:
+            # The operator checks the StatefulSets of an edit first. Anything else is a failed write.
+            reason = "InvalidSpec" if kind == STATEFUL_SET.kind and accepted_spec.stored_spec(resource) else "Invalid"
+            raise Refused(reason, f"The API server rejects the resulting {kind}: {error.message}") from None
+        except Forbidden:
+            return (f"You may not patch the resulting {kind}, so the API server has not validated it.",)
     return ()

@@ -101,3 +101,8 @@ def test_service_account_must_be_in_the_cluster_or_in_the_input(cluster, namespa
     triad("plan", "-f", "-", stdin=text(resource, account))
     cluster.apply(account, namespace)
     triad("plan", "-f", "-", stdin=text(resource))
+
+
+def test_service_that_the_api_server_would_reject_fails(triad):
+    resource = etcd(service={"annotations": {"not a key": "a"}})
+    assert "rejects the resulting Service" in triad("plan", "-f", "-", stdin=text(resource), code=1).stdout

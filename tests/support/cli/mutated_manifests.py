@@ -38,6 +38,7 @@ _NO_PROBLEM = {
     "NoPodReady",
     "NoPVCTerminating",
 }
+_POD_REJECTED = "FailedCreate"
 _NO_KUBELET = "has earlier backups: The pod of Job"
 
 
@@ -95,6 +96,8 @@ def write(path, *manifests):
 def disagreement(entry, conditions, *, selected):
     """Compare an entry of `triad plan -o json` with the conditions of its judge. Return "" if they agree."""
     by_type = {condition["type"]: condition for condition in conditions}
+    if any(finding["reason"] == _POD_REJECTED for finding in entry["findings"]):
+        return ""  # the operator finds out later, when a pod or the next scheduled Job is created
     if selected:
         complete = by_type["ConfigurationComplete"]
         theirs = {complete["reason"]} - _NO_PROBLEM
@@ -105,7 +108,7 @@ def disagreement(entry, conditions, *, selected):
     else:
         problems = [c for c in conditions if c["type"] not in _NOT_ABOUT_THE_SPEC and c["reason"] not in _NO_PROBLEM]
         problems = [c for c in problems if _NO_KUBELET not in c["message"]]
-        text = " ".join(c["message"] for c in problems)
+        text = " ".join(c["message"] for c in (*problems, by_type.get("Succeeded", {"message": ""})))
         theirs = {c["reason"] for c in problems}
         ours = {f["reason"] for f in entry["findings"] if f["reason"] in theirs or f["message"] not in text}
     return (

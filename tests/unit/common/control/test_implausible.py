@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.control import implausible
+from common.control import accepted_spec, implausible
 from common.control.status import build_status
 from es_operator.operator import OPERATOR as ELASTICSEARCH
 from etcd_operator.operator import OPERATOR as ETCD
@@ -33,11 +33,11 @@ def search(**node_set):
         (search(storage={"size": 100}), "spec.nodeSets[0].storage.size", "100Gi"),
     ],
 )
-def test_new_cluster_is_rejected_with_a_suggestion(capsys, case, field, meant):
+def test_new_cluster_is_rejected_with_a_suggestion(case, field, meant):
     planned = plan(*case)
-    assert (planned["steps"], planned["reasons"]) == ([], ["InvalidSpec"])
-    message = capsys.readouterr().err
-    assert f": {field}: " in message and message.endswith(f"Did you mean {meant}?\n")
+    (reason,) = planned["reasons"]
+    assert planned["steps"] == []
+    assert reason.startswith(f"InvalidSpec: {field}: ") and reason.endswith(f"Did you mean {meant}?")
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,10 @@ def reconcile(cluster, manifest):
     cluster.put(manifest)
     planned = cluster.settle()
     (key,) = cluster.world.keys_to_enqueue(cluster.operator.kinds[0].key, "default", "p")
-    return manifest | {"status": build_status(cluster.operator, cluster.world.resource(key), planned, cluster.time)}
+    stored = cluster.world.resource(key)
+    status, spec = build_status(cluster.operator, stored, planned, cluster.time), accepted_spec.spec_to_store(stored)
+    metadata = manifest["metadata"] | {"annotations": {accepted_spec.ANNOTATION: spec}}
+    return manifest | {"metadata": metadata, "status": accepted_spec.status_with_spec(stored, status, spec, 0)}
 
 
 def edited(manifest, **spec):
@@ -80,5 +83,5 @@ def test_edit_that_introduces_the_value_leaves_the_last_accepted_spec_in_effect(
     cluster = Cluster()
     cluster.put(edited(reconcile(cluster, prometheus()), resources=MILLIBYTES))
     planned = cluster.plan()
-    assert (verdict(planned), planned.steps) == ({"Accepted": "InvalidSpec"}, ())
+    assert verdict(planned) == {"Accepted": "InvalidSpec"} and "512m" not in str(planned.steps)
     assert planned.reasons[0].message.endswith("512Mi? The cluster is still reconciled with the last accepted spec.")

@@ -42,6 +42,6 @@ def test_pod_name_may_be_repeated():
         {"name": "POD_NAME", "value": "a"},
     ],
 )
-def test_conflict_is_rejected(capsys, variable):
-    assert plan(OPERATOR, legacy(variable))["reasons"] == ["ReservedVariable"]
-    assert variable["name"] in capsys.readouterr().err
+def test_conflict_is_rejected(variable):
+    (reason,) = plan(OPERATOR, legacy(variable))["reasons"]
+    assert reason.startswith(f"ReservedVariable: Environment variable {variable['name']}")

@@ -55,7 +55,8 @@ def _inhibit_rule(context: AlertmanagerContext, spec: Section, path: str) -> Non
     for prefix in ("source_", "target_"):
         _matchers(context, spec, path, prefix)
     for name in spec.get("equal", ()):
-        routes.label_name(name or "", f"{path}.equal", utf8_names=context.utf8_equal)
+        if name is not None or context.version >= (0, 28):
+            routes.label_name(name or "", f"{path}.equal", utf8_names=context.utf8_equal)
 
 
 def _matchers(context: AlertmanagerContext, spec: Section, path: str, prefix: str) -> None:

@@ -23,7 +23,7 @@ _TERM = (
     rf"|\s(?:in|notin)\s*\(\s*{LABEL_VALUE}\s*(?:,\s*{LABEL_VALUE}\s*)*\))?)\s*"
 )
 LABEL_SELECTOR = re.compile(rf"(?:{_TERM}(?:,{_TERM})*)?")
-FIELD_SELECTOR = re.compile(r"(?:[^=!,\\]+(?:==|!=|=)(?:[^=,\\]|\\[\\,=])*(?:,|$))*")
+FIELD_SELECTOR = re.compile(r"(?:[^=!,\\]*(?:==|!=|=)(?:[^=,\\]|\\[\\,=])*(?:,|$))*")
 ROLES = {
     "kubernetes": ("pod", "service", "endpoints", "endpointslice", "node", "ingress"),
     "hetzner": ("hcloud", "robot"),

@@ -10,6 +10,7 @@ from tests.support.prom.large_monitors import large_monitor
 from tests.support.prom.observations import EVERYTHING, Cluster, applied, pod_monitor, prometheus
 from tests.support.prom.pod_checks import start_all, stateful_sets
 from tests.support.prom.sandbox import sandbox
+from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, the programs are built first
 
@@ -32,5 +33,6 @@ def test_prometheus_loads_a_configuration_that_needs_several_secrets(tmp_path):
     assert max(sizes) < 1 << 20 < sum(sizes)
     with sandbox(stateful_sets(objects)[0], objects, tmp_path) as pod:
         start_all(pod)
-        pools = json.loads(pod.get("http://127.0.0.1:9090/api/v1/scrape_pools"))["data"]["scrapePools"]
+        url = "http://127.0.0.1:9090/api/v1/scrape_pools"
+        pools = eventually(lambda: json.loads(pod.get(url))["data"]["scrapePools"], seconds=60)
     assert sorted(pools) == sorted(f"podMonitor/default/m{number}/0" for number in range(12))

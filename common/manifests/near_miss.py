@@ -20,6 +20,8 @@ def near_miss(document: Document, served: Sequence[Resource], *, complete: bool)
     """Return a finding for a document of no served kind, if it was probably meant to be of one."""
     written = {key.lower(): value for key, value in document.object.items() if isinstance(value, str)}
     api_version, kind = (written.get(key, "")[:_MAX_COMPARED_LENGTH] for key in ("apiversion", "kind"))
+    if api_version == "v1" and (finding := _mistyped_input(document)):
+        return finding
     group = api_version.rpartition("/")[0] or api_version
     if group in _FOREIGN_GROUPS or not (api_version or {"metadata", "spec"} & document.object.keys()):
         return None
@@ -43,6 +45,13 @@ def near_miss(document: Document, served: Sequence[Resource], *, complete: bool)
         message = f"Not served, so the document is skipped. The kinds of {group} are {', '.join(kinds)}"
         return _finding(document, "kind", message, error=group == _OWN_GROUP)
     return None
+
+
+def _mistyped_input(document: Document) -> Finding | None:
+    """Only a Secret or a ConfigMap has data in the core group. If it were skipped, its content would go unchecked."""
+    if document.kind in ("Secret", "ConfigMap") or not {"data", "stringData"} & document.object.keys():
+        return None
+    return _finding(document, "kind", "Expected Secret or ConfigMap")
 
 
 def _finding(document: Document, field: str, message: str, *, error: bool = True) -> Finding:

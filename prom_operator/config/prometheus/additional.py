@@ -73,6 +73,12 @@ class Review:
             self.report(NOT_CHECKED, path, message, error=False)
         return error and ConfigError(error.code, f"{place}: {error.message}")
 
+    def load(self, text: str, path: str) -> list[dict[str, Any]]:
+        """Return the entries of the field `path`. A plan may lack its Secret."""
+        if text == NOT_READ:
+            self.report(NOT_CHECKED, path, "its Secret was not checked; add it to the files", error=False)
+        return load_entries(text, path)
+
     def report(self, reason: str, path: str, message: str, *, error: bool = True) -> None:
         """Record a finding about the field `path`."""
         self.findings[SpecFinding(reason, f"spec.{path}: {message}", f"spec.{path}", error)] = None
@@ -93,7 +99,7 @@ def alerting_entries(text: str, path: str, type_: str, review: Review) -> list[d
 
     One that is already published is only reported.
     """
-    entries = load_entries(text, path)
+    entries = review.load(text, path)
     for i, entry in enumerate(entries):
         if (error := review.error(entry, type_, path, f"entry {i}")) is not None:
             if textwrap.indent(dump_items([entry]), "  ") not in review.published():
@@ -109,7 +115,7 @@ def additional_scrape_configs(
 
     An invalid job is replaced with its published version if that is valid, and is skipped otherwise.
     """
-    jobs, names, result = load_entries(text, path), set(taken), []
+    jobs, names, result = review.load(text, path), set(taken), []
     for i, job in enumerate(jobs):
         name = job.get("job_name")
         if not isinstance(name, str) or not name:

@@ -69,6 +69,8 @@ def test_all_findings_are_reported_in_the_order_of_the_lines(findings):
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
+        ("apiVersion: v1\nkind: secret\nstringData: {a: b}", "2: kind: Expected Secret or ConfigMap"),
+        ("apiVersion: v1\ndata: {a: b}", "kind: Expected Secret or ConfigMap"),
         (CLUSTER + "  tsl: {}", "6: spec.tsl: Unknown field. Did you mean tls?"),
         (CLUSTER + "  pod_template: {}", "6: spec.pod_template: Unknown field. Did you mean podTemplate?"),
         (CLUSTER + "  storageClassName: a", "6: spec.storageClassName: Unknown field. Did you mean storage.storageCl"),

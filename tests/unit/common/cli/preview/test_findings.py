@@ -85,6 +85,13 @@ def test_every_advisory_condition_is_a_warning(plan):
     )
 
 
+def test_configuration_in_a_secret_outside_the_files_is_reported_as_not_checked(plan):
+    code, (found,) = findings(
+        plan, manifest(MONITORING, "Prometheus", additionalScrapeConfigs={"name": "a", "key": "b"})
+    )
+    assert (code, found["reason"], found["field"]) == (0, "FieldsNotChecked", "spec.additionalScrapeConfigs")
+
+
 def rule(expression):
     return manifest(MONITORING, "PrometheusRule", groups=[{"name": "g", "rules": [{"alert": "A", "expr": expression}]}])
 

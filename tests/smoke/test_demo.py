@@ -48,7 +48,7 @@ def test_etcd_is_recovered_to_the_revision_before_the_accident(output):
 
 
 def test_the_command_previews_and_shows_the_clusters(output):
-    assert len(re.findall(r"^Plan: 1 to update; \d pods? added\.$", output, re.M)) == 3
+    assert len(re.findall(r"^Plan: 1 to update; \d pods? added(?:, 1 warning)?\.$", output, re.M)) == 3
     status = output.partition("$ triad -n triad-demo status")[2]
     clusters = {
         f"{name}{suffix}" for name in ("etcd/config", "es/search", "prometheus/metrics") for suffix in ("", "-copy")

@@ -97,7 +97,7 @@ def test_an_interrupted_backup_continues(cluster, namespace, triad, etcd):
 
 def test_a_restore_that_would_start_later_is_refused(cluster, namespace, triad, etcd):
     etcd(snapshots=[HOURLY], paused=True)
-    assert "triad resume etcd/db" in triad("restore", "db", "--yes", code=1).stderr
+    assert f"triad resume -n {namespace} etcd/db" in triad("restore", "db", "--yes", code=1).stderr
     earlier = {"apiVersion": V1, "kind": "EtcdRestore", "metadata": {"name": "monday"}, "spec": {"clusterName": "db"}}
     cluster.apply(earlier, namespace)
     assert "EtcdRestore monday into db has not finished" in triad("restore", "db", "--yes", code=1).stderr

@@ -60,14 +60,14 @@ def test_the_next_apply_does_not_undo_a_restart(triad, apply, stored, kind):
     assert apply(kind, "--server-side")["spec"] == restarted
 
 
-def test_pause_survives_an_apply_and_resume_leaves_no_owner(triad, apply, stored):
+def test_pause_survives_an_apply_and_resume_leaves_no_owner(namespace, triad, apply, stored):
     apply("etcd", "--server-side")
     assert triad("pause", "db", "--dry-run").stdout == "etcd/db paused (dry run)\n"
     assert stored("etcd")["metadata"]["generation"] == 1
     assert triad.json("pause", "db")["generation"] == 2
     assert apply("etcd", "--server-side")["spec"]["paused"] is True
     assert triad("pause", "db").stdout == "etcd/db is already paused\n"
-    assert "triad resume etcd/db" in triad("restart", "db", code=1).stderr
+    assert f"triad resume -n {namespace} etcd/db" in triad("restart", "db", code=1).stderr
     triad("resume", "db")
     assert not stored("etcd")["spec"].get("paused")
     assert apply("etcd", "--server-side", paused=True)["spec"]["paused"] is True

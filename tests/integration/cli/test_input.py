@@ -57,5 +57,5 @@ async def test_an_invalid_string_gets_the_same_example_from_both(submit):
     assert len(findings) == 3
     for finding in findings:
         assert finding.field in objection
-        assert finding.message.replace("Expected", "expected") in objection
+        assert finding.message.partition(". Did you mean")[0].replace("Expected", "expected") in objection
     assert "^" not in objection

@@ -17,7 +17,7 @@ from common.control import accepted_spec, one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.plan import Apply, Call, Delete, Plan, Refused, SpecFinding
+from common.control.plan import Apply, Call, Delete, Plan, Refused, SpecFinding, Step
 from common.control.planner import compute_plan
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
@@ -50,7 +50,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         return Forecast(notes=("It carries the record of an earlier run, so it does not run again.",))
     if (rejection := _rejection(resource, plan)) is not None:
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
-    notes = () if client is None else await _validate_objects(client, plan, edit.operator, resource)
+    notes = () if client is None else await _validate_objects(client, plan, edit, resource)
     module = application.feature("forecast")
     forecast: Forecast = await module.forecast(dataclasses.replace(edit, plan=plan))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
@@ -84,14 +84,14 @@ def _rejection(resource: CustomResource, plan: Plan) -> SpecFinding | None:
     return verdict.rejection(plan)
 
 
-async def _validate_objects(
-    client: Client, plan: Plan, operator: Operator, resource: CustomResource
-) -> tuple[str, ...]:
+async def _validate_objects(client: Client, plan: Plan, edit: Edit, resource: CustomResource) -> tuple[str, ...]:
     """Raise Refused if the API server rejects an object of the plan, or return a note if it could not be asked."""
+    operator, is_new = edit.operator, edit.before.resource(edit.key) is None
+    steps = [_without_owner(step) for step in plan.steps] if is_new else plan.steps
     checks: list[tuple[str, Callable[[], Awaitable[Any]]]] = [
-        (STATEFUL_SET.kind, partial(dry_run_stateful_sets, client, plan.steps, operator.name))
+        (STATEFUL_SET.kind, partial(dry_run_stateful_sets, client, steps, operator.name))
     ]
-    for action in takewhile(lambda action: not isinstance(action, Delete), (step.action for step in plan.steps)):
+    for action in takewhile(lambda action: not isinstance(action, Delete), (step.action for step in steps)):
         if isinstance(action, Apply) and (kind := action.object["kind"]) in _VALIDATED_KINDS:
             checks.append((kind, partial(client.apply, action.object, operator.name, dry_run=True)))
     for kind, check in checks:
@@ -105,3 +105,12 @@ async def _validate_objects(
         except Forbidden:
             return (f"You may not patch the resulting {kind}, so the API server has not validated it.",)
     return ()
+
+
+def _without_owner(step: Step) -> Step:
+    """Where owner references are enforced, as on OpenShift, only the operator may set one to its resource."""
+    if not isinstance(step.action, Apply):
+        return step
+    manifest = step.action.object
+    metadata = {name: value for name, value in manifest["metadata"].items() if name != "ownerReferences"}
+    return replace(step, action=replace(step.action, object={**manifest, "metadata": metadata}))

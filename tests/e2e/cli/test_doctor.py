@@ -62,7 +62,8 @@ def test_doctor_names_each_fault_and_passes_once_they_are_fixed(triad, cluster, 
 
     found = results(triad, code=1)
     assert 'failed: PVC data-noclass-0: Pending: storageclass.storage.k8s.io "fast" not found' in found["Storage"]
-    assert f"failed: Pod noimage-0 cannot pull {repository}:v3.6.16" in found["Images"]
+    image = cluster.get("v1", "Pod", namespace, "noimage-0")["spec"]["containers"][0]["image"]  # a policy may move it
+    assert f"failed: Pod noimage-0 cannot pull {image}" in found["Images"]
     assert "warning: Pull Secret login of Pod noimage-0" in found["Images"]
     assert f"ServiceAccount {namespace}/prometheus may not list/watch pods in" in found["Discovery RBAC"]
     first, second, third = found["Buckets"].splitlines()

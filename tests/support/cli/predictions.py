@@ -88,7 +88,7 @@ class Predictions:
         `flags` go to `kubectl apply`. Without `ordered_removal`, pods may be removed in any order.
         """
         before = [self._stored(manifest) for manifest in manifests]
-        plan = self.triad.json("plan", "-f", "-", stdin=yaml.safe_dump_all(manifests))
+        plan = self.triad.json("plan", "-n", self.namespace, "-f", "-", stdin=yaml.safe_dump_all(manifests))
         assert [self._stored(manifest) for manifest in manifests] == before, "plan wrote something"
         assert not any(resource["unknown"] for resource in plan["resources"]), plan
         effects = self._apply(manifests, flags, seconds, lambda seen: differences(plan, seen, ordered_removal))

@@ -3,6 +3,7 @@
 import base64
 import secrets
 
+from common.snapshot.search import DISMISS_ANNOTATION
 from deploy.install.waiting import State, eventually
 from tests.e2e.restricted import CONTAINER
 from tests.support.cli import RBAC
@@ -18,7 +19,8 @@ def manifest(api_version, kind, name, **fields):
 
 def etcd(name, **spec):
     spec = {"size": 1, "version": "3.6.16", "resources": SMALL, "storage": {"size": "1Gi"}, **spec}
-    return manifest(V1, "EtcdCluster", name, spec=spec)
+    metadata = {"name": name, "annotations": {DISMISS_ANNOTATION: "true"}}  # so that only doctor creates Jobs
+    return manifest(V1, "EtcdCluster", name, metadata=metadata, spec=spec)
 
 
 def schedule(name, destination):

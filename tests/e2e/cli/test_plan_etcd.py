@@ -85,7 +85,8 @@ def test_edits_of_a_cluster_with_tls(predictions, triad_as):
     assert (grown["added"], len(restarts(grown))) == (["db-3", "db-4"], 3)
 
     shrunk = db.check(size=3, storage={"size": "2Gi"})
-    assert (shrunk["removed"], len(shrunk["dataLoss"]), restarts(shrunk)) == (["db-4", "db-3"], 2, [])
+    assert (shrunk["removed"], len(shrunk["dataLoss"])) == (["db-4", "db-3"], 2)
+    assert len(restarts(shrunk)) == 3, "the default quota grows with the volumes"
     assert "Recreating StatefulSet" in notes(shrunk)
 
     secured = db.check(tls={"names": ["db.example"]}, auth={"users": [{"name": "app"}]})
@@ -94,7 +95,7 @@ def test_edits_of_a_cluster_with_tls(predictions, triad_as):
     db.check_blocked("UpgradeRefused", version="3.7.3")
     assert len(restarts(db.check(version=NEW))) == 3
 
-    db.stall(resources={"requests": {"cpu": "1000"}})
+    db.stall(resources={"requests": {"cpu": "200"}})
     assert len(restarts(db.check())) == 1, "a revert spares the pods that the rollout has not reached"
 
     db.check_blocked("Paused", paused=True, etcd={"logLevel": "info"})

@@ -95,7 +95,7 @@ def test_edits_of_a_cluster_with_tls(predictions, triad_as):
     db.check_blocked("UpgradeRefused", version="3.7.3")
     assert len(restarts(db.check(version=NEW))) == 3
 
-    db.stall(resources={"requests": {"cpu": "200"}})
+    db.stall(podTemplate={"spec": {"nodeSelector": {"pool": "missing"}}})
     assert len(restarts(db.check())) == 1, "a revert spares the pods that the rollout has not reached"
 
     db.check_blocked("Paused", paused=True, etcd={"logLevel": "info"})

@@ -100,6 +100,7 @@ def progress(status: Object, elapsed: float, namespace: str) -> str:
     if "ReconcileFailed" in conditions:
         return f"Failing: {conditions['ReconcileFailed'].get('message', '')}"
     if not status.get("phase"):
-        return f"No operator has picked it up. Run `triad doctor -n {namespace}`." * (elapsed > SILENT_OPERATOR_SECONDS)
+        overdue = elapsed > SILENT_OPERATOR_SECONDS
+        return f"No operator has picked it up. Run `triad doctor -n {namespace}`." if overdue else ""
     message = status.get("message") or conditions.get("Succeeded", {}).get("message", "")
     return f"{status['phase']}: {message} {status.get('progress', '')}".rstrip(": ")

@@ -15,6 +15,7 @@ from common.cli.applications import Application
 from common.cli.preview.forecast import Edit, Forecast, unknown_effect
 from common.control import accepted_spec, one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
+from common.control.failures import INVALID
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Refused, SpecFinding, Step
@@ -100,7 +101,7 @@ async def _validate_objects(client: Client, plan: Plan, edit: Edit, resource: Cu
                 await check()
         except Invalid as error:
             # The operator checks the StatefulSets of an edit first. Anything else is a failed write.
-            reason = "InvalidSpec" if kind == STATEFUL_SET.kind and accepted_spec.stored_spec(resource) else "Invalid"
+            reason = "InvalidSpec" if kind == STATEFUL_SET.kind and accepted_spec.stored_spec(resource) else INVALID
             raise Refused(reason, f"The API server rejects the resulting {kind}: {error.message}") from None
         except Forbidden:
             return (f"You may not patch the resulting {kind}, so the API server has not validated it.",)

@@ -57,7 +57,7 @@ class Effects:
                 self.notes.append(f"{step.why}; this restarts no member.")
             case Delete(kind=PVC.kind | STATEFUL_SET.kind) | calls.MakeRootPassword() | RotateAuthority():
                 self.notes.append(f"{step.why}.")
-            case _:
+            case _:  # mypy rejects this assignment for a known call that is neither reported above nor listed here
                 _unreported: Apply | Delete | InertCall | MembershipCall | CertificateCall | RecordPeerTls = action
 
     def pods_changed(self, before: Observation, after: Observation) -> None:

@@ -57,14 +57,6 @@ class BaseConfig(NamedTuple):
                 raise ConfigError("InvalidReceiver", f"the base configuration also defines {name!r}; remove it there")
 
 
-def validate_config(text: str, context: AlertmanagerContext, path: str) -> BaseConfig:
-    """Validate a base configuration, or raise ConfigError."""
-    base = read_config(text, context, path)
-    if base.error is not None:
-        raise base.error
-    return base
-
-
 def read_config(text: str, context: AlertmanagerContext, path: str) -> BaseConfig:
     """Return a base configuration with its first error. Raises ConfigError only if it is no YAML mapping."""
     root = compose_yaml(text, path, LOADER)
@@ -108,7 +100,7 @@ def merge_config(text: str, fragments: Iterable[ConfigFragment]) -> str:
 
 def _compose(text: str) -> yaml.Node:
     root = compose_yaml(text, "configuration", _Loader)
-    assert root is not None  # noqa: S101 - validate_config has checked that it is a mapping
+    assert root is not None  # noqa: S101 - read_config has checked that it is a mapping
     return root
 
 

@@ -22,6 +22,7 @@ from common.snapshot.on_demand import (
 )
 from common.snapshot.on_demand import POLL_SECONDS as RETRY_SECONDS
 from common.snapshot.rules import (
+    INVALID_SCHEDULE,
     delete_obsolete_cron_jobs,
     snapshot_condition,
     snapshot_events,
@@ -51,7 +52,7 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
         return too_long
     if schedule is not None and (problem := schedule_error(schedule, observed.spec.time_zone)):
         field = "spec.timeZone" if time_zone_error(observed.spec.time_zone) else "spec.schedule"
-        return Reason("InvalidSchedule", f"spec.schedule {schedule!r} is invalid: {problem}", field)
+        return Reason(INVALID_SCHEDULE, f"spec.schedule {schedule!r} is invalid: {problem}", field)
     if prometheus is None:
         message = f"Prometheus {name} does not exist in this namespace or is invalid"
         return Reason(PROMETHEUS_MISSING, message, "spec.prometheusName")

@@ -17,7 +17,7 @@ from deploy.local.releases import binaries
 from prom_operator.api.alertmanager_config import AlertmanagerConfigSpec, Matcher, Route, TimePeriod
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import SelectedConfig, config_fragment
-from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, merge_config, validate_config
+from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, merge_config
 from prom_operator.config.alertmanager.templates import FUNCTIONS_SINCE, notification_template_error
 from prom_operator.config.alertmanager.writer import SectionWriter
 from prom_operator.config.errors import ConfigError
@@ -26,6 +26,7 @@ from prom_operator.config.version import parse
 from prom_operator.config.yaml_text import dump_yaml
 from tests.integration.prom.alertmanagers import SECRETS, random_spec
 from tests.parity.credentials import credentials
+from tests.support.prom.alertmanager import validate_config
 
 GLOBALS: Sequence[tuple[tuple[int, int], dict[str, Any]]] = (
     ((0, 0), {}),

@@ -11,7 +11,6 @@ import yaml
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.alertmanager.context import AlertmanagerContext
-from prom_operator.config.alertmanager.generate import validate_config
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus.additional import Review
 from prom_operator.config.prometheus.context import PrometheusContext
@@ -21,6 +20,7 @@ from prom_operator.config.strict.decode import RELEASES, struct_fields
 from prom_operator.config.version import parse
 from tests.integration.prom.amtool import amtool_errors
 from tests.support.mutations import dumped, mistyped, mutated
+from tests.support.prom.alertmanager import validate_config
 from tests.support.prom.promtool import promtool
 
 VALUES = (

@@ -9,6 +9,7 @@ from typing import Any
 import yaml
 
 from common.control.plan import Plan
+from prom_operator.config.alertmanager.generate import read_config
 from tests.support.prom.observations import Cluster, Manifest, alertmanager, find_applied
 
 SELECTING: dict[str, Any] = {"alertmanagerConfigSelector": {}, "alertmanagerConfigNamespaceSelector": {}}
@@ -54,3 +55,11 @@ def refusal(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> str:
     """Return why the Alertmanager is refused, or an empty string."""
     plan = planned(*manifests, own=own, **spec)
     return f"{plan.reasons[0].code}: {plan.reasons[0].message}" if plan.refused else ""
+
+
+def validate_config(text, context, path):
+    """Return a base configuration, or raise the error for which the operator would not publish it."""
+    base = read_config(text, context, path)
+    if base.error is not None:
+        raise base.error
+    return base

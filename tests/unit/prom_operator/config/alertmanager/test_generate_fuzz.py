@@ -12,9 +12,10 @@ from common.workload.version import Version
 from prom_operator.api.alertmanager_config import AlertmanagerConfigSpec
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import SelectedConfig, config_fragment
-from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, merge_config, validate_config
+from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, merge_config
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.strict.connections import split_host_port
+from tests.support.prom.alertmanager import validate_config
 
 CONTEXT = AlertmanagerContext(namespace="ns", version=Version(0, 35, 0))
 TEXT = st.text('01:2a{}[]"\\ \n\u0663é$(', max_size=8) | st.text(max_size=5)

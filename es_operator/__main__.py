@@ -5,9 +5,10 @@ from __future__ import annotations
 from common.control.job_commands import JobCommand, run_job_command
 
 PROGRAMS = (
-    JobCommand("snapshot", "take one snapshot and store it in S3 (run by Jobs)", "es_operator.jobs.backup"),
+    JobCommand("snapshot", "take one snapshot (run by Jobs)", "es_operator.jobs.backup"),
     JobCommand("restore", "restore indices from a snapshot (run by Jobs)", "es_operator.jobs.restore"),
-    JobCommand("list-snapshots", "list the snapshots in S3 (run by Jobs)", "es_operator.jobs.listing"),
+    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "es_operator.jobs.listing"),
+    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "es_operator.jobs.backups"),
 )
 
 if __name__ == "__main__":

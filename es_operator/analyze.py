@@ -36,6 +36,7 @@ from es_operator.rules import (
     master_handover,
     node_shutdown,
     remediation,
+    repositories,
     restore,
     rollout,
     scaling,
@@ -147,6 +148,7 @@ def _plan_cluster(observed: Observation) -> Plan:
         *next_steps,
         # A snapshot of the empty cluster would be the newest one that the next optional restore finds.
         *(backup.snapshot_steps(observed) if jobs and not restore.awaits_optional_restore(observed) else ()),
+        *(repositories.volume_probe_steps(observed) if jobs else ()),
         *(restore.drill_steps(observed, release) if jobs else ()),
     )
     steps += tuple(step for one in independent for step in one.steps)

@@ -5,10 +5,15 @@ from __future__ import annotations
 from common.control.job_commands import JobCommand, run_job_command
 
 PROGRAMS = (
-    JobCommand("snapshot", "take a snapshot and upload it to S3 (run by Jobs)", "etcd_operator.jobs.backup"),
-    JobCommand("stream", "stream every revision to S3 (run by a Deployment)", "etcd_operator.jobs.streamer.program"),
+    JobCommand("snapshot", "take a snapshot and upload it (run by Jobs)", "etcd_operator.jobs.backup"),
+    JobCommand(
+        "stream",
+        "stream every revision to the destination (run by a Deployment)",
+        "etcd_operator.jobs.streamer.program",
+    ),
     JobCommand("restore", "run a step of a restore (run by Jobs and init containers)", "etcd_operator.jobs.restore"),
-    JobCommand("list-snapshots", "list the snapshots in S3 (run by Jobs)", "etcd_operator.jobs.listing"),
+    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "etcd_operator.jobs.listing"),
+    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "etcd_operator.jobs.backups"),
 )
 
 if __name__ == "__main__":

@@ -8,9 +8,10 @@ PROGRAMS = (
     JobCommand(
         "crd-diff", "compare prometheus-operator's CRDs with the types of this release", "prom_operator.crd_diff"
     ),
-    JobCommand("snapshot", "take a snapshot and store it in S3 (run by Jobs)", "prom_operator.jobs.backup"),
+    JobCommand("snapshot", "take a snapshot and upload it (run by Jobs)", "prom_operator.jobs.backup"),
     JobCommand("restore", "restore a snapshot to an empty volume (run by Jobs)", "prom_operator.jobs.restore"),
-    JobCommand("list-snapshots", "list the snapshots in S3 (run by Jobs)", "prom_operator.jobs.listing"),
+    JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "prom_operator.jobs.listing"),
+    JobCommand("backups", "verify, copy or download backups (run by Jobs)", "prom_operator.jobs.backups"),
 )
 
 if __name__ == "__main__":

@@ -22,7 +22,7 @@ COMMANDS = {
     "why": ("why", "Explain what blocks a cluster, and what to do."),
     "plan": ("plan", "Preview what applying manifests would change, restart and delete."),
     "backup": ("backup", "Take a snapshot and wait for it."),
-    "backups": ("backups", "List the snapshots in a bucket."),
+    "backups": ("backups", "List, verify, copy or download the backups of a cluster."),
     "restore": ("restore", "Restore a snapshot, after showing what it replaces."),
     "restart": ("edits", "Restart the pods of a cluster one at a time."),
     "pause": ("edits", "Stop the operator from changing a cluster."),

@@ -102,10 +102,10 @@
       gives the cause.
     RetentionFailed: A snapshot was stored, but expired ones could not be deleted. | Check that the credentials may
       list and delete objects.
-    ObjectLocked: Object Lock protects an object. On a True `SnapshotsSucceed`, the snapshot was stored and retention
+    ObjectLocked: Object Lock or an immutability policy protects an object. On a True `SnapshotsSucceed`, the snapshot was stored and retention
       kept expired ones. | See [Object Lock](../s3.md#use-versioning-and-object-lock).
     Failed: The run failed without a more specific reason. | Read the logs of the Job.
-    SecretIncomplete: The Secret of the destination has no usable S3 keys. | Add what the message names.
+    SecretIncomplete: The Secret of the destination has no usable keys. | Add what the message names.
     InvalidSchedule: The schedule of a snapshot or drill, or its time zone, is not valid, or it is never due. | Use a value such as `0 3 * *
       *` or `@daily`.
     DoesNotStart: The pod of the Job cannot start. | Describe the Job and its pod, and check the ServiceAccount, image,
@@ -121,23 +121,31 @@
       Delete it, or set the annotation `triad.dev/run` to a new value to run it again.
     Imported: The restore was imported by a backup tool and may have run before, so it is blocked. | Delete it, or set
       the annotation `triad.dev/run` to a new value to run it.
-    BucketMissing: The bucket does not exist. | Create it. The operators never create buckets.
+    BucketMissing: The bucket or container does not exist. | Create it. The operators never create one.
     AccessDenied: The object store rejects the keys or the role. | Check the Secret of the destination, the
       [permissions](../s3.md#grant-permissions) and the bucket policy.
-    CredentialsMissing: The Job has no complete S3 credentials, or cannot read its token. | Check the Secret or the
+    CredentialsMissing: The Job has no complete credentials, or cannot read its token. | Check the Secret or the
       ServiceAccount of the destination.
     CredentialsConflict: The destination has both `webIdentity` and static keys. | Remove one of them.
-    IdentityRejected: STS or the Pod Identity agent does not accept the token of the pod for the role. | Check the ARN
-      and trust policy of the role, and the audience.
+    IdentityRejected: The cloud's token service does not accept the token of the pod. | Check that the role or identity
+      trusts the ServiceAccount of the pod, and the audience.
     TokenExpired: The ServiceAccount token of the pod has expired. | If it recurs, check the clock and the kubelet of
       the node.
     EncryptionFailed: The KMS key cannot be used, or the object store ignores the request to encrypt. | Check the key
       and its policy, or remove `encryption`.
+    EncryptionKeyMissing: The Secret in `clientEncryption` has no key to encrypt with, or none that decrypts a backup. |
+      Add [the key](../encryption.md).
+    EncryptionKeyInvalid: The Secret in `clientEncryption` has a malformed key. | Use the output of `age-keygen`.
+    VolumeMissing: The PVC of the destination does not exist or is being deleted. | Create it.
+    VolumeNotShared: Several pods need the PVC of the destination at once, but it is not `ReadWriteMany`. | See
+      [volumes](../backup-volumes.md).
+    CopyDiffers: An object of a copy differs from its original. | Verify both, and delete the damaged one.
+    DownloadInterrupted: The `triad` command did not receive the whole file. | Run it again.
     VirtualHostUnusable: "`pathStyle: false` is set with an IP address, or with HTTPS and dots in the bucket name. | Set
       `pathStyle: true`, or remove the field."
     EndpointUnreachable: The object store, STS or the Pod Identity agent does not respond. | Check the endpoint, DNS,
       network policies and the CA.
-    StorageFull: The object store is full, or its quota is exceeded. | Free space, or keep fewer snapshots.
+    StorageFull: The object store or backup PVC is full, or its quota is exceeded. | Free space, or keep fewer snapshots.
     StorageError: The object store returned another error. | Read the message.
     ObjectMissing: An object that the run needs is not in the bucket. | Check the key, or choose another snapshot.
     PrefixTaken: The prefix or key holds snapshots of another cluster, or its owner record is unreadable. | Use another

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import operator
+import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final
 
-from common.resources.patterns import with_pattern
+from common.resources.patterns import exactly_one_rule, with_pattern
 
 Node = Mapping[str, Any]
 
@@ -125,7 +126,9 @@ def _changed(old: Node, new: Node, path: str) -> list[str]:
             changes.append(f"{path}: {name} changed from {old.get(name)} to {new[name]}")
     known = [rule["rule"] for rule in old.get("x-kubernetes-validations", ())]
     changes += [
-        f"{path}: rule {r['rule']} is new" for r in new.get("x-kubernetes-validations", ()) if r["rule"] not in known
+        f"{path}: rule {r['rule']} is new"
+        for r in new.get("x-kubernetes-validations", ())
+        if r["rule"] not in known and not _adds_alternatives(old, r["rule"])
     ]
     if "default" in old and old["default"] != new.get("default"):
         changes.append(f"{path}: default {old['default']} became {new.get('default', 'nothing')}")
@@ -133,6 +136,14 @@ def _changed(old: Node, new: Node, path: str) -> list[str]:
     if new.get(keys) and new[keys] != old.get(keys):
         changes.append(f"{path}: list map keys changed to {', '.join(new[keys])}")
     return changes
+
+
+def _adds_alternatives(old: Node, rule: str) -> bool:
+    """Whether a rule asks for exactly one of a field that was required and others that did not exist."""
+    names = re.findall(r"has\(self\.(\w+)\)", rule)
+    if not names or exactly_one_rule(names)["rule"] != rule:
+        return False
+    return names[0] in old.get("required", ()) and not old.get("properties", {}).keys() & names[1:]
 
 
 _CHECKS: Sequence[Callable[[Node, Node, str], list[str]]] = (_type, _permissiveness, _enum, _limits, _changed)

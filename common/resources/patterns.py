@@ -1,8 +1,8 @@
-"""Makes the API server reject a string with a sentence, since its own message quotes the regular expression."""
+"""Makes the API server reject a value with a sentence, since its own messages quote the schema."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from common.resources.fields import PATTERN_DESCRIPTIONS
@@ -27,6 +27,12 @@ def explain_patterns(schema: Mapping[str, Any], occurrences: int = 1) -> dict[st
         rule = {"rule": _PREFIX + result.pop("pattern") + _SUFFIX, "message": f"expected {expected}"}
         result[RULES] = [rule, *schema.get(RULES, ())]
     return result
+
+
+def exactly_one_rule(names: Sequence[str]) -> dict[str, str]:
+    """Return the CEL rule that an object has exactly one of these fields."""
+    rule = " + ".join(f"(has(self.{name}) ? 1 : 0)" for name in names) + " == 1"
+    return {"rule": rule, "message": f"set exactly one of {', '.join(names[:-1])} and {names[-1]}"}
 
 
 def with_pattern(node: Mapping[str, Any]) -> Mapping[str, Any]:

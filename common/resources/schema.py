@@ -14,6 +14,7 @@ import msgspec
 from msgspec import inspect as types
 
 from common.resources.fields import DEFAULTED
+from common.resources.patterns import RULES, exactly_one_rule
 
 Schema = dict[str, Any]
 ANYTHING: Schema = {"x-kubernetes-preserve-unknown-fields": True}
@@ -80,6 +81,7 @@ class _SchemaBuilder:
                 "type": "object",
                 **({"properties": properties} if properties else {}),
                 **({"required": required} if required else {}),
+                **({RULES: [exactly_one_rule(names)]} if (names := getattr(type_.cls, "exactly_one_of", ())) else {}),
                 **(ANYTHING if self._preserve_unknown else {}),
             }
         )

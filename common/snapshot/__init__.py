@@ -1,1 +1,1 @@
-"""Snapshots and restores: schedules, Jobs, S3 storage, retention, and their status."""
+"""Snapshots and restores: schedules, Jobs, storage, retention, and their status."""

@@ -19,13 +19,28 @@ from common.resources.fields import (
     matching,
 )
 
+Provider = Literal["s3", "azure", "gcs", "volume"]
 BUCKET_PATTERN = r"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"
 PREFIX_PATTERN = r"[A-Za-z0-9!_.*'()-][A-Za-z0-9!_.*'()/-]{0,255}"
 ENDPOINT_PATTERN = r"https?://[A-Za-z0-9.:\[\]-]{1,253}(/[A-Za-z0-9._/-]{0,255})?"
+URL_SCHEMES = {"s3": "s3", "azure": "azure", "gcs": "gs", "volume": "pvc"}
+_ONLY_S3 = ("region", "path_style", "web_identity", "encryption")
+_NOT_FOR = {"azure": _ONLY_S3, "gcs": _ONLY_S3, "volume": (*_ONLY_S3, "endpoint", "secret_name")}
 _ALWAYS_IN_DIGEST = frozenset({"prefix", "endpoint", "region", "secretName"})
 CronSchedule = Annotated[str, Meta(min_length=1, max_length=128)]
 BucketName = Annotated[
     str, matching(BUCKET_PATTERN, "a bucket name such as my-backups, without s3:// or a path"), Meta(max_length=63)
+]
+AzureAccount = Annotated[
+    str, matching(r"[a-z0-9]{3,24}", "a storage account name such as mybackups, without a domain"), Meta(max_length=24)
+]
+AzureContainer = Annotated[
+    str, matching(r"[a-z0-9][a-z0-9-]{1,61}[a-z0-9]", "a container name such as backups"), Meta(max_length=63)
+]
+GcsBucket = Annotated[
+    str,
+    matching(r"[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]", "a bucket name such as my-backups, without gs:// or a path"),
+    Meta(max_length=222),
 ]
 Prefix = Annotated[str, matching(PREFIX_PATTERN, "a key prefix such as production/db"), Meta(max_length=256)]
 Endpoint = Annotated[
@@ -45,7 +60,7 @@ TimeZone = Annotated[
     ZoneName | None,
     doc("IANA time zone of the schedule, such as Europe/Berlin. Defaults to UTC."),
 ]
-StatusBucket = Annotated[str, doc("Name of the S3 bucket that is used.")]
+StatusBucket = Annotated[str, doc("Name of the bucket, container or PVC that is used.")]
 SnapshotTime = Annotated[str, doc("Time when the snapshot was taken (RFC 3339).")]
 LastSnapshotTime = Annotated[str, doc("Time of the last successful snapshot (RFC 3339).")]
 SnapshotPhase = Annotated[str, doc("Phase of the snapshot: Pending, Running, Succeeded or Failed.")]
@@ -78,10 +93,45 @@ class Encryption(Struct, rename="camel", frozen=True, kw_only=True):
             raise ValueError("kmsKeyId requires algorithm aws:kms; change the algorithm, or remove kmsKeyId")
 
 
-class S3Location(Struct, rename="camel", frozen=True, kw_only=True):
-    """An unvalidated S3 location. The legacy APIs allow bucket names that `Destination` rejects."""
+class AzureBlob(Struct, rename="camel", frozen=True, kw_only=True):
+    """A container in Azure Blob Storage."""
 
-    bucket: str
+    account: Annotated[AzureAccount, doc("Name of the storage account.")]
+    container: Annotated[AzureContainer, doc("Name of the container, which must already exist.")]
+
+
+class GoogleStorage(Struct, rename="camel", frozen=True, kw_only=True):
+    """A bucket in Google Cloud Storage."""
+
+    bucket: Annotated[GcsBucket, doc("Name of the bucket, which must already exist.")]
+
+
+class BackupVolume(Struct, rename="camel", frozen=True, kw_only=True):
+    """A PersistentVolumeClaim that is used only for backups."""
+
+    claim_name: Annotated[
+        ObjectName, doc("Name of an existing PVC in the same namespace. Most clusters need it to be ReadWriteMany.")
+    ]
+
+    @property
+    def directory(self) -> str:
+        """Where every pod mounts it."""
+        return f"/mnt/backups/{self.claim_name}"
+
+
+class ClientEncryption(Struct, rename="camel", frozen=True, kw_only=True):
+    """Encryption with age before the data leaves the pod. Only for etcd and Prometheus."""
+
+    secret_name: Annotated[
+        ObjectName,
+        doc("Name of a Secret with the output of age-keygen as key.txt. Its other entries decrypt older backups."),
+    ]
+
+
+class StorageLocation(Struct, rename="camel", frozen=True, kw_only=True):
+    """An unvalidated location. The legacy APIs allow bucket names that `Destination` rejects."""
+
+    bucket: str | None = None
     prefix: str | None = None
     endpoint: str | None = None
     region: str | None = None
@@ -90,6 +140,37 @@ class S3Location(Struct, rename="camel", frozen=True, kw_only=True):
     service_account_name: str | None = None
     web_identity: WebIdentity | None = None
     encryption: Encryption | None = None
+    azure: AzureBlob | None = None
+    gcs: GoogleStorage | None = None
+    volume: BackupVolume | None = None
+    client_encryption: ClientEncryption | None = None
+
+    @property
+    def provider(self) -> Provider:
+        """The kind of storage."""
+        return "azure" if self.azure else "gcs" if self.gcs else "volume" if self.volume else "s3"
+
+    @property
+    def name(self) -> str:
+        """The name of the bucket, the container or the PVC."""
+        if self.azure is not None:
+            return self.azure.container
+        return self.gcs.bucket if self.gcs else self.volume.claim_name if self.volume else self.bucket or ""
+
+    @property
+    def secret_names(self) -> tuple[str, ...]:
+        """The Secrets that a Job mounts to access it."""
+        keys = self.client_encryption.secret_name if self.client_encryption else None
+        return tuple(name for name in (self.secret_name, keys) if name)
+
+    def url(self, path: str = "") -> str:
+        """Return the URL of a prefix or key, as the `triad` command takes it."""
+        account = f"{self.azure.account}/" if self.azure else ""
+        return f"{URL_SCHEMES[self.provider]}://{account}{self.name}/{path}".rstrip("/")
+
+    def address(self, path: str) -> tuple[str, str]:
+        """Return a value that is equal for two locations with the same objects below this path."""
+        return (self.endpoint or "").rstrip("/").lower(), self.url(path)
 
     @property
     def virtual_host(self) -> bool:
@@ -97,27 +178,29 @@ class S3Location(Struct, rename="camel", frozen=True, kw_only=True):
         return False
 
 
-class StoredLocation(S3Location, rename="camel", frozen=True, kw_only=True):
+class StoredLocation(StorageLocation, rename="camel", frozen=True, kw_only=True):
     """A location in persisted state, where 0.1.0 wrote `pathStyle: false` if the user had omitted the field."""
 
     virtual_host: bool = False
 
     @classmethod
-    def of(cls, location: S3Location) -> StoredLocation:
+    def of(cls, location: StorageLocation) -> StoredLocation:
         """Return the form of a location that 0.1.0 can also decode."""
         addressing = {"path_style": bool(location.path_style), "virtual_host": location.virtual_host}
         return cls(**msgspec.structs.asdict(location) | addressing)
 
 
-class Destination(S3Location, rename="camel", frozen=True, kw_only=True):
-    """The S3 location where snapshots are stored."""
+class Destination(StorageLocation, rename="camel", frozen=True, kw_only=True):
+    """Where snapshots are stored. Set one of bucket (S3), azure, gcs and volume."""
 
-    bucket: Annotated[BucketName, doc("Name of the bucket, which must already exist.")]
+    bucket: Annotated[BucketName | None, doc("Name of an S3 bucket, which must already exist.")] = None
     prefix: Annotated[
         Prefix | None,
         doc("Key prefix, unique to one cluster. Defaults to <namespace>/<name>, plus /<uid> for Elasticsearch."),
     ] = None
-    endpoint: Annotated[Endpoint | None, doc("S3 URL, such as https://s3.example.com. Defaults to AWS.")] = None
+    endpoint: Annotated[
+        Endpoint | None, doc("Server URL, such as https://s3.example.com. Defaults to the public cloud's.")
+    ] = None
     region: Annotated[Label | None, doc("Region of the bucket, such as eu-west-1.")] = None
     path_style: Annotated[
         bool | None,
@@ -129,9 +212,9 @@ class Destination(S3Location, rename="camel", frozen=True, kw_only=True):
     secret_name: Annotated[
         ObjectName | None,
         doc(
-            "Name of a Secret with access-key, secret-key and optionally session-token, with AWS_ACCESS_KEY_ID, "
-            "AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, or with the AWS files credentials and config. Add ca.crt "
-            "for a private CA. If unset, the pod's identity is used."
+            "Name of a Secret. For S3 it has access-key, secret-key and optionally session-token, the same under AWS's "
+            "variable names, or the AWS files credentials and config. For Azure it has account-key or sas-token, and "
+            "for Google credentials.json. Add ca.crt for a private CA. If unset, the pod's identity is used."
         ),
     ] = None
     service_account_name: Annotated[
@@ -139,6 +222,18 @@ class Destination(S3Location, rename="camel", frozen=True, kw_only=True):
     ] = None
     former_defaults: ClassVar[Mapping[str, Any]] = {"path_style": False}
     """Values that the identity of a one-shot resource omits, as it did when they were the default."""
+    exactly_one_of: ClassVar[tuple[str, ...]] = ("bucket", "azure", "gcs", "volume")
+
+    def __post_init__(self) -> None:
+        if sum(getattr(self, name) is not None for name in self.exactly_one_of) != 1:
+            raise ValueError("set exactly one of bucket, azure, gcs and volume")
+        if self.provider == "s3":
+            return
+        for field in msgspec.structs.fields(self):
+            if field.name in _NOT_FOR[self.provider] and getattr(self, field.name) is not None:
+                raise ValueError(f"{field.encode_name} does not apply to {self.provider}; remove it")
+        if self.prefix is not None and {"", ".", ".."} & set(self.prefix.strip("/").split("/")):
+            raise ValueError("prefix cannot contain //, . or .. as a path segment; use one such as production/db")
 
     @property
     def virtual_host(self) -> bool:

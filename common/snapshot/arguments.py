@@ -8,10 +8,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
-from common.snapshot.api import Destination, S3Location, SnapshotSchedule
+from common.snapshot.api import Destination, SnapshotSchedule, StorageLocation
+from common.snapshot.job_pods import KEYS_DIRECTORY
 from common.snapshot.jobs import SECRETS_DIRECTORY, SecretMount
 
 S3_CREDENTIALS_DIRECTORY = f"{SECRETS_DIRECTORY}/s3"
+"""The destination's Secret is mounted here for every provider."""
+TARGET_MOUNT = "target"
+TARGET_CREDENTIALS_DIRECTORY = f"{SECRETS_DIRECTORY}/{TARGET_MOUNT}"
+"""Likewise for the destination of a copy."""
 V = TypeVar("V")
 
 
@@ -40,10 +45,14 @@ def without_empty(values: Mapping[str, V]) -> dict[str, V]:
     return {name: value for name, value in values.items() if value}
 
 
-def connection_options(location: S3Location) -> dict[str, str | bool | None]:
-    """Return the options that say how to reach the S3 server and how to write to it."""
+def connection_options(location: StorageLocation) -> dict[str, str | bool | None]:
+    """Return the options that say how to reach the storage and how to write to it."""
     encryption = location.encryption
     return {
+        "provider": None if location.provider == "s3" else location.provider,
+        "account": location.azure.account if location.azure else None,
+        "directory": location.volume.directory if location.volume else None,
+        "encryption-keys": KEYS_DIRECTORY if location.client_encryption else None,
         "s3-endpoint": location.endpoint,
         "region": location.region,
         "credentials": S3_CREDENTIALS_DIRECTORY if location.secret_name else None,
@@ -54,11 +63,11 @@ def connection_options(location: S3Location) -> dict[str, str | bool | None]:
     }
 
 
-def bucket_options(location: S3Location) -> dict[str, str | bool | None]:
+def bucket_options(location: StorageLocation) -> dict[str, str | bool | None]:
     """Return the options of a bucket, except `path-style`: existing Jobs have it last, and are immutable."""
-    return {"bucket": location.bucket, **connection_options(location)}
+    return {"bucket": location.name, **connection_options(location)}
 
 
-def s3_mounts(location: S3Location) -> dict[str, SecretMount]:
+def s3_mounts(location: StorageLocation) -> dict[str, SecretMount]:
     """Return the mount of the Secret with the bucket's credentials, if there is one."""
     return {"s3": SecretMount(location.secret_name)} if location.secret_name else {}

@@ -17,19 +17,21 @@ from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.retention import after_retention, expired
-from common.snapshot.s3 import Bucket, StoredObject
+from common.snapshot.storage import Storage, StoredObject
 
 OWNER_MARKER = ".owner.json"
 """The object that records which cluster owns a prefix."""
 MAX_PREDECESSORS = 20
 
 
-class _OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):
+class OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):
+    """The contents of the owner marker."""
+
     predecessors: tuple[str, ...] | msgspec.UnsetType = msgspec.UNSET
     """The UIDs of the owners that `hand_over_prefix` presumed deleted. One that still runs takes the prefix back."""
 
 
-def claim_prefix(bucket: Bucket, prefix: str, owner: Owner) -> None:
+def claim_prefix(bucket: Storage, prefix: str, owner: Owner) -> None:
     """Record the owner of a prefix. Raise Failure, without changing anything, if another cluster owns it.
 
     A conditional write (`If-None-Match`) decides between concurrent attempts. The record is stored with the configured
@@ -38,13 +40,13 @@ def claim_prefix(bucket: Bucket, prefix: str, owner: Owner) -> None:
     key = f"{prefix}/{OWNER_MARKER}".lstrip("/")
     written = msgspec.json.encode(owner)
     try:
-        found = _read_owner(bucket, key)
+        found = read_owner(bucket, key)
     except Failure as missing:
         if missing.reason != failure.OBJECT_MISSING:
             raise
         if bucket.write(key, written, only_new=True):
             return
-        found = _read_owner(bucket, key)
+        found = read_owner(bucket, key)
     if owner.is_same(found):
         written = msgspec.json.encode(msgspec.structs.replace(found, **msgspec.structs.asdict(owner)))
     elif owner.uid not in (found.predecessors or ()):
@@ -56,31 +58,32 @@ def claim_prefix(bucket: Bucket, prefix: str, owner: Owner) -> None:
         _update_owner(bucket, key, written)
 
 
-def hand_over_prefix(bucket: Bucket, prefix: str, successor: Owner) -> None:
+def hand_over_prefix(bucket: Storage, prefix: str, successor: Owner) -> None:
     """Make a new cluster the owner of the prefix that it is restored from, if the owner had its namespace and name.
 
     A failure does not stop the restore. The cluster's first snapshot then reports that the prefix is taken.
     """
     key = f"{prefix}/{OWNER_MARKER}".lstrip("/")
     try:
-        found = _read_owner(bucket, key)
+        found = read_owner(bucket, key)
         if (found.namespace, found.name) == (successor.namespace, successor.name) and found.uid != successor.uid:
             earlier = (*(found.predecessors or ()), found.uid)[-MAX_PREDECESSORS:]
             bucket.write(
-                key, msgspec.json.encode(_OwnerRecord(**msgspec.structs.asdict(successor), predecessors=earlier))
+                key, msgspec.json.encode(OwnerRecord(**msgspec.structs.asdict(successor), predecessors=earlier))
             )
     except Failure as refused:
         log.warning("Cannot take over the prefix", extra={"key": key, "error": refused.message})
 
 
-def _read_owner(bucket: Bucket, key: str) -> _OwnerRecord:
+def read_owner(bucket: Storage, key: str) -> OwnerRecord:
+    """Return the owner record with this key. Raises Failure."""
     try:
-        return msgspec.json.decode(bucket.read(key), type=_OwnerRecord)
+        return msgspec.json.decode(bucket.read(key), type=OwnerRecord)
     except msgspec.MsgspecError:
         raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is not a valid owner record; inspect it") from None
 
 
-def _update_owner(bucket: Bucket, key: str, written: bytes) -> None:
+def _update_owner(bucket: Storage, key: str, written: bytes) -> None:
     """A server with locks but no versions cannot overwrite the record. The old one still identifies this cluster."""
     try:
         bucket.write(key, written)
@@ -90,12 +93,17 @@ def _update_owner(bucket: Bucket, key: str, written: bytes) -> None:
         log.warning("Cannot update the owner record", extra={"key": key, "error": refused.message})
 
 
-def write_manifest(bucket: Bucket, manifest: Manifest) -> None:
+def write_manifest(bucket: Storage, manifest: Manifest) -> None:
     """Write a snapshot's manifest next to its object."""
-    bucket.write(manifest.key + MANIFEST_SUFFIX, msgspec.json.format(msgspec.json.encode(manifest), indent=2))
+    bucket.write(manifest.key + MANIFEST_SUFFIX, encode_manifest(manifest))
 
 
-def read_manifest_at(bucket: Bucket, key: str) -> Manifest | None:
+def encode_manifest(manifest: Manifest) -> bytes:
+    """Return a manifest as it is stored."""
+    return msgspec.json.format(msgspec.json.encode(manifest), indent=2)
+
+
+def read_manifest_at(bucket: Storage, key: str) -> Manifest | None:
     """Return the manifest with this key; None if the object is missing or is not a manifest."""
     try:
         return _DECODER.decode(bucket.read(key))
@@ -107,7 +115,7 @@ def read_manifest_at(bucket: Bucket, key: str) -> Manifest | None:
         return None
 
 
-def verify_size(bucket: Bucket, key: str, size: int) -> None:
+def verify_size(bucket: Storage, key: str, size: int) -> None:
     """Raise Failure unless the uploaded object has this size."""
     if bucket.size(key) != size:
         raise Failure(failure.CHECKSUM_MISMATCH, f"{key} does not have the {size} bytes that were uploaded")
@@ -116,7 +124,7 @@ def verify_size(bucket: Bucket, key: str, size: int) -> None:
 class Catalog:
     """The snapshots under one prefix, listed once at construction."""
 
-    def __init__(self, bucket: Bucket, prefix: str, ours: Callable[[str], bool] = lambda _: True) -> None:
+    def __init__(self, bucket: Storage, prefix: str, ours: Callable[[str], bool] = lambda _: True) -> None:
         """List the prefix, and keep only the keys that `ours` accepts."""
         self._bucket = bucket
         self._index = index_objects([o for o in bucket.list_(prefix) if ours(o.key.removesuffix(MANIFEST_SUFFIX))])
@@ -253,7 +261,7 @@ def index_objects(listed: Sequence[StoredObject]) -> BucketIndex:
 _DECODER = msgspec.json.Decoder(Manifest)
 
 
-def read_manifests(bucket: Bucket, stored: Sequence[StoredObject]) -> Iterator[tuple[str, Manifest]]:
+def read_manifests(bucket: Storage, stored: Sequence[StoredObject]) -> Iterator[tuple[str, Manifest]]:
     """Lazily yield the key and content of each readable manifest, in the given order."""
     with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
         for group in _batches(stored):
@@ -267,7 +275,7 @@ def _batches(stored: Sequence[StoredObject]) -> Iterator[Sequence[StoredObject]]
         yield stored[first : first + MAX_CONCURRENT_READS]
 
 
-def _read_manifest(bucket: Bucket, stored: StoredObject) -> Manifest | None:
+def _read_manifest(bucket: Storage, stored: StoredObject) -> Manifest | None:
     return None if stored.size > 1 << 16 else read_manifest_at(bucket, stored.key)
 
 
@@ -278,7 +286,7 @@ HOLD_SECONDS = 7 * 86400.0
 log = logging.getLogger(__name__)
 
 
-def hold_snapshot(bucket: Bucket, key: str) -> None:
+def hold_snapshot(bucket: Storage, key: str) -> None:
     """Protect a snapshot from the retention of all schedules. Raise Failure if it was already deleted.
 
     All members are stopped by the time they download it, so losing it then would be unrecoverable. The restore still
@@ -292,7 +300,7 @@ def hold_snapshot(bucket: Bucket, key: str) -> None:
         raise Failure(OBJECT_MISSING, f"{bucket.name}/{key} was deleted while it was being selected")
 
 
-def hold_time(bucket: Bucket, key: str) -> float | None:
+def hold_time(bucket: Storage, key: str) -> float | None:
     """Return when the snapshot was last put on hold, in seconds since the epoch, or None."""
     hold_key = key + HOLD_SUFFIX
     return next((stored.modified for stored in bucket.list_(hold_key) if stored.key == hold_key), None)

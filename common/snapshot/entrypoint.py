@@ -8,16 +8,17 @@ import logging
 import time
 from collections.abc import Callable, Collection
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, TypeVar, get_args
 
 import msgspec
 from msgspec import Struct
 
 from common.control.logs import configure_logging
+from common.snapshot.api import Provider
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.result import BaseResult, encode_with_newest, shorten
-from common.snapshot.s3 import BucketConfig
+from common.snapshot.storage import BucketConfig
 from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
 
 log = logging.getLogger(__name__)
@@ -108,7 +109,7 @@ class BaseSnapshotRequest(Struct, frozen=True, kw_only=True):
 
 def snapshot_parser(operator: str, startup_timeout: float) -> argparse.ArgumentParser:
     """Return a parser with the options that every snapshot Job has."""
-    command = argparse.ArgumentParser(prog=f"{operator} snapshot", description="Take a snapshot and store it in S3.")
+    command = argparse.ArgumentParser(prog=f"{operator} snapshot", description="Take a snapshot and upload it.")
     add_bucket_options(command)
     command.add_argument("--owner-uid", required=True, help="UID of the cluster's custom resource")
     command.add_argument("--owner", required=True, metavar="NAMESPACE/NAME", help="the cluster's custom resource")
@@ -142,13 +143,17 @@ def add_termination_log_option(command: argparse.ArgumentParser) -> None:
 
 def add_bucket_options(command: argparse.ArgumentParser) -> None:
     """Add the options that identify a bucket and its credentials."""
-    command.add_argument("--bucket", required=True, help="name of the S3 bucket")
-    command.add_argument("--s3-endpoint", default="", metavar="URL", help="URL of the S3 server, if not AWS")
+    command.add_argument("--bucket", required=True, help="name of the bucket, container or PVC")
+    command.add_argument("--provider", default="s3", choices=get_args(Provider), help="kind of storage (default: s3)")
+    command.add_argument("--account", default="", help="Azure storage account")
+    command.add_argument("--directory", default="", metavar="FOLDER", help="mount path of the PVC")
+    command.add_argument("--encryption-keys", default="", metavar="FOLDER", help="directory with age keys")
+    command.add_argument("--s3-endpoint", default="", metavar="URL", help="URL of the server, if not the cloud's")
     command.add_argument("--region", default="", help="region of the bucket")
     addressing = command.add_mutually_exclusive_group()
     addressing.add_argument("--path-style", action="store_true", help="use path-style S3 URLs")
     addressing.add_argument("--virtual-host", action="store_true", help="use virtual-hosted S3 URLs")
-    command.add_argument("--credentials", default="", metavar="FOLDER", help="directory with the S3 credentials")
+    command.add_argument("--credentials", default="", metavar="FOLDER", help="directory with the credentials")
     command.add_argument("--web-identity", action="store_true", help="assume AWS_ROLE_ARN, and reject static keys")
     command.add_argument("--encryption", default="", choices=("AES256", "aws:kms"), help="server-side encryption")
     command.add_argument("--kms-key-id", default="", metavar="KEY", help="KMS key for --encryption=aws:kms")
@@ -166,4 +171,8 @@ def bucket_config_from(options: argparse.Namespace) -> BucketConfig:
         web_identity=options.web_identity,
         encryption=options.encryption,
         kms_key_id=options.kms_key_id,
+        provider=options.provider,
+        account=options.account,
+        directory=options.directory,
+        encryption_keys=options.encryption_keys,
     )

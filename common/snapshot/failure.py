@@ -17,6 +17,8 @@ TOKEN_EXPIRED = "TokenExpired"  # noqa: S105
 ENCRYPTION_FAILED = "EncryptionFailed"
 OBJECT_LOCKED = "ObjectLocked"
 VIRTUAL_HOST_UNUSABLE = "VirtualHostUnusable"
+KEY_MISSING = "EncryptionKeyMissing"
+KEY_INVALID = "EncryptionKeyInvalid"
 VOLUME_TOO_SMALL = "VolumeTooSmall"
 VOLUME_ERROR = "VolumeError"
 
@@ -31,6 +33,8 @@ PERMANENT_REASONS = frozenset(
         ENCRYPTION_FAILED,
         OBJECT_LOCKED,
         VIRTUAL_HOST_UNUSABLE,
+        KEY_MISSING,
+        KEY_INVALID,
     }
 )
 """Reasons for which a retry cannot help."""

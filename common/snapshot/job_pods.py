@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from common.snapshot.api import S3Location
+from common.snapshot.api import BackupVolume, StorageLocation
 from common.snapshot.job_settings import JOB_CONTAINER, JobSettings
 from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
 
@@ -14,6 +15,9 @@ Manifest = dict[str, Any]
 TOKEN_DIRECTORY = "/var/run/triad/web-identity"  # noqa: S105 - a path
 TOKEN_SECONDS = 3600  # the kubelet renews the file before then
 _TOKEN_VOLUME = "web-identity-token"  # noqa: S105 - a volume name
+KEYS_DIRECTORY, _KEYS_VOLUME = "/var/run/triad/encryption-keys", "encryption-keys"
+AZURE_IDENTITY_LABEL = {"azure.workload.identity/use": "true"}
+"""Makes the webhook of AKS inject the token and the variables of the ServiceAccount's identity."""
 _GROUP_READABLE, _WORLD_READABLE = 0o440, 0o444
 
 _NATIVE_SIDECARS = {
@@ -51,7 +55,7 @@ def fit_job_pod(
     image: str,
     application: Mapping[str, Any],
     settings: JobSettings,
-    location: S3Location | None,
+    location: StorageLocation | None,
     more: Mapping[str, Any] | None = None,
 ) -> Manifest:
     """Return the pod template of a Job. Each layer overrides those before it.
@@ -63,10 +67,12 @@ def fit_job_pod(
     pod = merge_pod_template(generated, {"metadata": {"annotations": _NATIVE_SIDECARS}})
     for patch in (inherited_patch(application), more, _for_containers(settings.pod_template, own)):
         pod = merge_pod_template(pod, patch)
-    return _with_readable_secrets(merge_pod_template(pod, _for_containers(_identity_patch(location), own)))
+    return _with_readable_secrets(merge_pod_template(pod, _for_containers(access_patch(location), own)))
 
 
-def with_job_access(pod: Mapping[str, Any], container: str, settings: JobSettings, location: S3Location) -> Manifest:
+def with_job_access(
+    pod: Mapping[str, Any], container: str, settings: JobSettings, location: StorageLocation
+) -> Manifest:
     """Give an init container of an application's pod the access to the bucket that a Job has.
 
     A Job checks the snapshot before the application is stopped. The check proves nothing unless the pod that then
@@ -86,7 +92,7 @@ def with_job_access(pod: Mapping[str, Any], container: str, settings: JobSetting
     }
     own = {"initContainers": [container]}
     pod = merge_pod_template(pod, _for_containers(access, own))
-    return merge_pod_template(pod, _for_containers(_identity_patch(location), own))
+    return merge_pod_template(pod, _for_containers(access_patch(location, read_only=True), own))
 
 
 def inherited_patch(application: Mapping[str, Any]) -> Manifest:
@@ -124,27 +130,43 @@ def _inherited_keys(values: Mapping[str, Any]) -> Manifest:
     return opt_outs | _pick(values, (*_IDENTITY_KEYS, _REQUIRED_SCC))
 
 
-def _identity_patch(location: S3Location | None) -> Manifest:
-    """Return the ServiceAccount, and the token and variables that the webhook of EKS would otherwise inject."""
+def access_patch(
+    location: StorageLocation | None, container: str = JOB_CONTAINER, *, read_only: bool = False
+) -> Manifest:
+    """Return what a pod needs to access a location, apart from its credentials: identity, encryption keys and PVC."""
     if location is None:
         return {}
-    spec = _without_empty({"serviceAccountName": location.service_account_name})
-    if (identity := location.web_identity) is not None:
+    variables: dict[str, str | None] = {}
+    mounted: list[tuple[Manifest, Manifest]] = []
+    if (identity := location.web_identity) is not None:  # what the webhook of EKS would otherwise inject
         variables = {
             "AWS_ROLE_ARN": identity.role_arn,
             "AWS_WEB_IDENTITY_TOKEN_FILE": f"{TOKEN_DIRECTORY}/token",
             "AWS_ENDPOINT_URL_STS": identity.sts_endpoint,
         }
         token = {"audience": identity.audience, "expirationSeconds": TOKEN_SECONDS, "path": "token"}
-        spec["volumes"] = [{"name": _TOKEN_VOLUME, "projected": {"sources": [{"serviceAccountToken": token}]}}]
-        spec["containers"] = [
-            {
-                "name": JOB_CONTAINER,
-                "env": [{"name": name, "value": value} for name, value in variables.items() if value],
-                "volumeMounts": [{"name": _TOKEN_VOLUME, "mountPath": TOKEN_DIRECTORY, "readOnly": True}],
-            }
-        ]
-    return {"spec": spec}
+        volume = {"name": _TOKEN_VOLUME, "projected": {"sources": [{"serviceAccountToken": token}]}}
+        mounted.append((volume, {"name": _TOKEN_VOLUME, "mountPath": TOKEN_DIRECTORY, "readOnly": True}))
+    if (keys := location.client_encryption) is not None:
+        volume = {"name": _KEYS_VOLUME, "secret": {"secretName": keys.secret_name, "defaultMode": _GROUP_READABLE}}
+        mounted.append((volume, {"name": _KEYS_VOLUME, "mountPath": KEYS_DIRECTORY, "readOnly": True}))
+    if location.volume is not None:
+        mounted.append(backup_volume(location.volume, read_only=read_only))
+    spec = _without_empty({"serviceAccountName": location.service_account_name})
+    if mounted:
+        env = _without_empty({"env": [{"name": name, "value": value} for name, value in variables.items() if value]})
+        spec["volumes"] = [volume for volume, _ in mounted]
+        spec["containers"] = [{"name": container, **env, "volumeMounts": [mount for _, mount in mounted]}]
+    federated = location.azure is not None and bool(location.service_account_name or not location.secret_name)
+    return {"spec": spec} | ({"metadata": {"labels": AZURE_IDENTITY_LABEL}} if federated else {})
+
+
+def backup_volume(volume: BackupVolume, *, read_only: bool = False) -> tuple[Manifest, Manifest]:
+    """Return a PVC's volume and mount. The name follows from the PVC, which a pod must not list twice."""
+    name = f"backup-{hashlib.sha256(volume.claim_name.encode()).hexdigest()[:8]}"
+    access = {"readOnly": True} if read_only else {}
+    source = {"name": name, "persistentVolumeClaim": {"claimName": volume.claim_name, **access}}
+    return source, {"name": name, "mountPath": volume.directory, **access}
 
 
 def _for_containers(patch: Mapping[str, Any], names: Mapping[str, list[str]]) -> Mapping[str, Any]:

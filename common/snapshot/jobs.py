@@ -9,7 +9,7 @@ from typing import Any
 from msgspec import Struct
 
 from common.kube.objects import ObjectMeta
-from common.snapshot.api import S3Location
+from common.snapshot.api import StorageLocation
 from common.snapshot.job_pods import fit_job_pod
 from common.snapshot.job_settings import JobSettings
 from common.workload.manifests import container_security, pod_security
@@ -54,7 +54,7 @@ class JobTemplate(Struct, frozen=True, kw_only=True):
     more: Mapping[str, Any] = {}
     """A patch for the Job's pod template, such as the application's volumes and the affinity to reach them."""
     settings: JobSettings = JobSettings()
-    location: S3Location | None = None
+    location: StorageLocation | None = None
     """The bucket that the Job accesses."""
 
 

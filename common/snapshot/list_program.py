@@ -12,14 +12,15 @@ from collections.abc import Callable, Iterator, Sequence
 from msgspec import Struct
 
 from common.control.condition import epoch, timestamp
+from common.snapshot.backends import open_storage
 from common.snapshot.catalog import OWNER_MARKER, BucketIndex, hand_over_prefix, read_manifests
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.listing import COMPLETE, CORRUPT, LATEST, PROGRAM, Listing, StoredSnapshot, select, to_log
 from common.snapshot.manifest import MANIFEST_SUFFIX, Owner
 from common.snapshot.result import BaseResult
-from common.snapshot.s3 import Bucket, BucketConfig
 from common.snapshot.search import NewestBackup
+from common.snapshot.storage import BucketConfig, Storage
 
 NO_COMPLETE_SNAPSHOT = "NoCompleteSnapshot"
 
@@ -37,8 +38,8 @@ class ListRequest(Struct, frozen=True, kw_only=True):
 def run_list_program(
     parser: argparse.ArgumentParser,
     arguments: Sequence[str],
-    read: Callable[[Bucket, ListRequest], Sequence[StoredSnapshot]],
-    extend: Callable[[Bucket, argparse.Namespace, Listing], Listing] | None = None,
+    read: Callable[[Storage, ListRequest], Sequence[StoredSnapshot]],
+    extend: Callable[[Storage, argparse.Namespace, Listing], Listing] | None = None,
 ) -> int:
     """Write the listing to stdout and a failure to the termination message, and return the exit code.
 
@@ -48,7 +49,7 @@ def run_list_program(
 
     def work() -> BaseResult:
         request = request_from(ListRequest, options)
-        bucket = Bucket(request.place)
+        bucket = open_storage(request.place)
         if options.probe:
             bucket.list_(f"{request.prefix}/.".lstrip("/"))
         listing = Listing(snapshots=() if options.probe else tuple(read(bucket, request)))
@@ -63,7 +64,7 @@ def run_list_program(
     return run_restore_job(work, PERMANENT_REASONS | {NO_COMPLETE_SNAPSHOT}, options.termination_log)
 
 
-def _report_newest(bucket: Bucket, options: argparse.Namespace, listing: Listing) -> NewestBackup:
+def _report_newest(bucket: Storage, options: argparse.Namespace, listing: Listing) -> NewestBackup:
     newest = newest_backup(listing, options.prefix, options.owner_uid, options.running_since)
     if options.take_over:
         namespace, _, name = options.take_over.partition("/")
@@ -96,7 +97,7 @@ def newest_backup(listing: Listing, prefix: str, owner_uid: str, running_since: 
 
 def list_parser(operator: str) -> argparse.ArgumentParser:
     """Return the parser for the options that common/cli/backup/bucket.py passes."""
-    command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description="List the snapshots in S3.")
+    command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description="List the stored snapshots.")
     add_bucket_options(command)
     command.add_argument("--prefix", default="", help="key prefix of the cluster")
     command.add_argument("--select", default="", metavar="SNAPSHOT", help="report only this snapshot, or the latest")
@@ -114,7 +115,7 @@ def list_parser(operator: str) -> argparse.ArgumentParser:
     return command
 
 
-def described_snapshots(bucket: Bucket, index: BucketIndex, prefix: str) -> Iterator[StoredSnapshot]:
+def described_snapshots(bucket: Storage, index: BucketIndex, prefix: str) -> Iterator[StoredSnapshot]:
     """Yield the snapshots that have a manifest and an object, most recently written first."""
     for at, manifest in read_manifests(bucket, index.manifests):
         if manifest.key in index.objects and at == manifest.key + MANIFEST_SUFFIX:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import zlib
 from collections.abc import Iterable
+from typing import TypeVar
 
 import msgspec
 from msgspec import Struct
@@ -14,6 +15,7 @@ LATEST = "latest"
 COMPLETE, PARTIAL, FAILED, CORRUPT = "Complete", "Partial", "Failed", "Corrupt"
 _LINE_PREFIX = b"listing: "
 _LINE_BYTES = 4000  # container runtimes split longer lines, and can put a line of stderr between the parts
+S = TypeVar("S", bound=Struct)
 
 
 class StoredSnapshot(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):
@@ -84,16 +86,16 @@ def select(snapshots: Iterable[StoredSnapshot], wanted: str) -> StoredSnapshot |
     return next((s for s in newest_first(snapshots) if wanted in (s.name, s.key, f"{s.prefix}/{s.name}")), None)
 
 
-def to_log(listing: Listing) -> bytes:
+def to_log(listing: Struct) -> bytes:
     """Encode a listing as log lines. A termination message holds only 4 KiB, and the kubelet rotates logs at 10 MiB."""
     text = base64.b64encode(zlib.compress(msgspec.json.encode(listing)))
     return b"".join(_LINE_PREFIX + text[at : at + _LINE_BYTES] + b"\n" for at in range(0, len(text), _LINE_BYTES))
 
 
-def from_log(log: bytes) -> Listing | None:
+def from_log(log: bytes, type_: type[S] = Listing) -> S | None:  # type: ignore[assignment]
     """Return the listing in a log that also has other lines, or None if any part of it is missing."""
     text = b"".join(line.removeprefix(_LINE_PREFIX) for line in log.splitlines() if line.startswith(_LINE_PREFIX))
     try:
-        return msgspec.json.decode(zlib.decompress(base64.b64decode(text)), type=Listing)
+        return msgspec.json.decode(zlib.decompress(base64.b64decode(text)), type=type_)
     except (ValueError, zlib.error, msgspec.MsgspecError):
         return None

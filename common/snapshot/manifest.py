@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Annotated
 
-from msgspec import Meta, Struct
+from msgspec import UNSET, Meta, Struct, UnsetType
 
 MANIFEST_SUFFIX = ".json"
 
@@ -34,8 +34,9 @@ class Manifest(Struct, frozen=True, rename="camel", kw_only=True):
     key: str
     time: Annotated[str, Meta(pattern=r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$")]
     size: int
-    """Bytes, including the checksum that etcd appends."""
+    """Bytes of the stored object, including the checksum that etcd appends."""
     sha256: str
+    """The digest of the object, after decryption."""
     owner: Owner
     schedule: str = ""
     revision: int = 0
@@ -51,6 +52,8 @@ class Manifest(Struct, frozen=True, rename="camel", kw_only=True):
     """The exclusive end of the samples' time range."""
     finished: int = 0
     """When the application had sent the snapshot, in milliseconds since the epoch; 0 if unknown."""
+    recipients: tuple[str, ...] | UnsetType = UNSET
+    """The public keys of an encrypted object."""
 
     @property
     def taken(self) -> float:

@@ -11,6 +11,7 @@ from common.control.condition import timestamp
 from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
+from common.snapshot.backup_volumes import ClaimState
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult
 
 SCHEDULE_LABEL = "triad.dev/schedule"
@@ -122,8 +123,14 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True):
     missing_secrets: tuple[str, ...] = ()
     secret_keys: Mapping[str, frozenset[str]] = {}
     """The keys of the destinations' Secrets, as far as they are known."""
+    volumes: Mapping[str, ClaimState] = {}
+    """The destinations' PVCs by name, as far as they are known."""
     image: str = ""
     """The image that the Jobs run."""
+
+    def missing_secret(self, destination: Destination) -> str:
+        """Return the name of a Secret of the destination that does not exist, or an empty string."""
+        return next((name for name in destination.secret_names if name in self.missing_secrets), "")
 
     def last_reported_time(self, schedule: str) -> str:
         """Return the time of the schedule's newest snapshot in the previous status, or an empty string.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from typing import Generic, Protocol, TypeVar
 
 import msgspec
@@ -13,10 +14,12 @@ from msgspec import Struct
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.objects import Job, Pod
-from common.kube.resource import CRON_JOB, JOB, POD, SECRET
+from common.kube.lookup import LookupForbidden
+from common.kube.objects import Job, ObjectMeta, Pod
+from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET
 from common.resources.kind import CustomResource, Kind
-from common.snapshot.api import S3Location
+from common.snapshot.api import StorageLocation
+from common.snapshot.backup_volumes import ClaimState
 from common.snapshot.jobs import on_demand_job_name
 from common.snapshot.observation import (
     ON_DEMAND_LABEL,
@@ -92,8 +95,8 @@ def observe_snapshot_run(
 ) -> OnDemandSnapshot[T, C]:
     """Add the Job of an on-demand snapshot, and the destination's Secret if it is missing."""
     run = next((run for run in observe_runs(cluster, world, job_format) if run.name == observed.job_name), None)
-    secret = observed.destination.secret_name if observed.destination is not None else None
-    missing = find_missing_secrets(observed.key, world, [secret] if secret else [])
+    secrets = observed.destination.secret_names if observed.destination is not None else ()
+    missing = find_missing_secrets(observed.key, world, secrets)
     return msgspec.structs.replace(observed, run=run, missing_secrets=missing)
 
 
@@ -115,12 +118,40 @@ def observe_snapshot_jobs(
 
 
 async def with_secret_keys(
-    snapshots: ObservedSnapshots[T], namespace: str, destinations: Iterable[S3Location], world: World
+    snapshots: ObservedSnapshots[T], namespace: str, destinations: Iterable[StorageLocation], world: World
 ) -> ObservedSnapshots[T]:
-    """Add the keys of the destinations' Secrets."""
-    secrets = {to.secret_name for to in destinations if to.secret_name}
+    """Add the keys of the destinations' Secrets, and the state of their PVCs."""
+    destinations = list(destinations)
+    secrets = {name for to in destinations for name in to.secret_names}
     found = {name: keys for name in secrets if (keys := await world.secret_keys(namespace, name)) is not None}
-    return msgspec.structs.replace(snapshots, secret_keys=found) if found else snapshots
+    volumes = await observe_volumes(namespace, destinations, world)
+    return msgspec.structs.replace(snapshots, secret_keys=found, volumes=volumes) if found or volumes else snapshots
+
+
+class _ClaimSpec(Struct, rename="camel"):
+    access_modes: tuple[str, ...] = ()
+
+
+class _Claim(Struct):
+    metadata: ObjectMeta
+    spec: _ClaimSpec
+
+
+async def observe_volumes(
+    namespace: str, destinations: Iterable[StorageLocation], world: World
+) -> dict[str, ClaimState]:
+    """Read the destinations' PVCs. They are not in the cache, which has only the operator's own."""
+    found: dict[str, ClaimState] = {}
+    for name in {to.name for to in destinations if to.volume is not None}:
+        if world.lookup is None:
+            break
+        with suppress(LookupForbidden):
+            claim = await world.lookup.get(PVC, namespace, name, _Claim)
+            if claim is None or claim.metadata.deletion_timestamp:
+                found[name] = "missing"
+            else:
+                found[name] = "shared" if "ReadWriteMany" in claim.spec.access_modes else "exclusive"
+    return found
 
 
 def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[ObservedCronJob, ...]:

@@ -13,7 +13,8 @@ from common.control.condition import epoch
 from common.control.plan import Condition, Delete, Event, Manifest, SpecFinding, Step
 from common.control.verdict import failing
 from common.snapshot.addressing import virtual_host_error
-from common.snapshot.api import ScheduleWithDrill, SnapshotSchedule
+from common.snapshot.api import Destination, ScheduleWithDrill, SnapshotSchedule
+from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.failure import OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE
 from common.snapshot.jobs import drill_name
 from common.snapshot.observation import (
@@ -23,7 +24,7 @@ from common.snapshot.observation import (
     ObservedSnapshots,
     T,
 )
-from common.snapshot.secret_keys import keys_problem
+from common.snapshot.secret_keys import KEYS_PROBLEMS, encryption_keys_problem
 from common.workload.schedule import is_never_due, schedule_error, time_zone_error
 
 INVALID_SCHEDULE = "InvalidSchedule"
@@ -41,14 +42,23 @@ def delete_obsolete_cron_jobs(snapshots: ObservedSnapshots[T], namespace: str, k
 
 
 def snapshot_condition(
-    snapshots: ObservedSnapshots[T], schedules: Sequence[SnapshotSchedule], now: float, path: str = "spec.snapshots[{}]"
+    snapshots: ObservedSnapshots[T],
+    schedules: Sequence[SnapshotSchedule],
+    now: float,
+    path: str = "spec.snapshots[{}]",
+    sharers: Callable[[SnapshotSchedule], str] = lambda _: "",
 ) -> Condition | None:
-    """Return the SnapshotsSucceed condition, or None if no schedule is active. `path` gives the field of an index."""
+    """Return the SnapshotsSucceed condition, or None if no schedule is active.
+
+    `path` gives the field of an index, and `sharers` names the pods that mount a schedule's PVC at the same time.
+    """
     active = [s for s in schedules if not s.suspend]
     problems = [
         problem
         for index, s in enumerate(schedules)
-        if (problem := schedule_finding(snapshots, s, path.format(index)) or _run_finding(snapshots, s, now))
+        if (
+            problem := schedule_finding(snapshots, s, path.format(index), sharers(s)) or _run_finding(snapshots, s, now)
+        )
     ]
     if problems:
         return failing(SNAPSHOTS_CONDITION, problems)
@@ -75,7 +85,9 @@ def retention_warning(run: ObservedRun[T] | None) -> Event | None:
     return Event("Warning", "RetentionFailed", run.said.warning)
 
 
-def schedule_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, path: str) -> SpecFinding | None:
+def schedule_finding(
+    snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, path: str, sharers: str = ""
+) -> SpecFinding | None:
     """Return why a schedule, which is the field `path`, can never take a snapshot."""
 
     def finding(reason: str, problem: str, field: str, *, error: bool = True) -> SpecFinding:
@@ -87,18 +99,33 @@ def schedule_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule
         return finding(INVALID_SCHEDULE, f"{schedule.schedule!r} is invalid: {problem}", "schedule")
     if schedule.suspend:
         return None
-    to = schedule.destination
-    if to.virtual_host and (problem := virtual_host_error(to.bucket, to.endpoint or "")):
-        return finding(VIRTUAL_HOST_UNUSABLE, problem, "destination.pathStyle")
-    if (secret := to.secret_name or "") in snapshots.missing_secrets:
-        return finding("SecretMissing", f"Secret {secret} does not exist; create it", "destination.secretName")
-    keys = snapshots.secret_keys.get(secret) if to.web_identity is None else None
-    if keys is not None and (problem := keys_problem(secret, keys)):
-        return finding("SecretIncomplete", problem, "destination.secretName")
+    for reason, problem, field in _destination_problems(snapshots, schedule.destination, sharers):
+        return finding(reason, problem, f"destination.{field}")
     if is_never_due(schedule.schedule):  # only a warning, because it is a common way to run a CronJob on demand
         problem = f"{schedule.schedule!r} never runs, because the month has no such day. Correct it, or set suspend"
         return finding(INVALID_SCHEDULE, problem, "schedule", error=False)
     return None
+
+
+def _destination_problems(
+    snapshots: ObservedSnapshots[T], to: Destination, sharers: str
+) -> Iterator[tuple[str, str, str]]:
+    """Yield the reason, the message and the field of each problem."""
+    if to.virtual_host and (problem := virtual_host_error(to.name, to.endpoint or "")):
+        yield VIRTUAL_HOST_UNUSABLE, problem, "pathStyle"
+    encryption_secret = to.client_encryption.secret_name if to.client_encryption else None
+    for secret, check, field in (
+        (to.secret_name, None if to.web_identity else KEYS_PROBLEMS.get(to.provider), "secretName"),
+        (encryption_secret, encryption_keys_problem, "clientEncryption.secretName"),
+    ):
+        if secret is None:
+            continue
+        if secret in snapshots.missing_secrets:
+            yield "SecretMissing", f"Secret {secret} does not exist; create it", field
+        elif secret in snapshots.secret_keys and check and (problem := check(secret, snapshots.secret_keys[secret])):
+            yield "SecretIncomplete", problem, field
+    if (unusable := volume_problem(snapshots.volumes, to, sharers)) is not None:
+        yield unusable.code, unusable.message, "volume.claimName"
 
 
 def _run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float) -> SpecFinding | None:

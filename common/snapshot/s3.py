@@ -15,55 +15,31 @@ from io import BytesIO
 from typing import Any
 from urllib.parse import urlsplit
 
-from msgspec import Struct
-
 from common.snapshot import failure
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.failure import Failure
+from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.object_lock import Lock, LockReader
 from common.snapshot.s3_errors import ServerError, agent_failure, bucket_failure, connection_remedy, summarize
-from common.snapshot.s3_session import MountedSecret, create_session
+from common.snapshot.s3_session import create_session, static_keys
+from common.snapshot.storage import (
+    CONNECT_SECONDS,
+    MAX_ATTEMPTS,
+    PART_BYTES,
+    READ_SECONDS,
+    STREAM_FOLDER,
+    BucketConfig,
+    Storage,
+    StoredObject,
+)
 from common.snapshot.termination import defer_sigterm
 
-CONNECT_SECONDS = 5
-READ_SECONDS = 60
-MAX_ATTEMPTS = 3
-STREAM_FOLDER = ".stream/"
-"""The folder of a continuous backup under its prefix. It has too many objects to list them with the snapshots."""
 
-
-class BucketConfig(Struct, frozen=True, kw_only=True):
-    """The location of a bucket and of its credentials."""
-
-    bucket: str
-    endpoint: str = ""
-    region: str = ""
-    path_style: bool = False
-    credentials: str = ""
-    """A directory with access-key and secret-key, or the AWS files credentials and config; optionally ca.crt."""
-    virtual_host: bool = False
-    """Address the bucket in the host name. With neither this nor `path_style`, that is done only on AWS."""
-    web_identity: bool = False
-    """The destination names a role, so static keys are an error."""
-    encryption: str = ""
-    """AES256 or aws:kms; empty for the bucket's default."""
-    kms_key_id: str = ""
-
-
-class StoredObject(Struct, frozen=True):
-    """An entry of a bucket listing."""
-
-    key: str
-    size: int
-    modified: float
-    """Seconds since the epoch."""
-
-
-class Bucket:
+class Bucket(Storage):
     """A client for one bucket. It raises Failure instead of boto3's exceptions."""
 
     def __init__(self, config: BucketConfig) -> None:
-        self.name = config.bucket
+        super().__init__(config)
         self._config = config
         self._where = config.endpoint or "AWS"
         self._about = f"Bucket {self.name} at {self._where}"
@@ -93,8 +69,8 @@ class Bucket:
         try:
             yield
         except boto.ClientError as error:
-            static_keys = bool(self._secret.static_keys)
-            raise bucket_failure(ServerError(error.response), self._about, what, static_keys=static_keys) from None
+            has_keys = bool(static_keys(self._secret))
+            raise bucket_failure(ServerError(error.response), self._about, what, static_keys=has_keys) from None
         except (boto.NoCredentialsError, boto.PartialCredentialsError, boto.ProfileNotFound) as error:
             remedy = "check the destination's Secret, or give its ServiceAccount a role"
             raise Failure(failure.CREDENTIALS_MISSING, f"{error}; {remedy}") from None
@@ -219,18 +195,9 @@ class Bucket:
         with self.translate_errors(key):
             return self._locks.read(key, now)
 
-    def delete_unless_locked(self, key: str, now: float) -> Lock | None:
-        """Delete an object if it exists, or else return the lock that protects it."""
-        try:
-            if (lock := self.lock(key, now)) is not None:
-                return lock
-            self.delete(key)
-        except Failure as failed:
-            if failed.reason == failure.OBJECT_LOCKED:
-                return Lock("refused")
-            if failed.reason != failure.OBJECT_MISSING:
-                raise
-        return None
+    def upload(self, key: str, chunks: Iterable[bytes], part_bytes: int = PART_BYTES) -> int:
+        """Upload a stream in parts and return its size in bytes."""
+        return upload(self, key, chunks, part_bytes)
 
     def begin(self, key: str) -> str:
         """Start a multipart upload and return its ID. The object appears only on completion."""
@@ -297,10 +264,6 @@ def _md5(body: bytes) -> str:
     return base64.b64encode(hashlib.md5(body, usedforsecurity=False).digest()).decode()
 
 
-PART_BYTES = 8 << 20
-"""S3 allows 10,000 parts of at least 5 MiB. This permits 78 GiB, about ten times etcd's recommended maximum."""
-
-
 def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = PART_BYTES) -> int:
     """Upload a stream and return its size in bytes.
 
@@ -362,23 +325,3 @@ def _abort_upload(bucket: Bucket, key: str, number: str) -> None:
         bucket.abort(key, number)
     except Failure:
         return
-
-
-class HashingStream:
-    """A stream that tracks the size and SHA-256 of the chunks it has yielded."""
-
-    def __init__(self, chunks: Iterable[bytes]) -> None:
-        self._chunks = chunks
-        self._digest = hashlib.sha256()
-        self.size = 0
-
-    def __iter__(self) -> Iterator[bytes]:
-        for chunk in self._chunks:
-            self._digest.update(chunk)
-            self.size += len(chunk)
-            yield chunk
-
-    @property
-    def sha256(self) -> str:
-        """The hexadecimal digest of the chunks so far."""
-        return self._digest.hexdigest()

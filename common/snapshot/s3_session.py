@@ -6,10 +6,8 @@ them before each request as needed and reads the token file again, so they never
 
 from __future__ import annotations
 
-import contextlib
 import functools
 import gzip
-import hashlib
 import json
 import os
 from pathlib import Path
@@ -17,49 +15,25 @@ from typing import Any
 
 from common.snapshot import failure
 from common.snapshot.failure import Failure
+from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.s3_errors import ServerError, role_failure, sts_unreachable
 from common.snapshot.secret_keys import ALL_KEY_NAMES, OWN_NAMES, key_names
 
 _AWS_FILES = {"credentials": "AWS_SHARED_CREDENTIALS_FILE", "config": "AWS_CONFIG_FILE"}
 
 
-class MountedSecret:
-    """The files of the destination's Secret; none if the directory's name is empty."""
+def static_keys(secret: MountedSecret) -> list[str]:
+    """Return the names of the files with static keys, which conflict with a web identity."""
+    return [name for name in (*OWN_NAMES, "credentials") if secret.path(name) is not None]
 
-    def __init__(self, directory: str) -> None:
-        self._directory = directory
 
-    def path(self, name: str) -> Path | None:
-        """Return the file of a key, or None if the Secret lacks it."""
-        path = Path(self._directory, name)
-        return path if self._directory and path.exists() else None
-
-    @property
-    def ca(self) -> str | None:
-        """The file with the server's CA, or None to trust the public CAs."""
-        path = self.path("ca.crt")
-        return str(path) if path is not None else None
-
-    @property
-    def static_keys(self) -> list[str]:
-        """The names of the files with static keys that conflict with a web identity."""
-        return [name for name in (*OWN_NAMES, "credentials") if self.path(name) is not None]
-
-    def digest(self) -> bytes:
-        """Return a value that changes when the kubelet updates the files."""
-        digest = hashlib.sha256()
-        for path in filter(None, map(self.path, (*sorted(ALL_KEY_NAMES), *_AWS_FILES, "ca.crt"))):
-            with contextlib.suppress(OSError):  # creating the session reports it
-                digest.update(path.name.encode() + path.read_bytes())
-        return digest.digest()
-
-    def use_aws_files(self) -> None:
-        """Make boto3 use the AWS files from the Secret instead of those in a home directory."""
-        if self._directory:
-            os.environ.update({variable: str(Path(self._directory, name)) for name, variable in _AWS_FILES.items()})
-        if self.path("credentials") is not None:
-            # boto3 would prefer the role that EKS injects for the application's ServiceAccount, which Jobs inherit.
-            os.environ.pop("AWS_WEB_IDENTITY_TOKEN_FILE", None)
+def _use_aws_files(secret: MountedSecret) -> None:
+    """Make boto3 use the AWS files from the Secret instead of those in a home directory."""
+    if secret.directory:
+        os.environ.update({variable: str(Path(secret.directory, name)) for name, variable in _AWS_FILES.items()})
+    if secret.path("credentials") is not None:
+        # boto3 would prefer the role that EKS injects for the application's ServiceAccount, which Jobs inherit.
+        os.environ.pop("AWS_WEB_IDENTITY_TOKEN_FILE", None)
 
 
 def create_session(secret: MountedSecret, config: Any, *, web_identity: bool) -> Any:
@@ -69,7 +43,7 @@ def create_session(secret: MountedSecret, config: Any, *, web_identity: bool) ->
 
     if web_identity:
         _require_web_identity(secret)
-    secret.use_aws_files()
+    _use_aws_files(secret)
     core = botocore.session.get_session()
     core.register_component("data_loader", _model_loader())
     core.set_default_client_config(config)
@@ -104,7 +78,7 @@ def _model_loader() -> Any:
 
 def _require_web_identity(secret: MountedSecret) -> None:
     """Raise Failure if boto3 would use other credentials than the role, which it does silently."""
-    keys = [f"{name} in its Secret" for name in secret.static_keys]
+    keys = [f"{name} in its Secret" for name in static_keys(secret)]
     keys += ["AWS_ACCESS_KEY_ID in the pod"] if os.environ.get("AWS_ACCESS_KEY_ID") else []
     if keys:
         problem = f"The destination has both webIdentity and static keys ({', '.join(keys)})"

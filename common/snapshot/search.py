@@ -37,6 +37,8 @@ SEARCHING, SEARCH_FAILED, SELECTED = "SearchingBackups", "BackupSearchFailed", "
 OPTIONAL_RESTORE_NOTE = "It starts from the newest backup of its schedules, or empty if they have none."
 DEADLINE_SECONDS = 600.0
 RETRY_SECONDS, AWAITED_RETRY_SECONDS = 300.0, 30.0
+_LATER_FIELDS = ("azure", "gcs", "volume", "clientEncryption")
+"""Unless they are set, the names of the Jobs stay those of the release before them."""
 
 Origin = Literal["empty", "optional", "data", "undecided"]
 """Where a cluster's data comes from: nowhere, an optional restore that has not finished, or a restore or import.
@@ -68,11 +70,12 @@ class Location(Struct, frozen=True):
     @property
     def url(self) -> str:
         """The location, for messages."""
-        return f"s3://{self.destination.bucket}/{self.prefix}"
+        return self.destination.url(self.prefix)
 
     def job_name(self, cluster: ObjectMeta) -> str:
         """Return the name of the search Job. Schedules that share a location share the Job."""
-        digest = hashlib.sha256(msgspec.json.encode([cluster.uid, self.destination, self.prefix])).hexdigest()
+        fields = {n: v for n, v in msgspec.to_builtins(self.destination).items() if v or n not in _LATER_FIELDS}
+        digest = hashlib.sha256(msgspec.json.encode([cluster.uid, fields, self.prefix])).hexdigest()
         return job_name(cluster.name, f"search-{digest[:8]}")
 
 
@@ -266,18 +269,24 @@ def _search_job(name: str, at: Location, search: BackupSearch, application: Appl
 
 
 def listing_template(
-    at: Location, package: str, namespace: str, image: str, query: Mapping[str, object], timeout: float
+    at: Location,
+    package: str,
+    namespace: str,
+    image: str,
+    query: Mapping[str, object],
+    timeout: float,
+    program: str = PROGRAM,
 ) -> JobTemplate:
-    """Return the template of a Job that lists a location, without an owner."""
+    """Return the template of a Job that reads a location, without an owner."""
     to = at.destination
     options = {**bucket_options(to), "path-style": to.path_style, "prefix": at.prefix, **query}
     return JobTemplate(
-        program=PROGRAM,
+        program=program,
         namespace=namespace,
         labels=at.pod_labels,
         owner={},
         image=image,
-        arguments=[package, PROGRAM, *format_args(without_empty(options))],
+        arguments=[package, program, *format_args(without_empty(options))],
         secrets=s3_mounts(to),
         longest=timeout,
         pod_template=at.pod_template,

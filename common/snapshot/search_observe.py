@@ -105,7 +105,7 @@ def _pods(job: Job, location: Location, world: World) -> list[Pod]:
 
 def _start_problem(job: Job, location: Location | None, pods: list[Pod]) -> str:
     """The kubelet reports a missing Secret only in an event."""
-    name, secret = job.metadata.name, location.destination.secret_name if location is not None else None
+    name, secret = job.metadata.name, " and ".join(location.destination.secret_names if location is not None else ())
     if error := job_start_error(job, pods):
         return f"Job {name} cannot start: {error}"
     if secret and pods and all(pod.status.phase == "Pending" for pod in pods):

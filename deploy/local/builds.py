@@ -142,6 +142,7 @@ BUILDS = {
         Build("prometheus-operator", 240, toolchain=NEWER_GO),
         Build(f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}", 60),
         Build("versitygw", 45),
+        Build("fake-gcs-server", 60),
         Build("kube-network-policies", 120),
         Build("cert-manager", 170, "."),
         Build("flux", 400),
@@ -152,7 +153,7 @@ BUILDS = {
 
 ON_REQUEST = (
     "prometheus-operator", "thanos", "node-exporter", "kube-state-metrics", "cert-manager",
-    "kubernetes-1.30", "kubernetes-1.37", "kube-network-policies", "flux", "velero",
+    "kubernetes-1.30", "kubernetes-1.37", "kube-network-policies", "flux", "velero", "fake-gcs-server",
     *(f"{name}-{OLDER_PROMETHEUS_OPERATOR}" for name in ("prometheus-operator", "config-reloader")),
     *(f"alertmanager-{version}" for version in (OLDER_ALERTMANAGER, NEWEST_ALERTMANAGER)),
     *(f"prometheus-{version}" for version in (*OLDER_PROMETHEUSES, NEWEST_PROMETHEUS)),

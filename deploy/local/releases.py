@@ -59,6 +59,7 @@ class DebianPrograms:
 
 
 BUSYBOX = DebianPrograms("busybox", "1.35.0", ("busybox-static",), {"busybox": "busybox"}, "--help")
+AGE = DebianPrograms("age", "1.1.1", ("age",), {"age": "age", "age-keygen": "age-keygen"})
 OLD_ETCD = DebianPrograms("etcd", old_etcd.VERSION, old_etcd.PACKAGES, {name: name for name in old_etcd.PROGRAMS})
 _OLDEST_PROGRAMS = {
     application: DebianPrograms(application, OLDEST[application], (package,), {tool: tool, application: package})

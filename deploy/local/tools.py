@@ -16,6 +16,7 @@ PACKAGES = {
     "helm3": "kubernetes-helm=3.19.0",
     "kubectl": f"kubernetes-client={PREBUILT_KUBERNETES_VERSION}",
     "minio": "minio-server=2025.01.20.14.49.07",
+    "rclone": "rclone=1.73.3",
     "redis-server": "redis-server=7.2.8",
     "shellcheck": "shellcheck=0.11.0",
 }

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import base64
-import configparser
 from collections.abc import Mapping
 from typing import Any
 
@@ -20,23 +19,23 @@ from common.kube.ownership import create_owned, write_owned
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
-from common.snapshot.secret_keys import SETTINGS, key_names, keys_problem
 from common.workload.manifests import owner_reference
 from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore, new_seed
+from es_operator.act.repository_keys import client_settings
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.enterprises_v1_types import ClusterSpec
 from es_operator.objects import keystore
 from es_operator.objects.names import OPERATOR, cluster_labels, layout_of
 from es_operator.observation import state
 from es_operator.observation.calls import KeepKeys, MoveKeys
-from es_operator.observation.s3 import DEFAULT_CLIENT, has_only_ca
+from es_operator.observation.key_sources import parse_key_source
+from es_operator.observation.s3 import DEFAULT_CLIENT
 from es_operator.observe.cache import node_pods
 
 ENTRIES_KEY = "entries.json"
 """The Secret key that lists the keystore's entries, so that the keystore files can be regenerated."""
 SECRET_PROPAGATION_SECONDS = 1.0
 """The time for the kubelet to notice a changed Secret. Triggering a volume sync any earlier has no effect."""
-_CLIENT_SETTINGS = dict(zip(SETTINGS, ("access_key", "secret_key", "session_token"), strict=True))
 
 
 async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, world: World, client: Client) -> None:
@@ -49,8 +48,12 @@ async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, wor
         raise Conflict(409, "Changed", f"Secret {layout.keystore} of a deleted cluster has not been removed yet")
     known = state.decode_keystore_state(before.metadata.annotations) if before is not None else state.KeystoreState()
     stored = stored_entries(before)
-    needed = () if call.remove_s3_keys else {*known.origins, *call.secrets}
-    sources = {name: await read_secret(client, key.namespace, name) for name in needed}
+    named = ((name, parse_key_source(name)) for name in {*known.origins, *call.secrets})
+    sources = {
+        name: await read_secret(client, key.namespace, source.secret) if source.secret else None
+        for name, source in named
+        if source.provider not in call.removed_providers
+    }
     origins, desired = _desired_entries(stored, known, sources)
     given = [await _require_secret(client, key.namespace, name) for name in resource.hub.secure_settings]
     own, settings = keystore.secure_settings_entries(given, stored[SEED_ENTRY])
@@ -104,22 +107,20 @@ def _desired_entries(
     origins: dict[str, state.S3KeySource] = {}
     desired = {SEED_ENTRY: stored[SEED_ENTRY]}
     for name, secret in sorted(sources.items()):
-        if secret is None:
+        source, before = parse_key_source(name), known.origins.get(name)
+        if secret is None and source.secret:
             continue
-        before, found = known.origins.get(name), parse_s3_credentials(secret.data)
-        version = secret.metadata.resource_version
-        if not found and not has_only_ca(secret.data):
-            complaint = keys_problem(name, [key for key, value in secret.data.items() if value]) or (
-                f"Secret {name} needs the keys access-key and secret-key, or a credentials file with a default profile"
-            )
-            origins[name] = state.S3KeySource(version=version, complaint=complaint)
+        version = secret.metadata.resource_version if secret is not None else ""
+        if isinstance(found := client_settings(source, secret.data if secret is not None else {}), str):
+            origins[name] = state.S3KeySource(version=version, complaint=found)
             continue
         client = keystore.s3_client_name(name, found, stored[SEED_ENTRY]) if found else DEFAULT_CLIENT
         previous = "" if before is None else before.former if before.client == client else before.client
         origins[name] = state.S3KeySource(version=version, client=client, former=previous)
-        desired |= keystore.s3_client_entries(client, found)
+        desired |= keystore.s3_client_entries(client, found, source.provider)
         if previous:
-            desired |= {entry: value for entry, value in stored.items() if entry.startswith(f"s3.client.{previous}.")}
+            start = f"{source.provider}.client.{previous}."
+            desired |= {entry: value for entry, value in stored.items() if entry.startswith(start)}
     return origins, desired
 
 
@@ -170,26 +171,3 @@ async def act_on_keystore(
         await write_legacy_s3_secret(call, key, resource, world, client)
     else:
         await write_keystore(call, key, resource, world, client)
-
-
-def parse_s3_credentials(data: Mapping[str, bytes]) -> dict[str, str]:
-    """Read S3 credentials from individual keys or an AWS `credentials` file. The result is empty if incomplete."""
-    names = key_names([key for key, value in data.items() if value])
-    found = {_CLIENT_SETTINGS[setting]: _decode(data[key]) for setting, key in names.items()}
-    if "credentials" in data and not found:
-        found = _parse_aws_file(_decode(data["credentials"]))
-    return found if {"access_key", "secret_key"} <= found.keys() else {}
-
-
-def _parse_aws_file(text: str) -> dict[str, str]:
-    parser = configparser.ConfigParser(interpolation=None)
-    try:
-        parser.read_string(text)
-    except configparser.Error:
-        return {}
-    profile = parser["default"] if parser.has_section("default") else {}
-    return {name: profile[word] for word, name in _CLIENT_SETTINGS.items() if profile.get(word)}
-
-
-def _decode(value: bytes) -> str:
-    return value.decode(errors="replace").strip()

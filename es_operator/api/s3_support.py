@@ -1,4 +1,4 @@
-"""What the repository-s3 plugin of each version supports."""
+"""What the repository plugins of each version support."""
 
 from __future__ import annotations
 
@@ -10,6 +10,11 @@ DESTINATION_UNSUPPORTED = "DestinationUnsupported"
 def supports_web_identity(version: Version) -> bool:
     """Whether the nodes can exchange a ServiceAccount token for a role."""
     return version >= (Version(2, 1, 0) if version.is_opensearch else Version(8, 0, 0))
+
+
+def supports_azure_identity(version: Version) -> bool:
+    """Whether repository-azure can use Microsoft Entra Workload ID."""
+    return not version.is_opensearch and version >= Version(8, 16, 0)
 
 
 def has_encryption_types(version: Version) -> bool:

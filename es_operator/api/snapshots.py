@@ -69,7 +69,7 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
         Label | None, doc("Cluster in this namespace whose first schedule took the snapshot. Defaults to the target.")
     ] = None
     destination: Annotated[
-        Destination | None, doc("S3 location to search, with the prefix of the source cluster, which need not exist.")
+        Destination | None, doc("Location to search, with the prefix of the source cluster, which need not exist.")
     ] = None
     key: Annotated[
         Annotated[str, Meta(min_length=1, max_length=255)] | None,

@@ -257,7 +257,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=13,
+    revision=14,
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",
         "Deployment": "spec.kibana.resources or spec.exporter.resources",

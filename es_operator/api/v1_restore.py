@@ -81,7 +81,7 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
-    revision=8,
+    revision=9,
     container_resources=CLUSTER_JOB_RESOURCES,
     one_shot=OneShot(overwrites=lambda resource: resource.spec.cluster_name),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",

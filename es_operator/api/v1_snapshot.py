@@ -19,7 +19,7 @@ class ElasticsearchSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=Tru
 
     cluster_name: Annotated[Label, doc("Name of the Elasticsearch cluster in the same namespace.")]
     destination: Annotated[
-        Destination | None, doc("S3 location. Defaults to that of the cluster's first schedule.")
+        Destination | None, doc("Where to store it. Defaults to the destination of the cluster's first schedule.")
     ] = None
     indices: Indices = []
 
@@ -60,6 +60,6 @@ KIND = Kind(
     container_resources=CLUSTER_JOB_RESOURCES,
     one_shot=OneShot(),
     doc="An on-demand snapshot of an Elasticsearch cluster.",
-    revision=4,
+    revision=5,
     readiness=Readiness(),
 )

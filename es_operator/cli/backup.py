@@ -22,7 +22,7 @@ from es_operator.api import enterprises_v1, v1, v1_snapshot
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version, parse_version
 from es_operator.objects import names as es_names
-from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template, repository_for
+from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template, repository_for, with_node_user
 from es_operator.observation.restore import Inventory, SnapshotContents
 from es_operator.rules.restore_selection import INTERNAL_PREFIXES, data_stream_of, select
 
@@ -55,9 +55,10 @@ def job_pod(subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
     """Return what a snapshot Job inherits from the nodes."""
     hub = hub_spec(subject.resource) if subject.resource else None
     template = job_pod_template(hub) if hub else {}
+    template = without_fixed_ids(template) if assigned_uids else template
     return JobPod(
         names.labels(es_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
-        without_fixed_ids(template) if assigned_uids else template,
+        with_node_user(template) if place.destination.volume else template,
         hub.jobs if hub else JobSettings(),
     )
 

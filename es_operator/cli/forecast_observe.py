@@ -76,7 +76,8 @@ async def _observe(observed: Observation, world: World) -> Observation:
     """Query the nodes as if every pod were outdated, because shards are listed only for a restart or a drain."""
     edited = tuple(replace(workload, update_revision=EDITED) for workload in observed.workloads)
     queried = await with_cluster_state(replace(observed, workloads=edited), world)
-    return await with_volume_expansion(replace(queried, workloads=observed.workloads), world)
+    probed = replace(queried.s3, probed=frozenset(queried.s3.volumes))  # the nodes restart once the probes succeed
+    return await with_volume_expansion(replace(queried, workloads=observed.workloads, s3=probed), world)
 
 
 async def _observe_before(edit: Edit) -> Observation | None:

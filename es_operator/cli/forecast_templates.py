@@ -23,7 +23,7 @@ from es_operator.rules.upgrade import desired_image
 _ANNOTATIONS = {
     CONFIG_ANNOTATION: "settings",
     "triad.dev/secure-settings": "secure settings",
-    ACCESS_ANNOTATION: "S3 access",
+    ACCESS_ANNOTATION: "snapshot access",
     "triad.dev/certificates": "certificates",
 }
 _CONTAINER_FIELDS = {"image": "image", "resources": "resources", "env": "environment"}

@@ -211,12 +211,15 @@
 - title: Elasticsearch snapshots and restores
   entries:
     ClusterStarts: The snapshot waits until the cluster has a keystore.
-    KeysMissing: The S3 keys are being added to the keystore.
-    PluginUnconfirmed: The S3 keys are added once every node has joined and has the `repository-s3` plugin.
-    PluginMissing: A node does not have the `repository-s3` plugin. | Follow the message, or use an image that
+    KeysMissing: The destination's keys are being added to the keystore.
+    PluginUnconfirmed: The keys are added once every node has joined and has the plugin for the destination.
+    PluginMissing: A node does not have the plugin for the destination. | Follow the message, or use an image that
       includes it.
-    AwaitingNodeRestart: The nodes restart to get the plugin, the CA or the role that a destination needs. | If it lasts,
-      check what blocks the rollout in `status.pendingNodes`.
+    AwaitingNodeRestart: The nodes restart to get the plugin, CA, identity or PVC that a destination needs. | If it
+      lasts, check what blocks the rollout in `status.pendingNodes`.
+    AwaitingVolume: A Job checks that the PVC of a destination can be mounted, before the nodes restart with it. | If it
+      lasts, describe the pod of that Job.
+    RepositoryChanged: A snapshot was taken or deleted while `triad backups` read the repository. | Run it again.
     DestinationUnsupported: This version cannot use a field of the destination, or two destinations name different
       roles. | Change the field that the message names.
     KeysNotRead: The nodes do not find the S3 keys in their keystore. | Check whether the image contains a keystore of

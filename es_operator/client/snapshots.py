@@ -23,7 +23,9 @@ REQUEST_REJECTED = "ElasticsearchRefused"
 REPOSITORY_TIMEOUT_SECONDS = 120.0  # for requests that make every node contact S3
 _REASON_BY_ERROR_TEXT = (
     ("Unknown s3 client", KEYS_NOT_LOADED),
-    ("repository type [s3] does not exist", PLUGIN_MISSING),
+    ("Unable to find client with name", KEYS_NOT_LOADED),  # Azure
+    ("Unknown client name", KEYS_NOT_LOADED),  # Google Cloud
+    *((f"repository type [{name}] does not exist", PLUGIN_MISSING) for name in ("s3", "azure", "gcs")),
     ("concurrent_snapshot_execution", BUSY),
     ("repository that is currently used", BUSY),
     ("trying to modify or unregister repository", BUSY),
@@ -131,13 +133,13 @@ class SnapshotClient:
                 raise
             return None
 
-    async def register(self, name: str, settings: Mapping[str, str]) -> None:
+    async def register(self, name: str, settings: Mapping[str, str], type_: str = "s3") -> None:
         """Register a repository without verifying it. Raises Failure with BUSY while it is in use."""
-        body = {"type": "s3", "settings": settings}
+        body = {"type": type_, "settings": settings}
         await self._request("PUT", f"/_snapshot/{_quote(name)}?verify=false", body)
 
     async def unregister(self, name: str) -> None:
-        """Unregister a repository. Its data stays in S3."""
+        """Unregister a repository. Its data stays."""
         await self._request("DELETE", f"/_snapshot/{_quote(name)}")
 
     async def verify(self, name: str) -> None:

@@ -18,11 +18,13 @@ from es_operator.api import v1_snapshot
 from es_operator.objects.backup import job_target
 from es_operator.observation.backup import JobTarget
 from es_operator.observation.calls import KeepKeys
+from es_operator.observation.key_sources import key_source
 from es_operator.observation.state import KeystoreState
 from es_operator.observe.cache import find_cluster, observe_cached
 from es_operator.observe.cluster import current_tls_config, keystore_blocker, observe_keystore, observe_s3_keys_blocker
 from es_operator.observe.s3 import with_s3
-from es_operator.rules.keystore import PLUGIN_MISSING, await_s3_keys
+from es_operator.rules.keystore import await_s3_keys
+from es_operator.rules.repositories import PLUGIN_MISSING
 from es_operator.rules.s3_access import awaited_restart, unsupported_destination
 from es_operator.rules.takeover import jobs_blocker
 
@@ -42,7 +44,7 @@ class ClusterAccess(Struct, frozen=True):
             return pending_plan(self.blocker.code, self.blocker.message)
         if (waiting := await_s3_keys(self.keystore, destination, self.keys_withheld)) is not None:
             return waiting
-        return (self.keystore.client(destination.secret_name) if self.keystore is not None else None) or ""
+        return (self.keystore.client(key_source(destination)) if self.keystore is not None else None) or ""
 
 
 async def observe_access(
@@ -60,6 +62,8 @@ async def observe_access(
     writes = resource.kind.key == v1_snapshot.KIND.key
     blocker = unsupported_destination(observed, destination, writes=writes)
     blocker = blocker or jobs_blocker(observed) or awaited_restart(observed, destination, starting=True)
+    if destination.provider != "s3":
+        return ClusterAccess(target, keystore, blocker=blocker)
     if blocker is None and destination.secret_name is None:
         lacking = await observe_s3_keys_blocker(key, cluster, world)
         blocker = lacking if lacking is not None and lacking.code == PLUGIN_MISSING else None

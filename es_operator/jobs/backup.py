@@ -20,7 +20,7 @@ from common.snapshot.manifest import Owner
 from common.snapshot.object_lock import describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
 from common.snapshot.retention import after_retention, expired
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
@@ -76,14 +76,16 @@ async def take_snapshot(
     request: SnapshotRequest,
     owner: Owner,
     clock: Callable[[], float],
-    bucket: Bucket | None = None,
+    bucket: Storage | None = None,
 ) -> tuple[SnapshotResult, list[SnapshotEntry]]:
     """Take a snapshot and apply retention. Return the result and the newest snapshots of the schedule.
 
     Without the `bucket`, in which the path is claimed, its snapshots tell whether another cluster writes there.
     """
     settings = repository_settings(request.place, request.base_path, request.client)
-    await ensure_repository(snapshots, request.repository, settings, KEY_PROPAGATION_SECONDS)
+    await ensure_repository(
+        snapshots, request.repository, settings, KEY_PROPAGATION_SECONDS, provider=request.place.provider
+    )
     resumed = None if request.only_repository else await _unfinished_snapshot(snapshots, request)
     if bucket is None and resumed is None:
         require_no_other_writer(await snapshots.list_(request.repository), request.base_path, owner)
@@ -177,7 +179,7 @@ def snapshot_entry(one: SnapshotInfo) -> SnapshotEntry:
 
 
 async def _apply_retention(
-    snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, now: float, bucket: Bucket | None
+    snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, now: float, bucket: Storage | None
 ) -> tuple[int, list[SnapshotEntry], str]:
     """Delete expired snapshots one at a time. Return their number, the snapshots kept, and any error as a warning."""
     try:

@@ -20,7 +20,7 @@ from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR, Failure
 from common.snapshot.list_program import ListRequest, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, FAILED, PARTIAL, StoredSnapshot, newest_first, select
 from common.snapshot.manifest import Owner
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from es_operator.jobs import safety
 from es_operator.jobs.restore import SNAPSHOT_BLOB_PREFIX
 
@@ -54,7 +54,7 @@ class _RepositoryData(Struct):
         return ((name, msgspec.json.decode(index.snapshots, type=list[str])) for name, index in self.indices.items())
 
 
-def read_snapshots(bucket: Bucket, request: ListRequest) -> list[StoredSnapshot]:
+def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot]:
     """Return the snapshots at the prefix and in the UID folders below it, or the selected one with its indices."""
     folders = bucket.folders(_below(request.prefix))
     paths = [request.prefix, *(folder[:-1] for folder in folders if re.fullmatch(_UID, folder.split("/")[-2]))]
@@ -73,7 +73,7 @@ def read_snapshots(bucket: Bucket, request: ListRequest) -> list[StoredSnapshot]
     ]
 
 
-def _snapshots_at(bucket: Bucket, path: str) -> Iterator[StoredSnapshot]:
+def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
     data = _repository_data(bucket, path)
     if not data.snapshots:
         return
@@ -95,7 +95,7 @@ def _snapshots_at(bucket: Bucket, path: str) -> Iterator[StoredSnapshot]:
         )
 
 
-def _repository_data(bucket: Bucket, path: str) -> _RepositoryData:
+def _repository_data(bucket: Storage, path: str) -> _RepositoryData:
     """Read the highest generation, as Elasticsearch does. `index.latest` is optional, and can lag behind."""
     start = _below(path) + "index-"
 
@@ -111,7 +111,7 @@ def _repository_data(bucket: Bucket, path: str) -> _RepositoryData:
     return retry_failures(read, REPLACED_SECONDS, {OBJECT_MISSING})
 
 
-def _owner_uid(bucket: Bucket, path: str) -> str:
+def _owner_uid(bucket: Storage, path: str) -> str:
     key = _below(path) + OWNER_MARKER
     try:
         return msgspec.json.decode(bucket.read(key), type=Owner).uid if bucket.size(key) else ""

@@ -6,11 +6,11 @@ from collections.abc import Iterable
 
 from common.snapshot.failure import OBJECT_MISSING, Failure
 from common.snapshot.object_lock import Lock
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from es_operator.client.snapshots import SnapshotInfo
 
 
-def locked_snapshots(bucket: Bucket, path: str, snapshots: Iterable[SnapshotInfo], now: float) -> dict[str, Lock]:
+def locked_snapshots(bucket: Storage, path: str, snapshots: Iterable[SnapshotInfo], now: float) -> dict[str, Lock]:
     """Return the locks by snapshot name.
 
     A snapshot's own file is written after its data, so a default retention ends last for that file.

@@ -5,26 +5,27 @@ from __future__ import annotations
 import logging
 from collections.abc import Sequence
 
+from common.snapshot.backends import open_storage
 from common.snapshot.catalog import claim_prefix
 from common.snapshot.failure import PREFIX_TAKEN, Failure
 from common.snapshot.manifest import Owner
-from common.snapshot.s3 import Bucket, BucketConfig
+from common.snapshot.storage import BucketConfig, Storage
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.observation.s3 import DEFAULT_CLIENT
 
 log = logging.getLogger(__name__)
 
 
-def claim_path(place: BucketConfig, path: str, client: str, owner: Owner) -> Bucket | None:
+def claim_path(place: BucketConfig, path: str, client: str, owner: Owner) -> Storage | None:
     """Record the owner and return the bucket, or raise Failure. Return None if only the nodes can reach it.
 
     Without keys or `webIdentity`, the nodes may have an instance role or secure settings that the Job lacks.
     """
     try:
-        bucket = Bucket(place)
+        bucket = open_storage(place)
         claim_prefix(bucket, path, owner)
     except Failure as failed:
-        if failed.reason == PREFIX_TAKEN or place.web_identity or client not in ("", DEFAULT_CLIENT):
+        if failed.reason == PREFIX_TAKEN or place.web_identity or place.directory or client not in ("", DEFAULT_CLIENT):
             raise
         log.warning("Cannot record the owner of the path", extra={"reason": failed.reason, "error": failed.message})
         return None

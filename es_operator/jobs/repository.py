@@ -8,13 +8,15 @@ import logging
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import asynccontextmanager
+from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
+from common.snapshot.api import Provider
 from common.snapshot.failure import OBJECT_MISSING, Failure
 from common.snapshot.jobs import SECRETS_DIRECTORY as SECRETS
-from common.snapshot.s3 import BucketConfig
+from common.snapshot.storage import BucketConfig
 from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials, parse_credentials
@@ -39,30 +41,37 @@ POLL_SECONDS = 1.0, 10.0  # the initial and the maximum interval
 
 
 async def ensure_repository(
-    snapshots: SnapshotClient, name: str, settings: Mapping[str, str], timeout: float = KEY_PROPAGATION_SECONDS
+    snapshots: SnapshotClient,
+    name: str,
+    settings: Mapping[str, str],
+    timeout: float = KEY_PROPAGATION_SECONDS,
+    *,
+    provider: Provider = "s3",
 ) -> None:
     """Register or update a repository. Raises Failure, and then leaves the existing registration unchanged.
 
-    The S3 client's name changes with its credentials (see objects/keystore.py), so a node with a stale keystore reports
+    The client's name changes with its credentials (see objects/keystore.py), so a node with a stale keystore reports
     an unknown client. New settings are verified on every node in a temporary repository first.
     """
-    settings = await settings_for_nodes(snapshots, settings)
+    if provider == "s3":
+        settings = await settings_for_nodes(snapshots, settings)
+    register = partial(snapshots.register, settings=settings, type_="fs" if provider == "volume" else provider)
     found = await snapshots.repository(name)
     if found is not None and _same_settings(found.get("settings") or {}, settings):
         return
     verification = name + VERIFICATION_SUFFIX
     try:
-        await snapshots.register(verification, settings)
-        await _verify_with_retries(snapshots, verification, settings, timeout)
+        await register(verification)
+        await _verify_with_retries(snapshots, verification, register, timeout)
     finally:
         with contextlib.suppress(Failure):
             await snapshots.unregister(verification)
-    await retry_while_busy(lambda: snapshots.register(name, settings))
+    await retry_while_busy(lambda: register(name))
     log.info("Registered the snapshot repository", extra={"repository": name})
 
 
 async def _verify_with_retries(
-    snapshots: SnapshotClient, verification: str, settings: Mapping[str, str], timeout: float
+    snapshots: SnapshotClient, verification: str, register: Callable[[str], Awaitable[None]], timeout: float
 ) -> None:
     deadline = time.monotonic() + timeout
     while True:
@@ -71,13 +80,13 @@ async def _verify_with_retries(
             await snapshots.verify(verification)
         except Failure as failed:
             if failed.reason == OBJECT_MISSING and time.monotonic() < deadline:
-                await snapshots.register(verification, settings)  # a concurrent Job unregistered it
+                await register(verification)  # a concurrent Job unregistered it
                 continue
             if failed.reason == KEYS_NOT_LOADED and time.monotonic() < deadline:
                 await asyncio.sleep(RETRY_SECONDS)
                 continue
             if failed.reason == KEYS_NOT_LOADED:
-                message = "Nodes cannot find the S3 credentials. Check whether the image contains its own keystore."
+                message = "Nodes cannot find the credentials. Check whether the image contains its own keystore."
                 raise Failure(KEYS_NOT_LOADED, f"{message} {failed.message}") from None
             raise
         return
@@ -106,8 +115,10 @@ async def _retry_on(reason: str, call: Callable[[], Awaitable[T]], timeout: floa
 
 def repository_settings(bucket: BucketConfig, base_path: str, client: str) -> dict[str, str]:
     """Return a repository's settings. The endpoint is here and not in elasticsearch.yml, so no node has to restart."""
+    if bucket.provider == "volume":
+        return {"location": f"{bucket.directory}/{base_path}".rstrip("/")}
     settings = {
-        "bucket": bucket.bucket,
+        "container" if bucket.provider == "azure" else "bucket": bucket.bucket,
         "base_path": base_path,
         "client": client,
         "endpoint": bucket.endpoint,

@@ -14,11 +14,12 @@ from typing import Any
 import msgspec
 from msgspec import Struct
 
+from common.snapshot.backends import open_storage
 from common.snapshot.catalog import OWNER_MARKER
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import Owner
-from common.snapshot.s3 import Bucket, BucketConfig
+from common.snapshot.storage import BucketConfig, Storage
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version
 from es_operator.client.restore_target import has_security_plugin, read_inventory, stop_background_jobs
@@ -99,13 +100,15 @@ async def run_restore(request: RestoreRequest, timeout: float = CONNECT_TIMEOUT_
     async with connect_when_ready(request.host, timeout) as (snapshots, cluster_uuid):
         base = request.base_path
         if request.below:
-            base = await asyncio.to_thread(lambda: newest_repository_path(Bucket(request.place), request))
+            base = await asyncio.to_thread(lambda: newest_repository_path(open_storage(request.place), request))
         try:
             return await restore_from_path(snapshots, request, base)
         except Failure as failed:
             if failed.reason != SNAPSHOT_MISSING or not request.earlier_paths:
                 raise
-            for path in await asyncio.to_thread(lambda: find_earlier_paths(Bucket(request.place), base, cluster_uuid)):
+            for path in await asyncio.to_thread(
+                lambda: find_earlier_paths(open_storage(request.place), base, cluster_uuid)
+            ):
                 try:
                     return await restore_from_path(snapshots, request, path)
                 except Failure as earlier:
@@ -118,7 +121,7 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
     """Restore from the repository at the base path `base`."""
     await _require_support(snapshots, request)
     settings = repository_settings(request.place, base, request.client) | {"readonly": "true"}  # one writer only
-    await ensure_repository(snapshots, request.repository, settings)
+    await ensure_repository(snapshots, request.repository, settings, provider=request.place.provider)
     try:
         chosen = select_snapshot(await snapshots.list_(request.repository, request.key or "*"), request, base)
         log.info("Selected the snapshot to restore", extra={"snapshot": chosen.snapshot, "state": chosen.state})
@@ -178,7 +181,7 @@ def _skipped_report(selection: Selection) -> tuple[str, ...]:
     return (*lines[:fitting], *rest)
 
 
-def newest_repository_path(bucket: Bucket, request: RestoreRequest) -> str:
+def newest_repository_path(bucket: Storage, request: RestoreRequest) -> str:
     """Return the most recently written repository, for a cluster whose resource and UID no longer exist.
 
     Repositories with no snapshot before the cutoff are skipped, such as that of a new cluster with the same name.
@@ -300,7 +303,7 @@ async def _reset_allocation_settings(snapshots: SnapshotClient) -> None:
     await snapshots.request("PUT", "/_cluster/settings", {"persistent": settings})
 
 
-def find_earlier_paths(bucket: Bucket, current: str, cluster_uuid: str) -> list[str]:
+def find_earlier_paths(bucket: Storage, current: str, cluster_uuid: str) -> list[str]:
     """Return the sibling paths that belong to this Elasticsearch cluster UUID, newest owner marker first."""
     folders = (folder for folder in bucket.folders(f"{current.rpartition('/')[0]}/") if folder != f"{current}/")
     markers = [found for folder in folders for found in bucket.list_(folder + OWNER_MARKER)]
@@ -308,7 +311,7 @@ def find_earlier_paths(bucket: Bucket, current: str, cluster_uuid: str) -> list[
     return [key.removesuffix(f"/{OWNER_MARKER}") for key in keys if _owner_cluster_uuid(bucket, key) == cluster_uuid]
 
 
-def _owner_cluster_uuid(bucket: Bucket, key: str) -> str:
+def _owner_cluster_uuid(bucket: Storage, key: str) -> str:
     try:
         return msgspec.json.decode(bucket.read(key), type=Owner).cluster_id
     except msgspec.MsgspecError:
@@ -327,7 +330,7 @@ def main(arguments: Sequence[str]) -> int:
 
 def parser() -> argparse.ArgumentParser:
     """Return the parser for the options that objects/restore.py passes."""
-    command = argparse.ArgumentParser(prog="es-operator restore", description="Restore indices from a snapshot in S3.")
+    command = argparse.ArgumentParser(prog="es-operator restore", description="Restore indices from a snapshot.")
     add = command.add_argument
     add("--host", required=True, help="Service name or address of the cluster")
     add_bucket_options(command)

@@ -1,4 +1,4 @@
-"""Adds the reason and the remedy to the S3 errors that Elasticsearch passes on from its nodes."""
+"""Adds the reason and the remedy to the storage errors that Elasticsearch passes on from its nodes."""
 
 from __future__ import annotations
 
@@ -26,6 +26,34 @@ _BY_NODE = re.compile(r"_exception: |Exception\[|^Snapshot \S+ (lacks|ended as)"
 BUCKET_FULL = rf"(?i)^(?!.*(Status Code: (429|503)|Disk quota)).*({FULL.pattern}|Status Code: 507)"
 """The nodes' S3 client may leave out the error code. A node's own full disk has no status code."""
 _REMEDIES = (
+    (r"ContainerNotFound|specified container does not exist", failure.BUCKET_MISSING, "Create the container."),
+    (
+        r"AuthenticationFailed|Authorization(Failure|PermissionMismatch)",
+        failure.ACCESS_DENIED,
+        "Check the account key, give the SAS token the permissions rwdl, or give the nodes' identity the role Storage "
+        "Blob Data Contributor.",
+    ),
+    (
+        r"storage\.(objects|buckets)\.\w+ access",
+        failure.ACCESS_DENIED,
+        "Give the service account or the nodes' ServiceAccount the role roles/storage.objectUser on the bucket, and "
+        "storage.buckets.get.",
+    ),
+    (
+        r"BlobImmutableDueTo|subject to bucket's retention policy|under active \S+ hold",
+        failure.OBJECT_LOCKED,
+        "Elasticsearch has to replace and delete files in its repository. Use a destination that is not immutable.",
+    ),
+    (
+        r"(?s)/mnt/backups/.*No space left on device",
+        failure.STORAGE_FULL,
+        "The backup PVC is full; expand it, or lower the schedule's retention.",
+    ),
+    (
+        r"(access_denied_exception|AccessDeniedException)\W+/mnt/backups/",
+        failure.ACCESS_DENIED,
+        "Make the backup PVC writable for the nodes' user or group; NFS ignores fsGroup.",
+    ),
     (
         r"PKIX path|unable to find valid certification path|No subject alternative|No name matching",
         failure.ENDPOINT_UNREACHABLE,

@@ -31,6 +31,7 @@ from es_operator.observation.backup import (
     SnapshotJobSpec,
 )
 from es_operator.observation.cluster import Observation
+from es_operator.observation.key_sources import key_source
 from es_operator.observation.layout import Layout
 from es_operator.observation.state import TlsConfig
 
@@ -52,8 +53,9 @@ def repository_for(key: Key, uid: str, destination: Destination) -> Repository:
     legacy = _is_legacy(key)
     default = "" if legacy else f"{key.namespace}/{key.name}/{uid}"
     path = (destination.prefix or default).strip("/")  # Elasticsearch rejects a slash at either end
-    suffix = "" if legacy else f"-{_digest(destination.endpoint, destination.region, path)}"
-    return Repository(name=destination.bucket + suffix, base_path=path, destination=destination)
+    elsewhere = () if destination.provider == "s3" else (destination.url(),)
+    suffix = "" if legacy else f"-{_digest(destination.endpoint, destination.region, path, *elsewhere)}"
+    return Repository(name=destination.name + suffix, base_path=path, destination=destination)
 
 
 def _digest(*parts: str | None) -> str:
@@ -79,7 +81,7 @@ def job_template(
         arguments=["es_operator", program, *format_args({"host": target.host, **options})],
         secrets=secrets,
         longest=JOB_DEADLINE_SECONDS,
-        pod_template=target.pod_template,
+        pod_template=with_node_user(target.pod_template) if destination.volume else target.pod_template,
         settings=target.settings,
         location=destination,
     )
@@ -151,7 +153,7 @@ def snapshot_job(observed: Observation, name: str) -> Manifest | None:
     """
     place = default_destination(observed.hub.snapshots)
     keystore = observed.keystore
-    client = keystore.client(place.secret_name) if place is not None and keystore is not None else None
+    client = keystore.client(key_source(place)) if place is not None and keystore is not None else None
     if place is None or client is None:
         return None
     repository = repository_for(observed.key, observed.meta.uid, place)
@@ -225,6 +227,15 @@ def node_user(hub: ElasticsearchClusterSpec, node_set: NodeSet) -> dict[str, Any
     default = {"spec": {"securityContext": {"runAsUser": RUN_AS_USER, "runAsGroup": RUN_AS_GROUP}}}
     spec = merge_pod_template(default, inherited_patch(inherited_pod_template(hub, node_set)))["spec"]
     return {k: v for k, v in as_mapping(spec.get("securityContext")).items() if k in ("runAsUser", "runAsGroup")}
+
+
+def with_node_user(template: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Make a Job that inherits this template run as the nodes do, so that both can write to a backup PVC."""
+    spec = as_mapping(template.get("spec"))
+    security = {"runAsUser": RUN_AS_USER, "runAsGroup": RUN_AS_GROUP, "fsGroup": RUN_AS_GROUP}
+    if spec.get("securityContext", {}) is None:
+        return template
+    return {**template, "spec": {**spec, "securityContext": {**security, **as_mapping(spec.get("securityContext"))}}}
 
 
 def _is_customized(node_set: NodeSet) -> bool:

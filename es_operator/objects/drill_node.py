@@ -14,6 +14,7 @@ from common.workload.pod_template import merge_pod_template
 from es_operator.api.distribution import DISABLE_SECURITY_PLUGIN, DISTRIBUTIONS
 from es_operator.api.v1 import NodeSet
 from es_operator.api.versions import Version
+from es_operator.objects.repository_access import with_repository_paths
 from es_operator.objects.settings import is_reserved_setting, mmap_settings, security_settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
@@ -47,6 +48,7 @@ def drill_settings(observed: Observation, node_set: NodeSet, version: Version) -
         **({"cluster.max_shards_per_node": MAX_SHARDS} if version.api >= OLDEST_WITH_SHARD_LIMIT else {}),
         **mmap_settings(version, observed.hub.allow_mmap),
         **security_settings(version, secured=False),
+        **with_repository_paths({}, observed),
     }
 
 

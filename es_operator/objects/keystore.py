@@ -55,9 +55,9 @@ def s3_client_name(secret: str, credentials: Mapping[str, str], seed: str) -> st
     return f"{_INVALID_NAME_CHARACTERS.sub('-', secret)[:50]}-{digest}"
 
 
-def s3_client_entries(client: str, credentials: Mapping[str, str]) -> dict[str, str]:
-    """Return the keystore entries of an S3 client."""
-    return {f"s3.client.{client}.{name}": value for name, value in credentials.items()}
+def s3_client_entries(client: str, credentials: Mapping[str, str], provider: str = "s3") -> dict[str, str]:
+    """Return the keystore entries of a repository's client."""
+    return {f"{provider}.client.{client}.{name}": value for name, value in credentials.items()}
 
 
 def secure_settings_entries(secrets: Sequence[Secret], seed: str) -> tuple[dict[str, bytes], SecureSettingsState]:

@@ -12,6 +12,7 @@ from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version
 from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import CONTAINER
+from es_operator.objects.repository_access import repository_patch
 from es_operator.objects.s3_needs import desired_access
 from es_operator.observation import s3
 from es_operator.observation.cluster import Observation
@@ -61,7 +62,7 @@ def plugin_installer(
 def with_s3_access(
     pod: Mapping[str, Any], observed: Observation, release: Release, *, old_defaults: bool = False
 ) -> dict[str, Any]:
-    """Add the CAs and the identity to the pod template of a cluster node or of a drill's node.
+    """Add the CAs, the identity and the backup PVCs to the pod template of a cluster node or of a drill's node.
 
     The template has an init container `settings` that fills the volume of that name, and a container or sidecar
     `elasticsearch`. Its plugins come from `plugin_installer`.
@@ -71,9 +72,13 @@ def with_s3_access(
         return dict(pod)
     record = msgspec.json.encode(access, order="sorted").decode()
     annotated = merge_pod_template(pod, {"metadata": {"annotations": {s3.ACCESS_ANNOTATION: record}}})
+    distribution, before = DISTRIBUTIONS[observed.hub.distribution], pod["spec"]["initContainers"]
+    sidecar = next((index for index, found in enumerate(before) if found["name"] == CONTAINER), None)
+    field = "containers" if sidecar is None else "initContainers"
+    if access.volumes or access.azure_identity:
+        annotated = merge_pod_template(annotated, repository_patch(access, distribution.home, field))
     if not access.cas and access.identity is None:
         return annotated
-    distribution, before = DISTRIBUTIONS[observed.hub.distribution], pod["spec"]["initContainers"]
     identity = access.identity.web_identity if access.identity is not None else None
     endpoint = identity.sts_endpoint if identity is not None else None
     added = TEMPLATES.render(
@@ -86,8 +91,7 @@ def with_s3_access(
         token_file=TOKEN_FILE,
         variables=_node_variables(access.identity, release.version, distribution.home),
     )
-    sidecar = next((index for index, found in enumerate(before) if found["name"] == CONTAINER), None)
-    node = {"containers" if sidecar is None else "initContainers": [{"name": CONTAINER, **added["node"]}]}
+    node = {field: [{"name": CONTAINER, **added["node"]}]}
     merged = merge_pod_template(annotated, {"spec": {**node, "volumes": added["volumes"]}})
     settings = next(found for found in before if found["name"] == "settings")
     setup = added["setup"] | {name: settings[name] for name in _SHARED_FIELDS if name in settings}

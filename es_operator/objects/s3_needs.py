@@ -1,4 +1,4 @@
-"""Decides which plugin, CAs and identity the nodes' pods get for S3.
+"""Decides which plugin, CAs, identity and PVCs the nodes' pods get for snapshots.
 
 A change restarts every node. So what the pods have is kept after the last snapshot or restore that needed it.
 """
@@ -7,20 +7,42 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from msgspec.structs import replace
+
 from common.snapshot.api import Destination
 from common.workload.manifests import decode_or
 from common.workload.pod_template import as_mapping, as_mappings
 from es_operator.api.distribution import DISTRIBUTIONS
-from es_operator.api.s3_support import supports_web_identity
+from es_operator.api.s3_support import supports_azure_identity, supports_web_identity
 from es_operator.observation.cluster import Observation
+from es_operator.observation.key_sources import parse_key_source
 from es_operator.observation.s3 import DEFAULT_REGION, S3_PLUGIN, NodeAccess, NodeIdentity
 from es_operator.observation.upgrade import Release
 from es_operator.observation.workloads import Pod, Workload
 
 
-def destinations(observed: Observation) -> tuple[Destination, ...]:
+def all_destinations(observed: Observation) -> tuple[Destination, ...]:
     """Return every destination that the nodes have to reach, starting with those of the schedules."""
     return (*(schedule.destination for schedule in observed.hub.snapshots), *observed.s3.requested)
+
+
+def destinations(observed: Observation) -> tuple[Destination, ...]:
+    """Return the destinations in S3."""
+    return tuple(to for to in all_destinations(observed) if to.provider == "s3")
+
+
+def uses_azure_identity(destination: Destination) -> bool:
+    """Whether the nodes reach the destination with Microsoft Entra Workload ID."""
+    return destination.azure is not None and destination.secret_name is None
+
+
+def desired_volumes(observed: Observation) -> tuple[str, ...]:
+    """Return the PVCs to mount. A running cluster gets one only after its probe, and loses one that is deleted."""
+    named = {to.name for to in all_destinations(observed) if to.volume is not None}
+    if (observed.workloads or observed.pods) and not observed.around.offline:
+        named &= observed.s3.probed
+    named.update(claim for access in _recorded(observed) for claim in access.volumes)
+    return tuple(sorted(claim for claim in named if observed.s3.volumes.get(claim, "shared") == "shared"))
 
 
 def is_keyless(observed: Observation, destination: Destination) -> bool:
@@ -37,10 +59,15 @@ def recorded_access(objects: Iterable[Workload | Pod]) -> list[NodeAccess]:
 def desired_access(observed: Observation, release: Release, *, old_defaults: bool = False) -> NodeAccess:
     """Return the access for the pods of a release. Pods of 0.1.0 get only what a new field asks for."""
     identity = desired_identity(observed) if supports_web_identity(release.version) else None
+    recorded = any(access.azure_identity for access in _recorded(observed))
+    federated = recorded or any(map(uses_azure_identity, all_destinations(observed)))
+    others = NodeAccess(
+        volumes=desired_volumes(observed), azure_identity=federated and supports_azure_identity(release.version)
+    )
     if old_defaults:
-        return NodeAccess(identity=identity if identity is not None and identity.web_identity else None)
+        return replace(others, identity=identity if identity is not None and identity.web_identity else None)
     plugin = _installs_plugin(observed, release, required=identity is not None)
-    return NodeAccess(plugin=plugin, cas=desired_cas(observed), identity=identity)
+    return replace(others, plugin=plugin, cas=desired_cas(observed), identity=identity)
 
 
 def desired_cas(observed: Observation) -> dict[str, str]:
@@ -70,11 +97,16 @@ def _installs_plugin(observed: Observation, release: Release, *, required: bool)
     if required or any(access.plugin for access in _recorded(observed)):
         return True
     if release.image.startswith(f"{DISTRIBUTIONS[observed.hub.distribution].repository}:"):
-        origins = observed.keystore.origins.values() if observed.keystore is not None else ()
-        return bool(destinations(observed)) or any(origin.client for origin in origins)
+        return bool(destinations(observed)) or has_keys(observed, "s3")
     # Another image may contain the plugin, so running nodes restart only if one of them reports that it does not.
     reported = observed.cluster.s3_plugin.values() if observed.cluster is not None else ()
     return bool(destinations(observed)) and not ((observed.workloads or observed.pods) and all(reported))
+
+
+def has_keys(observed: Observation, provider: str) -> bool:
+    """Whether the keystore has credentials for this provider."""
+    origins = observed.keystore.origins if observed.keystore is not None else {}
+    return any(origin.client and parse_key_source(name).provider == provider for name, origin in origins.items())
 
 
 def provides_own_plugin(observed: Observation) -> bool:

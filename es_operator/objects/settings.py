@@ -11,6 +11,7 @@ import msgspec
 from common.kube.quantity import to_bytes
 from es_operator.api.v1 import DefaultRoles, NodeSet
 from es_operator.api.versions import Version
+from es_operator.objects.repository_access import with_repository_paths
 from es_operator.objects.security_plugin import plugin_defaults, plugin_settings
 from es_operator.objects.tls import tls_settings
 from es_operator.observation.cluster import Observation
@@ -57,7 +58,8 @@ def node_settings(
         settings["node.attr.zone"] = group.zone
     if zoned:
         settings[AWARENESS_SETTING] = "zone"
-    return {**settings, **flatten_settings(observed.hub.config), **flatten_settings(group.node_set.config)}
+    settings |= flatten_settings(observed.hub.config) | flatten_settings(group.node_set.config)
+    return with_repository_paths(settings, observed)
 
 
 def uniform_settings(observed: Observation, version: Version) -> dict[str, Any]:

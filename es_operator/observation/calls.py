@@ -201,12 +201,19 @@ class CreateKibanaKeys(Call, frozen=True):
 
 
 class KeepKeys(Call, frozen=True):
-    """Write the keystore in these formats, with the current S3 credentials of these Secrets and the secure settings."""
+    """Write the keystore in these formats, with the credentials of these key sources and the secure settings."""
 
     secrets: tuple[str, ...]
     formats: tuple[int, ...]
     remove_s3_keys: bool = False
     """Write it without any S3 keys, because a node might not start with them."""
+    remove_cloud_keys: tuple[str, ...] = ()
+    """Likewise, the other providers whose keys it must not have."""
+
+    @property
+    def removed_providers(self) -> tuple[str, ...]:
+        """The providers whose keys are removed."""
+        return (*("s3",) * self.remove_s3_keys, *self.remove_cloud_keys)
 
 
 class MoveKeys(Call, frozen=True):

@@ -168,6 +168,8 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
     """Whether all disks are below the high watermark; requested only if the version does not lift the block itself."""
     s3_plugin: dict[str, bool] = field(default_factory=dict)
     """Whether each node has repository-s3. Requested only where S3 keys are needed and the version lacks it."""
+    cloud_plugins: dict[str, dict[str, bool]] = field(default_factory=dict)
+    """The same for each other cloud that a destination is in, by provider."""
     shutdowns: tuple[ShutdownRecord, ...] | None = None
     """The records of the node shutdown API; None if the cluster does not have it."""
     unbootstrapped: tuple[str, ...] = ()

@@ -1,4 +1,4 @@
-"""What the nodes need in order to reach S3, and what their pods already have."""
+"""What the nodes need in order to reach their destinations, and what their pods already have."""
 
 from __future__ import annotations
 
@@ -7,11 +7,14 @@ from collections.abc import Mapping
 from msgspec import Struct
 
 from common.snapshot.api import Destination, WebIdentity
+from common.snapshot.backup_volumes import ClaimState
 from common.snapshot.secret_keys import CREDENTIALS_FILE, key_names
 
 S3_PLUGIN = "repository-s3"
 ACCESS_ANNOTATION = "triad.dev/s3-access"
 """Annotation of node pods, with their `NodeAccess` as JSON."""
+PROBE_APPLICATION, PROBED_CLAIM = "backup-volume-probe", "triad.dev/claim"
+"""The label of the Job that probes a backup PVC, and its annotation with the PVC's name."""
 CA_KEY = "ca.crt"
 DEFAULT_REGION = "us-east-1"
 DEFAULT_CLIENT = "default"
@@ -30,13 +33,16 @@ class NodeIdentity(Struct, frozen=True, kw_only=True, rename="camel", omit_defau
 
 
 class NodeAccess(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The parts of a node's pod that exist only for S3."""
+    """The parts of a node's pod that exist only for snapshots."""
 
     plugin: bool = False
     """Whether it installs repository-s3 although `spec.plugins` does not list it."""
     cas: Mapping[str, str] = {}
     """A digest of each trusted `ca.crt`, by Secret name. Java reads its trust store only once."""
     identity: NodeIdentity | None = None
+    volumes: tuple[str, ...] = ()
+    """The PVCs of `fs` repositories."""
+    azure_identity: bool = False
 
 
 class S3Observation(Struct, frozen=True, kw_only=True):
@@ -48,6 +54,10 @@ class S3Observation(Struct, frozen=True, kw_only=True):
     """A digest of `ca.crt` for each Secret that exists; empty for one without that key."""
     only_ca: frozenset[str] = frozenset()
     """The Secrets that have a CA and no keys."""
+    volumes: Mapping[str, ClaimState] = {}
+    """The PVCs of the destinations, and those that the nodes still mount."""
+    probed: frozenset[str] = frozenset()
+    """The PVCs that a probe has mounted."""
 
 
 def has_only_ca(data: Mapping[str, bytes]) -> bool:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import msgspec
+
 from common.control.key import Key
 from common.control.operator import World
 from common.kube.objects import ObjectMeta
@@ -10,7 +12,7 @@ from common.snapshot.search import BackupSearch
 from common.snapshot.search_observe import observe_search, schedule_locations
 from common.workload import names
 from es_operator.api import v1, v1_restore
-from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template
+from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template, with_node_user
 from es_operator.objects.names import OPERATOR
 
 
@@ -22,7 +24,11 @@ def observe_backup_search(
         return BackupSearch()
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = job_pod_template(hub) if hub.snapshots else {}
-    return observe_search(key, resource, world, schedule_locations(key, hub.snapshots, labels, pod, hub.jobs))
+    locations = (
+        msgspec.structs.replace(at, pod_template=with_node_user(pod)) if at.destination.volume else at
+        for at in schedule_locations(key, hub.snapshots, labels, pod, hub.jobs)
+    )
+    return observe_search(key, resource, world, locations)
 
 
 def was_restored(cluster: ObjectMeta, world: World) -> bool:

@@ -12,6 +12,7 @@ from common.control.operator import World, oldest_resource, resource_keys
 from common.kube import objects as kube
 from common.kube import resource as kinds
 from common.resources.kind import CustomResource
+from common.snapshot.api import Destination
 from common.snapshot.observe import observe_snapshot_jobs
 from common.snapshot.restore import initial_restore_name
 from common.workload.manifests import decode_or, has_previous_owner
@@ -27,6 +28,7 @@ from es_operator.objects.secrets import has_wrong_owner
 from es_operator.observation import state
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import CSI_DRIVER, AuxiliaryObject, Environment, zone_of
+from es_operator.observation.key_sources import key_source
 from es_operator.observation.layout import Layout
 from es_operator.observation.workloads import Pvc
 from es_operator.observe.backup_search import observe_backup_search, was_restored
@@ -82,7 +84,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         ),
         notes=observe_legacy_options(resource, layout, world.store(kinds.STORAGE_CLASS)),
         keystore=_keystore_state(world.store(kinds.SECRET).get(key.namespace, layout.keystore)),
-        s3_secrets=dict(_secret_versions(key, s3_secret_names(hub), world)),
+        s3_secrets=key_source_versions(key, (schedule.destination for schedule in hub.snapshots), world),
         keys_to_move=_outdated_s3_secret(resource, world),
         wrongly_owned=secrets_with_wrong_owner(key, resource, layout, world),
         snapshots=observe_snapshot_jobs(key, resource, world, s3_secret_names(hub), SNAPSHOT_JOBS),
@@ -151,6 +153,13 @@ def _keystore_state(found: kube.Object | None) -> state.KeystoreState | None:
 def _secret_versions(key: Key, secrets: Iterable[str], world: World) -> tuple[tuple[str, str], ...]:
     found = ((name, world.store(kinds.SECRET).get(key.namespace, name)) for name in secrets)
     return tuple((name, secret.metadata.resource_version) for name, secret in found if secret is not None)
+
+
+def key_source_versions(key: Key, destinations: Iterable[Destination], world: World) -> dict[str, str]:
+    """Return the resourceVersion of each key source's Secret, unless that is missing. It is empty without a Secret."""
+    sources = {source: to.secret_name or "" for to in destinations if (source := key_source(to))}
+    versions = {"": "", **dict(_secret_versions(key, filter(None, sources.values()), world))}
+    return {source: versions[secret] for source, secret in sources.items() if secret in versions}
 
 
 def _outdated_s3_secret(resource: CustomResource, world: World) -> str | None:

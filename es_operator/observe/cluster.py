@@ -24,6 +24,7 @@ from es_operator.objects.s3_needs import destinations
 from es_operator.objects.storage import volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
+from es_operator.observation.key_sources import CLOUD_PLUGINS, parse_key_source
 from es_operator.observation.s3 import S3_PLUGIN
 from es_operator.observation.state import KeystoreState, TlsConfig, decode_keystore_state
 from es_operator.observation.workloads import Pod
@@ -79,6 +80,7 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
             if cluster is not None and cluster.formed and (needs_s3 or _uses_s3(observed)):
                 cluster = await _with_s3_plugin(client, cluster, observed)
             if cluster is not None and cluster.formed:
+                cluster = await _with_cloud_plugins(client, cluster, observed)
                 observed = await with_source_nodes(client, await with_security_index(client, observed))
             if observed.cluster_uuid:
                 ready = {pod.name: _address(observed, pod, world) for pod in observed.pods if pod.ready}
@@ -103,13 +105,22 @@ def _address(observed: Observation, pod: Pod, world: World) -> str:
 
 
 def _uses_s3(observed: Observation) -> bool:
-    return bool(destinations(observed) or (observed.keystore is not None and observed.keystore.origins))
+    origins = observed.keystore.origins if observed.keystore is not None else {}
+    return bool(destinations(observed)) or any(parse_key_source(name).provider == "s3" for name in origins)
 
 
 async def _with_s3_plugin(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
     if not s3_plugin_is_bundled(msgspec.structs.replace(observed, cluster=cluster)):
         with suppress(Unreachable, RequestFailed):
             return msgspec.structs.replace(cluster, s3_plugin=await client.has_plugin(S3_PLUGIN))
+    return cluster
+
+
+async def _with_cloud_plugins(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
+    providers = {parse_key_source(source).provider for source in observed.s3_secrets} & CLOUD_PLUGINS.keys()
+    with suppress(Unreachable, RequestFailed):
+        reported = {provider: await client.has_plugin(CLOUD_PLUGINS[provider]) for provider in providers}
+        return msgspec.structs.replace(cluster, cloud_plugins=reported)
     return cluster
 
 
@@ -203,7 +214,7 @@ def observe_keystore(world: World, namespace: str, name: str) -> KeystoreState |
     if found is None:
         return None
     known = decode_keystore_state(found.metadata.annotations)
-    sources = ((secret, store.get(namespace, secret)) for secret in known.origins)
+    sources = ((name, store.get(namespace, parse_key_source(name).secret)) for name in known.origins)
     current = {secret: source.metadata.resource_version for secret, source in sources if source}
     origins = {name: origin for name, origin in known.origins.items() if current.get(name) in (None, origin.version)}
     return msgspec.structs.replace(known, origins=origins)

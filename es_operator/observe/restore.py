@@ -62,10 +62,10 @@ def _locate_on_demand_snapshot(name: str, namespace: str, world: World) -> Snaps
 
 
 def _cluster_location(key: Key, cluster: CustomResource, destination: Destination, snapshot: str) -> SnapshotLocation:
-    """Locate a cluster's repository. Searching earlier paths needs S3 credentials, to read their owner markers."""
+    """Locate a cluster's repository. Searching earlier paths needs access to their owner markers."""
     uid = cluster.metadata.uid
     path = repository_for(key, uid, destination).base_path
-    access = (destination.secret_name, destination.service_account_name, destination.web_identity)
+    access = (destination.secret_name, destination.service_account_name, destination.web_identity, destination.volume)
     earlier = path.endswith(f"/{uid}") and any(access)
     return SnapshotLocation(destination=destination, base_path=path, key=snapshot, earlier_paths=earlier)
 

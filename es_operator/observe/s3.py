@@ -1,4 +1,4 @@
-"""Observes the S3 destinations that a cluster's nodes have to reach, and the CAs in their Secrets."""
+"""Observes the destinations that a cluster's nodes have to reach, and the CAs in their Secrets."""
 
 from __future__ import annotations
 
@@ -8,38 +8,51 @@ from typing import Any
 
 import msgspec
 
+from common.control.key import Key
 from common.control.operator import World
 from common.resources.kind import Kind
-from common.snapshot.api import Destination
+from common.snapshot.api import BackupVolume, Destination
 from common.snapshot.arguments import default_destination
-from common.snapshot.observe import with_secret_keys
+from common.snapshot.observe import jobs_with_pods, observe_volumes, with_secret_keys
 from common.snapshot.on_demand import FINAL_PHASES
 from common.workload.manifests import DIGEST_LENGTH
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.snapshots import RestoreFrom
 from es_operator.objects.s3_needs import recorded_access
 from es_operator.observation.cluster import Observation
-from es_operator.observation.s3 import CA_KEY, S3Observation, has_only_ca
-from es_operator.observe.cache import find_cluster
+from es_operator.observation.s3 import CA_KEY, PROBE_APPLICATION, PROBED_CLAIM, S3Observation, has_only_ca
+from es_operator.observe.cache import find_cluster, key_source_versions
 
 
 async def with_s3(observed: Observation, world: World) -> Observation:
     """Add the destinations of unfinished snapshots and restores, and read every destination's Secret."""
     requested = tuple(to for to in _requested(observed, world) if to is not None)
-    names = {to.secret_name for to in (*(s.destination for s in observed.hub.snapshots), *requested) if to.secret_name}
-    names.update(name for access in recorded_access(observed.workloads) for name in access.cas)
-    if not names and not requested:
+    scheduled = [schedule.destination for schedule in observed.hub.snapshots]
+    recorded = recorded_access((*observed.workloads, *observed.pods))
+    if not (scheduled or requested or recorded):
         return observed
+    names = {to.secret_name for to in (*scheduled, *requested) if to.secret_name and to.provider == "s3"}
+    names.update(name for access in recorded_access(observed.workloads) for name in access.cas)
+    mounted = (Destination(volume=BackupVolume(claim_name=claim)) for access in recorded for claim in access.volumes)
     read = {name: await world.secret(observed.key.namespace, name) for name in sorted(names)}
     secrets = {name: secret.data for name, secret in read.items() if secret is not None}
     found = S3Observation(
         requested=requested,
         cas={name: _digest(data.get(CA_KEY)) for name, data in secrets.items()},
         only_ca=frozenset(name for name, data in secrets.items() if has_only_ca(data)),
+        volumes=await observe_volumes(observed.key.namespace, (*scheduled, *requested, *mounted), world),
+        probed=frozenset(_probed_claims(observed.key, world)),
     )
-    scheduled = (schedule.destination for schedule in observed.hub.snapshots)
+    # Only the cluster's reconcile asks the nodes for these plugins, so it also adds the keys that others request.
+    sources = key_source_versions(observed.key, (to for to in requested if to.provider != "s3"), world)
     snapshots = await with_secret_keys(observed.snapshots, observed.key.namespace, scheduled, world)
-    return msgspec.structs.replace(observed, s3=found, snapshots=snapshots)
+    return msgspec.structs.replace(observed, s3=found, snapshots=snapshots, s3_secrets=observed.s3_secrets | sources)
+
+
+def _probed_claims(key: Key, world: World) -> Iterator[str]:
+    for job, _ in jobs_with_pods(key, world, PROBE_APPLICATION):
+        if job.end is not None and job.end.type == "Complete":
+            yield job.metadata.annotations.get(PROBED_CLAIM, "")
 
 
 def _digest(certificates: bytes | None) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Literal
 
 from common.control.plan import Apply, Condition, Delete, SpecFinding, Step
 from common.control.verdict import failing
@@ -21,8 +22,11 @@ from common.workload.schedule import schedule_error
 from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
 from es_operator.api.versions import Version
 from es_operator.objects.backup import snapshot_cron_job, snapshot_cron_job_name, snapshot_job, verification_job
+from es_operator.objects.s3_needs import desired_volumes
 from es_operator.observation.cluster import Observation
-from es_operator.rules.keystore import PLUGIN_MISSING, s3_keys_blocker
+from es_operator.observation.key_sources import key_source
+from es_operator.rules.keystore import s3_keys_blocker
+from es_operator.rules.repositories import PLUGIN_MISSING, VOLUME_SHARERS
 from es_operator.rules.s3_access import awaited_restart, unsupported_destination
 
 
@@ -47,7 +51,9 @@ def usable_schedules(observed: Observation) -> Iterator[tuple[IndexSchedule, str
     for schedule in observed.hub.snapshots:
         if unsupported_destination(observed, schedule.destination) is not None:
             continue
-        secret = schedule.destination.secret_name
+        if schedule.destination.volume is not None and schedule.destination.name not in desired_volumes(observed):
+            continue
+        secret = key_source(schedule.destination)
         known = observed.keystore.client(secret) if observed.keystore is not None else None
         client = secret or "" if observed.around.offline or secret is None else known
         if client is not None and not schedule_error(schedule.schedule, schedule.time_zone):
@@ -89,23 +95,25 @@ def schedules_condition(observed: Observation) -> Condition | None:
     found = [_finding(observed, s, f"spec.snapshots[{index}]") for index, s in enumerate(observed.hub.snapshots)]
     if invalid := [finding for finding in found if finding is not None and finding.error]:
         return failing(SNAPSHOTS_CONDITION, invalid)
-    if observed.hub.snapshots and (withheld := s3_keys_blocker(observed)) is not None:
+    in_s3 = [schedule for schedule in observed.hub.snapshots if schedule.destination.provider == "s3"]
+    if in_s3 and (withheld := s3_keys_blocker(observed)) is not None:
         missing = withheld.code == PLUGIN_MISSING
-        if observed.s3_secrets or (missing and active):
+        if any(s.destination.secret_name in observed.s3_secrets or (missing and s in active) for s in in_s3):
             return Condition(SNAPSHOTS_CONDITION, "False" if missing else "Unknown", withheld.code, withheld.message)
     for schedule in active:
         if (awaited := awaited_restart(observed, schedule.destination)) is not None:
-            return Condition(SNAPSHOTS_CONDITION, "Unknown", awaited.code, f"{schedule.name}: {awaited.message}")
+            status: Literal["False", "Unknown"] = "False" if awaited.code == PLUGIN_MISSING else "Unknown"
+            return Condition(SNAPSHOTS_CONDITION, status, awaited.code, f"{schedule.name}: {awaited.message}")
     return snapshot_condition(observed.snapshots, observed.hub.snapshots, observed.now)
 
 
 def _finding(observed: Observation, schedule: IndexSchedule, path: str) -> SpecFinding | None:
-    found = schedule_finding(observed.snapshots, schedule, path)
+    found = schedule_finding(observed.snapshots, schedule, path, VOLUME_SHARERS)
     if schedule.suspend or (found is not None and found.error):
         return found
     if (refused := unsupported_destination(observed, schedule.destination)) is not None:
         return SpecFinding(refused.code, f"{schedule.name}: {refused.message}", f"{path}.destination")
-    secret = schedule.destination.secret_name or ""
+    secret = key_source(schedule.destination) or ""
     origin = observed.keystore.origins.get(secret) if observed.keystore is not None else None
     if origin is not None and origin.complaint and origin.version == observed.s3_secrets.get(secret):
         return SpecFinding("SecretIncomplete", f"{schedule.name}: {origin.complaint}", f"{path}.destination.secretName")

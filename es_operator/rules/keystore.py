@@ -11,14 +11,16 @@ from common.snapshot.api import Destination
 from common.snapshot.on_demand import pending_plan
 from common.snapshot.secret_keys import has_key_pair
 from es_operator.objects.keystore import keystore_format
+from es_operator.objects.s3_needs import has_keys
 from es_operator.observation.calls import KeepKeys, MoveKeys
 from es_operator.observation.cluster import Observation
+from es_operator.observation.key_sources import CLOUD_PLUGINS, key_source, parse_key_source
 from es_operator.observation.s3 import S3_PLUGIN
 from es_operator.observation.state import KeystoreState
+from es_operator.rules.repositories import PLUGIN_MISSING, PLUGIN_UNCONFIRMED, cloud_keys_blocker
 from es_operator.rules.s3_access import plugin_advice
 
 IMMEDIATE_REQUEUE_SECONDS = 0.1  # the operator's own writes do not trigger a reconcile
-PLUGIN_MISSING, PLUGIN_UNCONFIRMED = "PluginMissing", "PluginUnconfirmed"
 _UNKNOWN_S3_SETTING_ERROR = "unknown secure setting [s3.client."
 
 
@@ -54,8 +56,11 @@ def keystore_step(observed: Observation) -> Step | None:
     call, known = _keystore_call(observed), observed.keystore
     if known is not None:
         origins = known.origins
-        if call.remove_s3_keys and any(origin.client for origin in origins.values()):
+        if call.remove_s3_keys and has_keys(observed, "s3"):
             return Step(call, "Removing the S3 keys from the keystore: a node lacks the repository-s3 plugin")
+        if call.remove_cloud_keys:
+            plugins = " and ".join(CLOUD_PLUGINS[provider] for provider in call.remove_cloud_keys)
+            return Step(call, f"Removing keys from the keystore: a node cannot start with them without {plugins}")
         unread = [n for n in call.secrets if n not in origins or origins[n].version != observed.s3_secrets[n]]
         # Earlier releases did not read AWS's key names.
         keys = observed.snapshots.secret_keys
@@ -70,9 +75,11 @@ def _keystore_call(observed: Observation) -> KeepKeys:
     record = observed.surviving_record
     versions = [v for v in (observed.version, record.version if record else None) if v is not None]
     formats = tuple(sorted({keystore_format(version) for version in versions}))
-    if s3_keys_blocker(observed) is not None:
-        return KeepKeys((), formats, remove_s3_keys=True)
-    return KeepKeys(tuple(sorted(observed.s3_secrets)), formats)
+    blocked = [provider for provider in CLOUD_PLUGINS if cloud_keys_blocker(observed, provider) is not None]
+    removed = tuple(provider for provider in blocked if has_keys(observed, provider))
+    blocked += ["s3"] if s3_keys_blocker(observed) is not None else []
+    sources = (source for source in sorted(observed.s3_secrets) if parse_key_source(source).provider not in blocked)
+    return KeepKeys(tuple(sources), formats, remove_s3_keys="s3" in blocked, remove_cloud_keys=removed)
 
 
 def s3_plugin_is_bundled(observed: Observation) -> bool:
@@ -100,9 +107,8 @@ def s3_keys_blocker(observed: Observation) -> Reason | None:
             f"{lacking[0]} does not have the plugin {S3_PLUGIN}, which snapshots need. "
             f"{plugin_advice(observed, lacking[0])}",
         )
-    has_keys = observed.keystore is not None and any(origin.client for origin in observed.keystore.origins.values())
     confirmed = bool(reported) and not observed.missing and all(pod.name in reported for pod in observed.pods)
-    if has_keys or confirmed:
+    if confirmed or has_keys(observed, "s3"):
         return None
     return Reason(
         PLUGIN_UNCONFIRMED,
@@ -114,7 +120,7 @@ def await_s3_keys(
     keystore: KeystoreState | None, destination: Destination, withheld: Reason | None = None
 ) -> Plan | None:
     """Wait until the keystore has the destination's keys. Return None once it does."""
-    secret = destination.secret_name
+    secret = key_source(destination)
     if keystore is None:
         return pending_plan("ClusterStarts", "The cluster has no keystore yet")
     if secret is None or keystore.client(secret) is not None:
@@ -122,6 +128,8 @@ def await_s3_keys(
     origin = keystore.origins.get(secret)
     if origin is not None:
         return pending_plan("SecretIncomplete", origin.complaint)
+    if destination.provider != "s3":
+        return pending_plan("KeysMissing", "Waiting for the cluster to add the destination's keys to its keystore")
     if withheld is not None:
         return pending_plan(withheld.code, withheld.message)
     step = Step(KeepKeys((secret,), ()), "Writing the snapshot credentials to the keystore")

@@ -10,15 +10,15 @@ from es_operator.objects.s3_needs import desired_identity, is_keyless, provides_
 from es_operator.observation.cluster import Observation
 from es_operator.observation.s3 import S3_PLUGIN, NodeAccess
 from es_operator.observation.workloads import Pod
+from es_operator.rules.repositories import AWAITING_RESTART, awaited_access, destination_errors
 
-AWAITING_RESTART = "AwaitingNodeRestart"
 STARTUP_SECONDS = 300.0
 """How long a new pod is awaited. After that, a snapshot of the other nodes is better than none."""
 
 
 def unsupported_destination(observed: Observation, destination: Destination, *, writes: bool = True) -> Reason | None:
     """Return why the nodes can never use the destination as it is, if that is so."""
-    version, errors = observed.version, []
+    version, errors = observed.version, list(destination_errors(observed, destination))
     if version is not None and writes and destination.encryption is not None:
         errors.append(s3_support.encryption_error(version, destination.encryption.algorithm))
     if version is not None and destination.web_identity is not None:
@@ -39,6 +39,11 @@ def awaited_restart(observed: Observation, destination: Destination, *, starting
     A CA that has merely changed is not awaited either, because a red cluster cannot restart until it is restored.
     With `starting`, a pod that has just been recreated is awaited too.
     """
+    if destination.provider != "s3":
+        new = (pod for pod in observed.pods if starting and _is_starting(observed, pod))
+        return awaited_access(observed, destination) or next(
+            (Reason(AWAITING_RESTART, f"Waiting for {pod.name} to start") for pod in new), None
+        )
     secret = destination.secret_name if observed.s3.cas.get(destination.secret_name or "") else None
     supported = observed.version is not None and s3_support.supports_web_identity(observed.version)
     identity = desired_identity(observed) if supported and is_keyless(observed, destination) else None
@@ -53,9 +58,13 @@ def awaited_restart(observed: Observation, destination: Destination, *, starting
             return Reason(AWAITING_RESTART, f"Waiting for {pod.name} to restart with its ServiceAccount token for S3")
         if plugin and not has.plugin and pod in observed.stale_pods:
             return Reason(AWAITING_RESTART, f"Waiting for {pod.name} to restart with the plugin {S3_PLUGIN}")
-        if starting and not pod.ready and observed.now - pod.created < STARTUP_SECONDS:
+        if starting and _is_starting(observed, pod):
             return Reason(AWAITING_RESTART, f"Waiting for {pod.name} to start")
     return None
+
+
+def _is_starting(observed: Observation, pod: Pod) -> bool:
+    return not pod.ready and observed.now - pod.created < STARTUP_SECONDS
 
 
 def plugin_advice(observed: Observation, node: str = "") -> str:

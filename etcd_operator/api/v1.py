@@ -187,7 +187,7 @@ class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
     """Selects a snapshot by name, the newest one that matches, or a point in a continuous backup."""
 
     snapshot_name: Annotated[ObjectName | None, doc("Name of an EtcdSnapshot in the same namespace.")] = None
-    destination: Annotated[Destination | None, doc("S3 location to search, with the source cluster's prefix.")] = None
+    destination: Annotated[Destination | None, doc("Location to search, with the source cluster's prefix.")] = None
     key: Annotated[
         Annotated[str, Meta(min_length=1, max_length=1024)] | None,
         doc("Object key of the snapshot, from which toRevision replays. Defaults to the newest valid snapshot."),
@@ -342,7 +342,7 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=7,
+    revision=8,
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",
     live_status=("phase", "size", "readyMembers", "members", "alarms"),

@@ -65,7 +65,7 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
-    revision=7,
+    revision=8,
     container_resources=CLUSTER_JOB_RESOURCES,
     one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",

@@ -107,7 +107,7 @@ def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:
     if subject.live.condition("Available").get("status") == "False":
         saved = "probably none, because the cluster has no quorum"
     else:
-        saved = f"taken first, below s3://{safety.bucket}/{prefix(subject, safety)}; if it fails, the restore continues"
+        saved = f"taken first, below {safety.url(prefix(subject, safety))}; if it fails, the restore continues"
     revision = _revision(api, subject.live)
     current = f" (now at revision {revision})" if revision else ""
     replaced, lost, work = "including users and roles", "since the snapshot", "downloaded the snapshot"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import msgspec
@@ -16,11 +16,11 @@ from common.control.plan import Call, Condition, Plan, Reason, Step
 from common.kube.client import Client
 from common.kube.objects import RawObject, StatefulSet
 from common.kube.quantity import to_bytes
-from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.snapshot.act import create_restored_cluster
 from common.snapshot.observation import OnDemandObservation
-from common.snapshot.observe import job_image
+from common.snapshot.observe import find_missing_secrets, job_image, observe_volumes
 from common.snapshot.on_demand import (
     FINAL_PHASES,
     final_condition,
@@ -39,13 +39,19 @@ from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, VERSION_ANNOTA
 from etcd_operator.objects.restore import JobContext, ensure_job, selection_job
 from etcd_operator.observation.members import MAX_MEMBERS
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_selection
-from etcd_operator.observation.restore import ObservedRestoreJob, RestoreRequest, restore_from_id
+from etcd_operator.observation.restore import (
+    ObservedRestoreJob,
+    RestoreRequest,
+    restore_from_id,
+    restore_volume_problem,
+)
 from etcd_operator.observation.restore_result import VOLUME_TOO_SMALL
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.observe.pods import is_stuck_terminating, pod_problem
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import (
     find_repeated_restore,
+    is_finished,
     legacy_final_status,
     observe_restore_jobs,
     pending_requests,
@@ -118,8 +124,12 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     if ours and spec.restore_from is not None:
         request = msgspec.structs.replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
     first = next((w for w in pending_requests(cluster_key, cluster, world, spec.snapshots, taken)), None)
-    secret = request.source.destination.secret_name if request.source is not None else None
-    secret_exists = secret is None or world.offline or world.store(SECRET).get(key.namespace, secret) is not None
+    missing: Sequence[str] = ()
+    unusable = None
+    if (source := request.source) is not None and not is_finished(resource):
+        missing = find_missing_secrets(key, world, source.destination.secret_names)
+        volumes = await observe_volumes(key.namespace, [source.destination], world)
+        unusable = restore_volume_problem(volumes, source, spec.size)
     members: RawObject | None = world.store(CONFIG_MAP).get(key.namespace, f"{name}-members")
     if members is not None and has_previous_owner(members.metadata, cluster.metadata):
         members = None
@@ -140,14 +150,14 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         ),
         version=_etcd_version(world.store(STATEFUL_SET).get(key.namespace, name), spec),
         waits_for=first.resource_name if first is not None and first.resource_name != key.name else "",
-        blocker=_blocker(cluster_key, cluster, spec, record, world),
+        blocker=unusable.message if unusable else _blocker(cluster_key, cluster, spec, record, world),
         started=members is not None,
         recovery_state=record.recovery,
         repeats=find_repeated_restore(resource, request, world),
         run=next(
             (r for r in observe_restore_jobs(cluster_key, world) if (r.id, r.part) == (request.id, "choose")), None
         ),
-        missing_secret="" if secret_exists else str(secret),
+        missing_secret=next(iter(missing), ""),
         volumes=_pvc_sizes(world, key.namespace, name),
     )
 

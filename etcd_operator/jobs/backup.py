@@ -1,4 +1,4 @@
-"""Entry point of `python -m etcd_operator snapshot`: streams one snapshot to S3 and applies retention."""
+"""Entry point of `python -m etcd_operator snapshot`: streams one snapshot to its destination and applies retention."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from aetcd import rpc
 
 from common.control.condition import timestamp
 from common.snapshot import failure
+from common.snapshot.backends import open_storage
 from common.snapshot.catalog import (
     Catalog,
     claim_prefix,
@@ -25,6 +26,7 @@ from common.snapshot.catalog import (
     verify_size,
     write_manifest,
 )
+from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.entrypoint import (
     BaseSnapshotRequest,
     owner_from,
@@ -35,7 +37,7 @@ from common.snapshot.entrypoint import (
 )
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
-from common.snapshot.s3 import PART_BYTES, Bucket, StoredObject, upload
+from common.snapshot.storage import PART_BYTES, Storage, StoredObject
 from common.snapshot.termination import defer_sigterm
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import (
@@ -105,7 +107,7 @@ def take_snapshot(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. Raises Failure, in which case no usable snapshot was added."""
-    etcd, bucket = snapshot_client(request), Bucket(request.place)
+    etcd, bucket = snapshot_client(request), open_storage(request.place)
 
     def make_room() -> tuple[int, list[Manifest], str]:
         cluster_id = next((f"{member.cluster_id:x}" for member in etcd.candidates()), "")
@@ -135,7 +137,7 @@ def snapshot_client(request: SnapshotRequest, window_bytes: int = WINDOW_BYTES) 
 def store_snapshot(
     request: SnapshotRequest,
     etcd: SnapshotClient,
-    bucket: Bucket,
+    bucket: Storage,
     clock: Callable[[], float] = time.time,
     timeout: float = CONNECT_TIMEOUT_SECONDS,
     *,
@@ -147,7 +149,8 @@ def store_snapshot(
 
     With `low_impact`, the transfer is throttled and the manifest has no KV hash.
     """
-    # Detect an unreadable bucket before putting load on etcd.
+    # Detect an unusable key or an unreadable bucket before putting load on etcd.
+    recipients = bucket.keyring.recipients()
     existing = bucket.list_(listing_prefix(request.style, request.prefix))
     member = retry_failures(lambda: select_member(etcd.candidates()), timeout, (UNREACHABLE, NO_QUORUM))
     owner = msgspec.structs.replace(request.owner, cluster_id=f"{member.cluster_id:x}")
@@ -157,24 +160,26 @@ def store_snapshot(
         delete_incomplete_snapshots(bucket, request, existing, clock() - request.longest)
     moment = clock()
     name = f"{request.schedule}.{tag}" if tag else request.schedule
-    key = snapshot_key(request.style, request.prefix, moment, member.revision, member.version, name)
+    key = snapshot_key(request.style, request.prefix, moment, member.revision, member.version, name) + key_suffix(
+        recipients
+    )
     before = _existing_manifest(bucket, key, owner)
     log.info("Starting the snapshot", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
     with etcd.maintenance(member.url) as stub:
         blobs = _blobs(stub, member, request.longest)
         checked = VerifiedStream(throttled(blobs) if low_impact else blobs)
-        upload(bucket, key, checked, part_bytes)
+        size = bucket.upload(key, encrypt(checked, recipients), part_bytes)
     finished = int(clock() * 1000) + 1
     if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
-        changed = {"size": checked.size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
+        changed = {"size": size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
         write_manifest(bucket, msgspec.structs.replace(before, **changed))
-    revision = read_revision(lambda first, length: bucket.read(key, first, length))
-    verify_size(bucket, key, checked.size)
+    revision = read_revision(bucket.ranges(key))
+    verify_size(bucket, key, size)
     hash_kv, compacted = (0, 0) if low_impact else _kv_hash(etcd, member, revision)
     manifest = Manifest(
         key=key,
         time=timestamp(moment),
-        size=checked.size,
+        size=size,
         sha256=checked.sha256,
         owner=owner,
         schedule=request.schedule,
@@ -183,13 +188,14 @@ def store_snapshot(
         hash_kv=hash_kv,
         compact_revision=compacted,
         finished=finished,
+        recipients=recipients or msgspec.UNSET,
     )
     write_manifest(bucket, manifest)
-    log.info("Snapshot uploaded", extra={"key": key, "bytes": checked.size, "revision": revision})
+    log.info("Snapshot uploaded", extra={"key": key, "bytes": size, "revision": revision})
     return manifest
 
 
-def abort_stale_uploads(bucket: Bucket, request: SnapshotRequest, before: float) -> None:
+def abort_stale_uploads(bucket: Storage, request: SnapshotRequest, before: float) -> None:
     """Abort the multipart uploads of killed runs, which are invisible but billed. Not every server lists them."""
     with contextlib.suppress(Failure):
         for key, number in bucket.unfinished(listing_prefix(request.style, request.prefix), before):
@@ -198,7 +204,7 @@ def abort_stale_uploads(bucket: Bucket, request: SnapshotRequest, before: float)
 
 
 def delete_incomplete_snapshots(
-    bucket: Bucket, request: SnapshotRequest, existing: Sequence[StoredObject], before: float
+    bucket: Storage, request: SnapshotRequest, existing: Sequence[StoredObject], before: float
 ) -> None:
     """Delete the objects that killed runs left without a manifest, which restores and retention ignore.
 
@@ -214,7 +220,7 @@ def delete_incomplete_snapshots(
                 bucket.delete_unless_locked(entry.key, before + request.longest)
 
 
-def _existing_manifest(bucket: Bucket, key: str, owner: Owner) -> Manifest | None:
+def _existing_manifest(bucket: Storage, key: str, owner: Owner) -> Manifest | None:
     """Return the manifest that is stored for the key. Raises Failure if it belongs to another owner.
 
     Keys of the styles `once` and `2017` contain no timestamp, so their owner may overwrite them.
@@ -266,7 +272,7 @@ def _kv_hash(etcd: SnapshotClient, member: Candidate, revision: int) -> tuple[in
 
 
 def apply_retention(
-    bucket: Bucket, request: SnapshotRequest, owner: Owner, now: float
+    bucket: Storage, request: SnapshotRequest, owner: Owner, now: float
 ) -> tuple[int, list[Manifest], str]:
     """Prune and list the snapshots. A failure is only a warning."""
     series = listing_prefix(request.style, request.prefix)

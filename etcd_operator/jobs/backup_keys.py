@@ -1,4 +1,4 @@
-"""The S3 keys of snapshots in each key style."""
+"""The object keys of snapshots in each key style."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def listing_prefix(style: KeyStyle, prefix: str) -> str:
 
 def is_scheduled_key(prefix: str, schedule: str, key: str) -> bool:
     """Whether `snapshot_key` generated the key for this schedule in the `plain` style."""
-    pattern = rf"{re.escape(prefix)}/\d{{8}}T\d{{6}}Z-\d+-{re.escape(schedule)}(\.[0-9a-f]+)?\.db"
+    pattern = rf"{re.escape(prefix)}/\d{{8}}T\d{{6}}Z-\d+-{re.escape(schedule)}(\.[0-9a-f]+)?\.db(\.age)?"
     return bool(schedule) and re.fullmatch(pattern, key) is not None
 
 

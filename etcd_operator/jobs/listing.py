@@ -14,7 +14,7 @@ from common.snapshot.entrypoint import request_from
 from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, Listing, StoredSnapshot, newest_first, select
 from common.snapshot.manifest import MANIFEST_SUFFIX
-from common.snapshot.s3 import Bucket, StoredObject
+from common.snapshot.storage import Storage, StoredObject
 from etcd_operator.jobs.replay.choose import preview_point
 from etcd_operator.jobs.replay.target import add_target_options, target_from
 from etcd_operator.jobs.replay.timelines import read_timelines
@@ -27,7 +27,7 @@ _OUR_NAME = re.compile(rf"({_SAFETY})?/[^/]+|{_COREOS_NAME.pattern}")
 """Other keys below or next to the prefix belong to other clusters."""
 
 
-def read_snapshots(bucket: Bucket, request: ListRequest) -> list[StoredSnapshot]:
+def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot]:
     """Return all snapshots, or the selected one."""
     prefix = request.prefix
     listed = (o for o in bucket.list_(prefix) if not o.key.endswith(HOLD_SUFFIX))
@@ -59,7 +59,7 @@ def _coreos_backup(stored: StoredObject, prefix: str) -> StoredSnapshot | None:
     )
 
 
-def _with_continuous_backup(bucket: Bucket, options: argparse.Namespace, listing: Listing) -> Listing:
+def _with_continuous_backup(bucket: Storage, options: argparse.Namespace, listing: Listing) -> Listing:
     """Add the recoverable windows, or else resolve the requested target as a restore would."""
     target = target_from(options)
     if target is None:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
+from common.snapshot.backends import open_storage
 from common.snapshot.entrypoint import (
     add_bucket_options,
     add_termination_log_option,
@@ -18,7 +19,6 @@ from common.snapshot.entrypoint import (
     run_restore_job,
 )
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
-from common.snapshot.s3 import Bucket
 from etcd_operator.jobs.replay.target import add_target_options, target_from
 from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.observation.restore_result import (
@@ -123,7 +123,7 @@ def _choose(options: argparse.Namespace) -> RestoreResult:
     from common.snapshot.catalog import hand_over_prefix, hold_snapshot
     from etcd_operator.jobs.restore_select import select_snapshot
 
-    bucket = Bucket(bucket_config_from(options))
+    bucket = open_storage(bucket_config_from(options))
     if (target := target_from(options, options.key)) is None:
         selected = select_snapshot(bucket, _query(options))
     else:
@@ -182,7 +182,7 @@ def _drill(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.replay.drill import replay_for_drill
     from etcd_operator.jobs.restore_select import download_for_drill
 
-    bucket = Bucket(bucket_config_from(options))
+    bucket = open_storage(bucket_config_from(options))
     if (target := target_from(options)) is not None:
         return RestoreResult(chosen=replay_for_drill(bucket, _query(options), target, options.folder))
     return RestoreResult(chosen=download_for_drill(bucket, _query(options), options.folder))

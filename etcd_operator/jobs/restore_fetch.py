@@ -17,8 +17,9 @@ from pathlib import Path
 from msgspec import Struct
 
 from common.snapshot import failure
+from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
-from common.snapshot.s3 import Bucket, BucketConfig, HashingStream
+from common.snapshot.storage import BucketConfig, HashingStream
 from common.snapshot.volume_errors import translate_volume_errors
 from etcd_operator.jobs.restore_volume import MemberDataDir, remove, write_file
 from etcd_operator.observation.restore_result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL, Replay
@@ -40,7 +41,7 @@ _COMPRESSED_EMPTY_SNAPSHOT = (
 
 
 class SnapshotObject(Struct, frozen=True):
-    """The S3 object of the selected snapshot."""
+    """The stored object of the selected snapshot."""
 
     place: BucketConfig
     key: str
@@ -78,7 +79,7 @@ def fetch_snapshot(volume: MemberDataDir, snapshot: SnapshotObject, *, needed: b
             from etcd_operator.jobs.replay.database import replay_stream  # only a replay needs to load gRPC
 
             log.info("Replaying", extra={"timeline": snapshot.replay.timeline, "revision": snapshot.replay.revision})
-            replay_stream(Bucket(snapshot.place), snapshot.key, snapshot.replay, volume.snapshot)
+            replay_stream(open_storage(snapshot.place), snapshot.key, snapshot.replay, volume.snapshot)
         volume.real.touch()
 
 
@@ -88,7 +89,7 @@ def _download_verified(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
     remove(part)
     ensure_free_space(volume, snapshot.size + (snapshot.replay.size if snapshot.replay else 0))
     log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
-    stream = HashingStream(Bucket(snapshot.place).stream(snapshot.key))
+    stream = HashingStream(open_storage(snapshot.place).contents(snapshot.key))
     write_file(part, stream)
     digest, size = stream.sha256, stream.size
     if (digest, size) != (snapshot.sha256, snapshot.size):

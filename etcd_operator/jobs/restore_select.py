@@ -13,7 +13,7 @@ from common.snapshot import failure
 from common.snapshot.catalog import Catalog, read_manifest_at
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import translate_volume_errors
 from etcd_operator.api.versions import parse_version
 from etcd_operator.jobs.restore_volume import remove, write_file
@@ -43,7 +43,7 @@ class SnapshotQuery(Struct, frozen=True, kw_only=True):
     """The etcd version that will restore the snapshot."""
 
 
-def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
+def select_snapshot(bucket: Storage, query: SnapshotQuery) -> SelectedSnapshot:
     """Select a snapshot and verify it by reading it completely. Raises Failure, and changes nothing."""
     if query.key:
         manifest = read_manifest(bucket, query.key)
@@ -55,14 +55,14 @@ def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
     return verify_snapshot(bucket, key, manifest, query.version)
 
 
-def verify_snapshot(bucket: Bucket, key: str, manifest: Manifest | None, version: str) -> SelectedSnapshot:
+def verify_snapshot(bucket: Storage, key: str, manifest: Manifest | None, version: str) -> SelectedSnapshot:
     """Read a snapshot completely. Raises Failure if it is corrupt, or if this version of etcd cannot restore it."""
     if manifest is not None and (blocker := version_conflict(manifest.version, version)):
         raise Failure(*blocker)
-    checked = VerifiedStream(bucket.stream(key))
+    checked = VerifiedStream(bucket.contents(key))
     for _ in checked:
         pass
-    if manifest is not None and (checked.sha256, checked.size) != (manifest.sha256, manifest.size):
+    if manifest is not None and checked.sha256 != manifest.sha256:
         sizes = f"{checked.size} bytes, {manifest.size} in {key}{MANIFEST_SUFFIX}"
         message = f"{bucket.name}/{key} does not match its manifest ({sizes}); select another snapshot by its key"
         raise Failure(failure.CHECKSUM_MISMATCH, message)
@@ -71,7 +71,7 @@ def verify_snapshot(bucket: Bucket, key: str, manifest: Manifest | None, version
         key=key,
         size=checked.size,
         sha256=checked.sha256,
-        revision=read_revision(lambda first, length: bucket.read(key, first, length)),
+        revision=read_revision(bucket.ranges(key)),
         version=manifest.version if manifest is not None else "",
         time=manifest.time if manifest is not None else "",
         hash_kv=manifest.hash_kv if manifest is not None else 0,
@@ -79,7 +79,7 @@ def verify_snapshot(bucket: Bucket, key: str, manifest: Manifest | None, version
     )
 
 
-def catalogue_under(bucket: Bucket, prefix: str) -> Catalog:
+def catalogue_under(bucket: Storage, prefix: str) -> Catalog:
     """Return the snapshots directly under a prefix. Deeper keys belong to other clusters."""
     return Catalog(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix)
 
@@ -95,7 +95,7 @@ def newest_matching(good: Iterable[Manifest], query: SnapshotQuery) -> Manifest 
     return max(fitting, key=lambda m: (m.taken, m.revision), default=None)
 
 
-def newest_legacy_backup(bucket: Bucket, query: SnapshotQuery) -> str:
+def newest_legacy_backup(bucket: Storage, query: SnapshotQuery) -> str:
     """Return the newest matching key among the early coreos/etcd-operator's backups, which have no manifests."""
     known = []
     for stored in bucket.list_(f"{query.prefix}/"):
@@ -133,29 +133,29 @@ def _describe_query(query: SnapshotQuery) -> str:
     return " and".join(requested)
 
 
-def read_manifest(bucket: Bucket, key: str) -> Manifest | None:
+def read_manifest(bucket: Storage, key: str) -> Manifest | None:
     """Return the manifest, or None for a snapshot from another tool, which only etcd's trailing checksum can verify."""
     found = read_manifest_at(bucket, key + MANIFEST_SUFFIX)
     return found if found is not None and found.key == key else None
 
 
-def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> SelectedSnapshot:
+def download_for_drill(bucket: Storage, query: SnapshotQuery, folder: Path) -> SelectedSnapshot:
     """Select a snapshot as a restore would, and download it. Raises Failure."""
     selected = select_snapshot(bucket, query)
     download_selected(bucket, query, selected, folder)
     return selected
 
 
-def download_selected(bucket: Bucket, query: SnapshotQuery, selected: SelectedSnapshot, folder: Path) -> None:
+def download_selected(bucket: Storage, query: SnapshotQuery, selected: SelectedSnapshot, folder: Path) -> None:
     """Write a drill's snapshot and its description to the folder. Raises Failure."""
     remove(folder / "data")  # left by an earlier attempt if the pod restarted
     _reject_newer_corrupt(bucket, query, selected)
     with translate_volume_errors(folder):
-        write_file(folder / DRILL_SNAPSHOT_FILE, bucket.stream(selected.key))
+        write_file(folder / DRILL_SNAPSHOT_FILE, bucket.contents(selected.key))
     (folder / DRILL_SELECTION_FILE).write_bytes(msgspec.json.encode(selected))
 
 
-def _reject_newer_corrupt(bucket: Bucket, query: SnapshotQuery, selected: SelectedSnapshot) -> None:
+def _reject_newer_corrupt(bucket: Storage, query: SnapshotQuery, selected: SelectedSnapshot) -> None:
     """Raise Failure if a newer snapshot is truncated. A restore skips it, but a drill has to report it."""
     for manifest in catalogue_under(bucket, query.prefix).corrupt():
         if manifest.time > selected.time:

@@ -118,7 +118,7 @@ def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[s
         "tls-server-name": source.server_name or None,
         "user": source.user if source.password else None,
         "password-file": f"{LOGIN_DIR}/{source.password.key}" if source.password else None,
-        "bucket": options.destination.bucket,
+        "bucket": options.destination.name,
         "prefix": options.prefix,
         "style": options.style,
         **connection_options(options.destination),

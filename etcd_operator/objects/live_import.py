@@ -46,7 +46,7 @@ def snapshot_destination(spec: EtcdClusterSpec, requested: ImportFrom) -> Destin
 def import_secrets(spec: EtcdClusterSpec, requested: ImportFrom) -> list[str]:
     """Return the names of the Secrets that an import needs to start."""
     destination = snapshot_destination(spec, requested)
-    return [name for name in (requested.client_secret, destination.secret_name if destination else "") if name]
+    return [name for name in (requested.client_secret, *(destination.secret_names if destination else ())) if name]
 
 
 def source_snapshot_job(observed: Observation, requested: ImportFrom, name: str) -> Manifest:

@@ -9,7 +9,7 @@ from msgspec import Struct, field
 
 from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
-from common.snapshot.api import S3Location
+from common.snapshot.api import StorageLocation
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
 from common.snapshot.job_pods import fit_job_pod, with_container_user
 from common.snapshot.job_settings import JobSettings
@@ -212,7 +212,7 @@ def member_image(observed: Observation) -> str:
 
 
 def _pod_template(
-    context: JobContext, labels: Mapping[str, str], location: S3Location | None = None, **pod: Any
+    context: JobContext, labels: Mapping[str, str], location: StorageLocation | None = None, **pod: Any
 ) -> Manifest:
     generated = TEMPLATES.render(
         "restore_pod",

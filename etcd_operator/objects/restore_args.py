@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 import msgspec
 
-from common.snapshot.api import S3Location
+from common.snapshot.api import StorageLocation
 from common.snapshot.arguments import bucket_options, format_args, without_empty
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.versions import Version
@@ -27,7 +27,7 @@ def subcommand_args(part: str, *options: str) -> list[str]:
     return ["etcd_operator", "restore", part, *options]
 
 
-def bucket_args(to: S3Location) -> list[str]:
+def bucket_args(to: StorageLocation) -> list[str]:
     """Return the options that locate the bucket."""
     return format_args(without_empty({**bucket_options(to), "path-style": to.path_style}))
 

@@ -22,8 +22,7 @@ def pod_template_secrets(pod_template: Mapping[str, Any]) -> list[str]:
 
 def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
     """Return the names of the Secrets that snapshot destinations reference."""
-    named = (s.destination.secret_name for s in spec.snapshots)
-    return list(dict.fromkeys(name for name in named if name))
+    return list(dict.fromkeys(name for s in spec.snapshots for name in s.destination.secret_names))
 
 
 def _secret_names(spec: Mapping[str, Any]) -> Iterator[str]:

@@ -9,8 +9,10 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
+from common.control.plan import Reason
 from common.snapshot.api import Destination
 from common.snapshot.arguments import default_destination
+from common.snapshot.backup_volumes import ClaimState, volume_problem
 from common.snapshot.manifest import Owner
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.target import RecoveryTarget
@@ -26,6 +28,7 @@ SnapshotLocation = tuple[Destination, str]
 ID_LENGTH = 12
 RESTORE_FROM_FIELD = "spec.restoreFrom"
 """The `asked_by` value of a new cluster's initial restore."""
+RESTORING_MEMBERS = "the members of a restore"
 _ALWAYS_IN_ID = frozenset({"snapshotName", "destination", "key", "before", "beforeRevision", "bumpRevision"})
 """The fields of release 0.1.0. A later one is part of a restore's ID only if it is set."""
 
@@ -118,6 +121,8 @@ class RestoreObservation(Struct, frozen=True, kw_only=True):
     taken: Mapping[str, tuple[Destination, str]] = {}
     """The destination and key of each successful EtcdSnapshot, by name."""
     drills: ObservedDrills = ObservedDrills()
+    volumes: Mapping[str, ClaimState] = {}
+    """The PVCs from which a restore may read, as far as they are known."""
 
     def run(self, id_: str, part: RestoreJobType, pod: str = "") -> ObservedRestoreJob | None:
         """Return the Job with this restore ID, type and pod, if it exists."""
@@ -158,6 +163,11 @@ def resolve_source(
         if requested.point_in_time
         else None,
     )
+
+
+def restore_volume_problem(volumes: Mapping[str, ClaimState], source: RestoreSource, size: int) -> Reason | None:
+    """Return why the members could not mount the source's PVC, which they would only try after they have stopped."""
+    return volume_problem(volumes, source.destination, RESTORING_MEMBERS if size > 1 else "")
 
 
 def build_request(id_: str, asked_by: str, source: RestoreSource | str, resource_name: str = "") -> RestoreRequest:

@@ -43,7 +43,7 @@ from etcd_operator.observe.backup_search import observe_backup_search
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source
 from etcd_operator.observe.resources import effective_spec, find_cluster
-from etcd_operator.observe.restore import observe_restores
+from etcd_operator.observe.restore import observe_restores, with_source_volumes
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
@@ -157,8 +157,13 @@ async def _build_observation(
             (schedule.destination for schedule in hub.spec.snapshots),
             world,
         ),
-        restores=observe_restores(
-            key, resource, world, hub.spec.snapshots, objects.stateful_set, report, sum(p.overdue for p in pods)
+        restores=await with_source_volumes(
+            observe_restores(
+                key, resource, world, hub.spec.snapshots, objects.stateful_set, report, sum(p.overdue for p in pods)
+            ),
+            key.namespace,
+            hub.spec,
+            world,
         ),
         streams=await observe_streams(key, hub.spec, resource.status, world),
         monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,

@@ -18,11 +18,19 @@ from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
 from common.snapshot.arguments import default_destination
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.snapshot.observe import job_image, job_start_error, jobs_with_pods, observe_cron_jobs, read_result
+from common.snapshot.observe import (
+    job_image,
+    job_start_error,
+    jobs_with_pods,
+    observe_cron_jobs,
+    observe_volumes,
+    read_result,
+)
 from common.snapshot.on_demand import FINAL_PHASES
 from common.snapshot.restore import CREATED_BY_RESTORE
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
 from etcd_operator.api.hub import spec_of
+from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import EtcdSchedule
 from etcd_operator.client.members import ClusterReport
 from etcd_operator.objects.restore import (
@@ -86,6 +94,17 @@ def observe_restores(
             told=resource.status.get("drill"),
         ),
     )
+
+
+async def with_source_volumes(
+    restores: RestoreObservation, namespace: str, spec: EtcdClusterSpec, world: World
+) -> RestoreObservation:
+    """Add the PVCs from which a requested, an initial or an automatic restore reads."""
+    initial = spec.restore_from and resolve_source(spec.restore_from, "", spec.snapshots, restores.taken)
+    sources = (initial, *(request.source for request in restores.requests))
+    destinations = [one.destination for one in (*spec.snapshots, *sources) if one and not isinstance(one, str)]
+    volumes = await observe_volumes(namespace, destinations, world)
+    return msgspec.structs.replace(restores, volumes=volumes) if volumes else restores
 
 
 def pending_requests(

@@ -8,7 +8,7 @@ from itertools import count
 import msgspec
 
 from common.control.plan import Apply, Plan, Reason, Step
-from common.snapshot.api import Destination
+from common.snapshot.api import Destination, SnapshotSchedule
 from common.snapshot.arguments import default_destination, key_prefix
 from common.snapshot.jobs import build_job, cron_job_name, job_name
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
@@ -19,6 +19,7 @@ from etcd_operator.objects.restore import drill_cron_job
 from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import SafetySnapshot
+from etcd_operator.observation.restore import RESTORING_MEMBERS
 
 SAFETY_TIMEOUT_SECONDS = 1800.0
 SAFETY_START_TIMEOUT_SECONDS = 120.0
@@ -63,6 +64,13 @@ def drill_steps(observed: Observation) -> tuple[Step, ...]:
     )
 
 
+def volume_sharers(observed: Observation, schedule: SnapshotSchedule) -> str:
+    """Name the pods that mount a schedule's PVC at the same time, if any do."""
+    if observed.spec.size > 1:
+        return RESTORING_MEMBERS
+    return "the streamer and the snapshot Jobs" if getattr(schedule, "continuous", False) else ""
+
+
 def safety_snapshot(observed: Observation, restore_id: str, restored_from: Destination) -> SafetySnapshot | Plan:
     """Return the outcome, or the plan that waits for it. A failure never blocks the restore, which may be urgent."""
     name, run = current_attempt(observed, lambda attempt: f"safety-{attempt}-{restore_id}", SAFETY_MAX_AGE_SECONDS)
@@ -71,8 +79,8 @@ def safety_snapshot(observed: Observation, restore_id: str, restored_from: Desti
     if not observed.has_quorum and not any(pod.ready for pod in observed.pods):
         return SafetySnapshot(skipped="the cluster had no quorum")
     destination = default_destination(observed.spec.snapshots) or restored_from
-    if destination.secret_name in observed.snapshots.missing_secrets:
-        return SafetySnapshot(skipped=f"Secret {destination.secret_name} does not exist")
+    if secret := observed.snapshots.missing_secret(destination):
+        return SafetySnapshot(skipped=f"Secret {secret} does not exist")
     # Use a deeper prefix, so that "the newest snapshot" never means the data that the user wanted to discard.
     prefix = f"{key_prefix(destination, observed.key.namespace, observed.key.name)}/before-restore-{restore_id}"
     options = SnapshotOptions(destination=destination, prefix=prefix, longest=SAFETY_TIMEOUT_SECONDS)

@@ -39,6 +39,7 @@ from etcd_operator.observation.restore import (
     build_request,
     resolve_source,
     restore_from_id,
+    restore_volume_problem,
 )
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.state import ClusterRecord
@@ -92,9 +93,9 @@ def _restore_new_cluster(observed: Observation) -> Plan:
 def _writes_to(observed: Observation, source: RestoreSource) -> bool:
     """Whether a schedule of the cluster stores its snapshots where the restore reads."""
     prefix = source.key.rpartition("/")[0] if source.key else source.prefix
-    read, key = (source.destination.endpoint, source.destination.bucket, prefix), observed.key
+    read, key = source.destination.address(prefix), observed.key
     destinations = (schedule.destination for schedule in observed.spec.snapshots)
-    return any((to.endpoint, to.bucket, key_prefix(to, key.namespace, key.name)) == read for to in destinations)
+    return any(to.address(key_prefix(to, key.namespace, key.name)) == read for to in destinations)
 
 
 def _restore_in_place(observed: Observation) -> Plan | None:
@@ -116,6 +117,8 @@ def _restore_in_place(observed: Observation) -> Plan | None:
         return None
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+    if restore_volume_problem(observed.restores.volumes, request.source, observed.spec.size) is not None:
+        return None
     safety = safety_snapshot(observed, request.id, request.source.destination)
     if isinstance(safety, Plan):
         return safety
@@ -131,6 +134,8 @@ def restore_after_loss(observed: Observation, request: RestoreRequest, confirmat
 def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmations: Action) -> Plan:
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+    if (unusable := restore_volume_problem(observed.restores.volumes, request.source, observed.spec.size)) is not None:
+        return wait("RestoreFailed", f"{request.asked_by}: {unusable.message}")
     run = observed.restores.run(request.id, "choose")
     if run is not None and run.ended and not run.succeeded:
         return wait("RestoreFailed", f"{request.asked_by}: {run.why}")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from common.certificates.handshake_error import HANDSHAKE_FAILED
@@ -22,6 +23,7 @@ from etcd_operator.observation.members import Member, ObservedStatefulSet, Volum
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
 from etcd_operator.rules.auth import auth_blocker
+from etcd_operator.rules.backup import volume_sharers
 from etcd_operator.rules.import_status import ignored_import_fields, import_status
 from etcd_operator.rules.restore_report import recovery_status
 from etcd_operator.rules.tls import handshake_failure
@@ -56,7 +58,9 @@ _NOT_PROGRESSING_REASONS = frozenset({"Paused", "MembersDown", "ImportAborted", 
 
 def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]:
     """Return Available, Progressing and Degraded, and any optional conditions that apply."""
-    snapshots = snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now)
+    snapshots = snapshot_condition(
+        observed.snapshots, observed.spec.snapshots, observed.now, sharers=partial(volume_sharers, observed)
+    )
     drills = drill_condition(observed.restores.drills, observed.spec.snapshots)
     optional = tuple(c for c in (snapshots, drills) if c is not None)
     return (

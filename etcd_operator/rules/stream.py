@@ -19,7 +19,7 @@ STREAMING_SINCE = Version(3, 4, 0)
 def validate_streams(observed: Observation) -> None:
     """Reject an etcd version that cannot be streamed, and two streams that would write the same objects."""
     version = parse_version(observed.spec.version)
-    places: dict[tuple[str, str, str], str] = {}
+    places: dict[tuple[str, str], str] = {}
     for index, schedule in enumerate(observed.spec.snapshots):
         if not schedule.continuous:
             continue
@@ -30,11 +30,11 @@ def validate_streams(observed: Observation) -> None:
                 f"{field}: continuous backup requires etcd {STREAMING_SINCE} or later; upgrade from {version} first",
             )
         prefix = key_prefix(to, observed.key.namespace, observed.key.name)
-        other = places.setdefault(((to.endpoint or "").rstrip("/").lower(), to.bucket, prefix), schedule.name)
+        other = places.setdefault(to.address(prefix), schedule.name)
         if other != schedule.name:
             raise Refused(
                 "InvalidSpec",
-                f"{field}: schedule {other} already streams to s3://{to.bucket}/{prefix}; keep continuous on one of "
+                f"{field}: schedule {other} already streams to {to.url(prefix)}; keep continuous on one of "
                 "them, or choose another bucket or prefix",
             )
 

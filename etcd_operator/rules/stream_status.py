@@ -59,7 +59,7 @@ def _condition(observed: Observation) -> Condition | None:
 
 
 def _state(observed: Observation, schedule: EtcdSchedule) -> Condition:
-    streams, secret = observed.streams, schedule.destination.secret_name
+    streams, secret = observed.streams, observed.snapshots.missing_secret(schedule.destination)
     if streams.forbidden:
         return _is(
             "False",
@@ -67,7 +67,7 @@ def _state(observed: Observation, schedule: EtcdSchedule) -> Condition:
             "the operator may not list deployments.apps. Apply the RBAC objects of this release, from its manifest "
             "or the Helm chart",
         )
-    if secret in observed.snapshots.missing_secrets:
+    if secret:
         return _is("False", "SecretMissing", f"Secret {secret} does not exist; create it")
     name, streamer = stream_name(observed.key.name, schedule.name), streams.streamer(schedule.name)
     if streamer is not None and streamer.report is not None:

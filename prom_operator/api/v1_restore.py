@@ -90,6 +90,6 @@ KIND = Kind(
     container_resources=JOB_RESOURCES,
     one_shot=OneShot(overwrites=lambda restore: str(restore.spec.prometheus_name)),
     doc="A one-time restore of a snapshot in S3 into a new Prometheus.",
-    revision=5,
+    revision=6,
     readiness=Readiness(),
 )

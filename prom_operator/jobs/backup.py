@@ -1,4 +1,4 @@
-"""`python -m prom_operator snapshot`: take a TSDB snapshot, upload it to S3 as one object, and delete it locally."""
+"""`python -m prom_operator snapshot`: take a TSDB snapshot, upload it as one object, and delete it locally."""
 
 from __future__ import annotations
 
@@ -15,7 +15,9 @@ from pathlib import Path
 import msgspec
 
 from common.control.condition import timestamp
+from common.snapshot.backends import open_storage
 from common.snapshot.catalog import Catalog, claim_prefix, prune_and_list, prune_if_full, verify_size, write_manifest
+from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.entrypoint import (
     BaseSnapshotRequest,
     owner_from,
@@ -27,7 +29,7 @@ from common.snapshot.entrypoint import (
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import Manifest
 from common.snapshot.result import encode_with_newest
-from common.snapshot.s3 import PART_BYTES, Bucket, HashingStream, upload
+from common.snapshot.storage import HashingStream, Storage, part_bytes_for
 from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
 from prom_operator.jobs.archive import block_files, pack, read_blocks
 from prom_operator.jobs.volume import WRONG_VOLUME, remove_leftovers, temporary_snapshot, volume_id
@@ -36,7 +38,6 @@ from prom_operator.server.observation.job_results import SnapshotResult, summari
 log = logging.getLogger(__name__)
 
 STARTUP_TIMEOUT_SECONDS = 60.0
-MAX_PARTS = 9000  # S3 allows 10,000
 NO_SAMPLES, VOLUME_RELEASED = "NoSamplesYet", "GaveWay"
 HEALTH_INTERVAL_SECONDS = 10.0
 MAX_DOWN_SECONDS = 60.0
@@ -65,7 +66,7 @@ def take_snapshot(
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. On Failure, no complete snapshot was written."""
     remove_leftovers(request.data, request.run, clock() - request.longest)
-    bucket = Bucket(request.place)
+    bucket = open_storage(request.place)
     with prune_if_full(lambda: _apply_retention(bucket, request, clock())):
         manifest = _store_snapshot(request, bucket, clock, timeout)
     log.info("Snapshot uploaded", extra={"key": manifest.key, "bytes": manifest.size})
@@ -76,8 +77,9 @@ def take_snapshot(
     return done, newest
 
 
-def _store_snapshot(request: SnapshotRequest, bucket: Bucket, clock: Callable[[], float], timeout: float) -> Manifest:
-    claim_prefix(bucket, request.prefix, request.owner)  # first, so that a bad bucket costs Prometheus no snapshot
+def _store_snapshot(request: SnapshotRequest, bucket: Storage, clock: Callable[[], float], timeout: float) -> Manifest:
+    bucket.keyring.recipients()  # first, so that a bad key or bucket costs Prometheus no snapshot
+    claim_prefix(bucket, request.prefix, request.owner)
     _abort_stale_uploads(bucket, request.prefix, clock() - request.longest)
     server = PrometheusClient(request.url)
     version = retry_failures(server.version, timeout)
@@ -91,25 +93,28 @@ def _store_snapshot(request: SnapshotRequest, bucket: Bucket, clock: Callable[[]
 
 
 def _upload(
-    request: SnapshotRequest, bucket: Bucket, server: PrometheusClient, directory: Path, moment: float
+    request: SnapshotRequest, bucket: Storage, server: PrometheusClient, directory: Path, moment: float
 ) -> Manifest:
     found = read_blocks(directory)
     if not found:
         raise Failure(NO_SAMPLES, f"{server.url} has no samples yet; try again after it has scraped a target")
-    key = f"{request.prefix}/{datetime.fromtimestamp(moment, UTC):%Y%m%dT%H%M%SZ}-{request.label}.tar"
+    recipients = bucket.keyring.recipients()
+    name = f"{datetime.fromtimestamp(moment, UTC):%Y%m%dT%H%M%SZ}-{request.label}.tar{key_suffix(recipients)}"
+    key = f"{request.prefix}/{name}"
     size = sum(path.stat().st_size for path in block_files(directory))
     log.info("Uploading snapshot", extra={"key": key, "blocks": len(found), "bytes": size})
     stream = HashingStream(pack(directory))
-    upload(bucket, key, while_healthy(stream, server.is_healthy), max(PART_BYTES, size // MAX_PARTS))
+    stored = bucket.upload(key, encrypt(while_healthy(stream, server.is_healthy), recipients), part_bytes_for(size))
     return Manifest(
         key=key,
         time=timestamp(moment),
-        size=stream.size,
+        size=stored,
         sha256=stream.sha256,
         owner=request.owner,
         schedule=request.schedule,
         min_time=min(b.min_time for b in found),
         max_time=max(b.max_time for b in found),
+        recipients=recipients or msgspec.UNSET,
     )
 
 
@@ -133,14 +138,14 @@ def while_healthy(
             raise Failure(VOLUME_RELEASED, "Upload stopped: Prometheus is down and may need its volume on another node")
 
 
-def _abort_stale_uploads(bucket: Bucket, prefix: str, before: float) -> None:
+def _abort_stale_uploads(bucket: Storage, prefix: str, before: float) -> None:
     """Abort the uploads of killed Jobs, whose parts are billed but not listed as objects."""
     with suppress(Failure):  # not every server can list uploads
         for key, upload_ in bucket.unfinished(f"{prefix}/", before):
             bucket.abort(key, upload_)
 
 
-def _apply_retention(bucket: Bucket, request: SnapshotRequest, now: float) -> tuple[int, list[Manifest], str]:
+def _apply_retention(bucket: Storage, request: SnapshotRequest, now: float) -> tuple[int, list[Manifest], str]:
     """Prune and list the snapshots. A failure is only a warning."""
     count, max_age = (request.count, request.max_age) if request.schedule else (None, None)
     catalog = partial(Catalog, bucket, f"{request.prefix}/")

@@ -13,11 +13,11 @@ from common.snapshot.catalog import index_objects
 from common.snapshot.failure import Failure
 from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, StoredSnapshot, newest_first, select
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from prom_operator.jobs.restore import SNAPSHOT_MISSING
 
 
-def read_snapshots(bucket: Bucket, request: ListRequest) -> list[StoredSnapshot]:
+def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot]:
     """Return all snapshots, or for each shard the one that goes with the selected snapshot."""
     index = index_objects(bucket.list_(f"{request.prefix}/shard-"))
     found = [

@@ -1,4 +1,4 @@
-"""`python -m prom_operator restore`: restore a snapshot from S3 onto the empty volume of a new Prometheus."""
+"""`python -m prom_operator restore`: restore a snapshot onto the empty volume of a new Prometheus."""
 
 from __future__ import annotations
 
@@ -13,11 +13,12 @@ import msgspec
 from msgspec import Struct
 
 from common.snapshot import failure
+from common.snapshot.backends import open_storage
 from common.snapshot.catalog import Catalog
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL, Failure
 from common.snapshot.manifest import Manifest
-from common.snapshot.s3 import Bucket, BucketConfig, HashingStream
+from common.snapshot.storage import BucketConfig, HashingStream, Storage
 from common.snapshot.volume_errors import translate_volume_errors
 from prom_operator.jobs.archive import BLOCK_NAME, NOT_BLOCKS, unpack
 from prom_operator.server.observation.job_results import RestoreResult
@@ -68,7 +69,7 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
             return RestoreResult(key=restored.key, version=restored.version)
     _require_empty(request.data)
     _clear(request.data)  # the leftovers of an interrupted run would reduce the free space
-    bucket = Bucket(request.place)
+    bucket = open_storage(request.place)
     _check_shard_count(bucket, request)
     chosen = choose_snapshot(bucket, request)
     if chosen.size > shutil.disk_usage(request.data).free:
@@ -76,7 +77,7 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
     log.info("Restoring snapshot", extra={"key": chosen.key, "bytes": chosen.size})
     flag = request.data / IN_PROGRESS_FILE
     flag.touch()
-    stream = HashingStream(bucket.stream(chosen.key))
+    stream = HashingStream(bucket.contents(chosen.key))
     try:
         unpack(stream, request.data)
         if stream.sha256 != chosen.sha256:
@@ -90,11 +91,12 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
     return RestoreResult(key=chosen.key, version=chosen.version)
 
 
-def choose_snapshot(bucket: Bucket, request: RestoreRequest) -> Manifest:
+def choose_snapshot(bucket: Storage, request: RestoreRequest) -> Manifest:
     """Return the requested snapshot, or else the newest complete one before the requested time."""
     below = f"{request.prefix}/shard-{request.shard}/"
     before = datetime.fromisoformat(request.before).timestamp() if request.before else float("inf")
-    for manifest in Catalog(bucket, below).good():
+    # Not by the time of the upload, which says nothing about a copy.
+    for manifest in sorted(Catalog(bucket, below).good(), key=lambda m: m.taken, reverse=True):
         fits = manifest.taken < before and request.schedule in ("", manifest.schedule)
         if request.key == manifest.key or (not request.key and fits):
             return manifest
@@ -114,7 +116,7 @@ def _require_empty(data: Path) -> None:
         raise Failure(NOT_EMPTY, message)
 
 
-def _check_shard_count(bucket: Bucket, request: RestoreRequest) -> None:
+def _check_shard_count(bucket: Storage, request: RestoreRequest) -> None:
     """Require the same shard count, because restoring fewer shards would silently omit data."""
     existing = len(bucket.folders(f"{request.prefix}/shard-"))
     if existing not in (0, request.shards):
@@ -144,7 +146,7 @@ def main(arguments: Sequence[str]) -> int:
 
 def parser() -> argparse.ArgumentParser:
     """Return the parser for the options that controllers/restore/objects.py builds."""
-    command = argparse.ArgumentParser(prog="prom-operator restore", description="Restore to an empty volume from S3.")
+    command = argparse.ArgumentParser(prog="prom-operator restore", description="Restore to an empty volume.")
     command.add_argument("--data", required=True, type=Path, metavar="FOLDER", help="empty directory to restore to")
     add_bucket_options(command)
     command.add_argument("--prefix", required=True, help="key prefix that all shards share")

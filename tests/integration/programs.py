@@ -5,7 +5,7 @@ The Makefile passes the names to the tests, which then cannot get any other prog
 
 import sys
 
-from deploy.local import conda, debian, machine, releases
+from deploy.local import azurite, conda, debian, machine, releases
 from deploy.local.builds import BUILDS, build_all
 from deploy.local.shell import Trouble
 from deploy.local.tools import PACKAGES
@@ -14,12 +14,13 @@ from deploy.local.tools import PACKAGES
 COMPILED = (
     *(f"etcd-{version}" for version in ("3.6.16", "3.7.3", "3.5.35", "3.5.21")),
     "versitygw",
+    "fake-gcs-server",
     "prometheus",
     "alertmanager",
     "config-reloader",
 )
 FROM_CONDA_FORGE = tuple(PACKAGES[name] for name in ("argocd", "helm", "helm3", "kubectl", "minio"))
-FROM_DEBIAN = (releases.BUSYBOX, releases.OLD_ETCD)
+FROM_DEBIAN = (releases.AGE, releases.BUSYBOX, releases.OLD_ETCD)
 INSTALLED = {"curl": "curl", "ip": "iproute2", "keytool": "default-jre-headless", "openssl": "openssl"}
 
 
@@ -33,8 +34,9 @@ def set_up() -> list[str]:
         conda.fetch([package])
     for programs in FROM_DEBIAN:
         programs.fetch()
+    azurite.fetch()
     build_all(builds)
-    return [*COMPILED, *FROM_CONDA_FORGE, *(programs.name for programs in FROM_DEBIAN)]
+    return [azurite.NAME, *COMPILED, *FROM_CONDA_FORGE, *(programs.name for programs in FROM_DEBIAN)]
 
 
 if __name__ == "__main__":

@@ -16,8 +16,7 @@ def page() -> Iterator[str]:
     yield "[The `triad` command](../cli/README.md) explains the installation, names and exit codes."
     yield "## Connection flags"
     yield _options(root, [parameter for parameter in triad.params if parameter.name != "version"])
-    for name in triad.list_commands(root):
-        command = triad.get_command(root, name)
+    for name, command in _commands(root):
         context = click.Context(command, root, name)
         yield f"## `{name}`"
         yield f"```text\n{' '.join([context.command_path, *command.collect_usage_pieces(context)])}\n```"
@@ -25,6 +24,13 @@ def page() -> Iterator[str]:
             verbatim = paragraph.startswith("\b")
             yield f"```sh\n{cleandoc(paragraph[1:])}\n```" if verbatim else escape(" ".join(paragraph.split()))
         yield _options(context, [parameter for parameter in command.params if parameter.name not in shared])
+
+
+def _commands(root: click.Context) -> Iterator[tuple[str, click.Command]]:
+    for name in triad.list_commands(root):
+        command = triad.get_command(root, name)
+        yield name, command
+        yield from ((f"{name} {word}", inner) for word, inner in getattr(command, "commands", {}).items())
 
 
 def _options(context: click.Context, parameters: list[click.Parameter]) -> str:

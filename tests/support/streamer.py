@@ -11,7 +11,8 @@ from typing import Any
 import msgspec
 
 from common.snapshot.arguments import format_args
-from common.snapshot.s3 import Bucket, BucketConfig
+from common.snapshot.s3 import Bucket
+from common.snapshot.storage import BucketConfig
 from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.observation.stream_report import StreamReport
 from tests.support.ports import free_port

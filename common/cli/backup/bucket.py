@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import secrets
 import time
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import replace
 from typing import TypeVar
 
 import msgspec
@@ -12,13 +14,16 @@ import msgspec
 from common.cli.api import Api, Object
 from common.cli.backup.image import job_defaults
 from common.cli.backup.model import Place, Subject
-from common.cli.backup.places import require_secret, url_of
+from common.cli.backup.places import require_references, url_of
 from common.cli.clusters import member_pods
 from common.cli.errors import CommandError
 from common.kube.errors import ApiError, Forbidden
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import CORE_EVENT, JOB, POD
-from common.snapshot.jobs import build_job, job_name
+from common.snapshot.api import Destination
+from common.snapshot.arguments import TARGET_MOUNT
+from common.snapshot.job_pods import access_patch
+from common.snapshot.jobs import SecretMount, build_job, job_name
 from common.snapshot.listing import PROGRAM, Listing, from_log
 from common.snapshot.observe import JOB_NAME, pod_start_error, read_result
 from common.snapshot.result import BaseResult
@@ -32,8 +37,11 @@ DEFAULT_TIMEOUT_SECONDS = 300.0
 MANAGER = "triad-cli"
 TTL_SECONDS = 60  # Kubernetes deletes the Job if the command is killed before it can
 POLL_SECONDS = 0.5
+START_SECONDS = 900.0
+"""How long the pod may take to start, however long the Job may run."""
 _PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
 T = TypeVar("T")
+S = TypeVar("S", bound=msgspec.Struct)
 
 
 class BucketError(CommandError):
@@ -57,36 +65,71 @@ def read_bucket(
     timeout: float = DEFAULT_TIMEOUT_SECONDS,
 ) -> Listing:
     """Return all snapshots, those that a restore of `select` or `target` reads, or with `probe` none."""
-    require_secret(api, subject.namespace, place)
+    query = {"select": select, "probe": probe, **(target.options() if target else {})}
+    with bucket_job(api, subject, place, PROGRAM, query, image=image, timeout=timeout) as job:
+        return job.result(f"{'restore from' if target else 'read'} {url_of(subject, place)}", Listing)
+
+
+@contextmanager
+def bucket_job(
+    api: Api,
+    subject: Subject,
+    place: Place,
+    program: str,
+    query: Mapping[str, object],
+    *,
+    image: str,
+    timeout: float,
+    target: Destination | None = None,
+) -> Iterator[BucketJob]:
+    """Create a Job with access to the place and to the `target` of a copy, and delete it afterwards."""
+    require_references(api, subject.namespace, place.destination)
+    if target is not None:
+        require_references(api, subject.namespace, target, "--to-")
     defaults = job_defaults(api, subject.application, subject.namespace)
     meta = subject.resource.metadata if subject.resource else ObjectMeta(name=subject.name)
     pods = [_typed(pod, Pod) for pod in member_pods(api, subject.live)] if subject.live else []
     assigned = uses_assigned_uids(meta, pods=pods, platform=defaults.assigned_uids)
     defaults = msgspec.structs.replace(defaults, image=image or defaults.image, assigned_uids=assigned)
-    name = job_name(subject.name, f"list-{secrets.token_hex(3)}")
-    query = {"select": select, "probe": probe, "owner-uid": subject.uid, **(target.options() if target else {})}
+    name = job_name(subject.name, f"{query.get('action', 'list')}-{secrets.token_hex(3)}")
+    manifest = listing_job(
+        name, subject, place, defaults, {**query, "owner-uid": subject.uid}, timeout, program, target
+    )
     try:
-        job = api.create(JOB, listing_job(name, subject, place, defaults, query, timeout))
+        job = api.create(JOB, manifest)
     except Forbidden as error:
         raise BucketError(f"Reading the bucket needs a Job in namespace {subject.namespace}: {error.message}") from None
     try:
-        pod = _await_end(api, job, defaults.image, timeout)
-        return _result(api, pod, f"{'restore from' if target else 'read'} {url_of(subject, place)}", defaults.image)
+        yield BucketJob(api, job, program, defaults.image, timeout)
     finally:
         with suppress(ApiError):
             api.delete(JOB, subject.namespace, name, job["metadata"]["uid"])
 
 
 def listing_job(
-    name: str, subject: Subject, place: Place, defaults: JobDefaults, query: Object, timeout: float
+    name: str,
+    subject: Subject,
+    place: Place,
+    defaults: JobDefaults,
+    query: Object,
+    timeout: float,
+    program: str = PROGRAM,
+    target: Destination | None = None,
 ) -> Object:
     """Return the Job. Its pod has the labels of a snapshot Job's, so that the same NetworkPolicies apply.
 
     The Job itself has none of them, and the operators ignore pods whose Job they do not see.
     """
-    to, pod = place.destination, subject.feature.job_pod(subject, place, defaults.assigned_uids)
+    writes = replace(place, destination=target) if target is not None and target.volume is not None else place
+    to, pod = place.destination, subject.feature.job_pod(subject, writes, defaults.assigned_uids)
     at = Location(place.schedule, to, subject.feature.prefix(subject, to), pod.labels, pod.inherited, pod.settings)
-    template = listing_template(at, subject.application.package, subject.namespace, defaults.image, query, timeout)
+    template = listing_template(
+        at, subject.application.package, subject.namespace, defaults.image, query, timeout, program
+    )
+    if target is not None:
+        mounts = {TARGET_MOUNT: SecretMount(target.secret_name)} if target.secret_name else {}
+        more = access_patch(target, program)
+        template = msgspec.structs.replace(template, secrets={**template.secrets, **mounts}, more=more)
     job = defaults.registry.manifest(build_job(name, template))
     job["metadata"] = {"name": name, "namespace": subject.namespace, "labels": {MANAGED_BY: MANAGER}}
     limits = {
@@ -97,51 +140,65 @@ def listing_job(
     return job | {"spec": job["spec"] | limits}
 
 
-def _await_end(api: Api, job: Object, image: str, timeout: float) -> Object:
-    """Return the pod once its program has exited. An injected sidecar can keep the Job itself running."""
-    namespace, name, uid = (job["metadata"][field] for field in ("namespace", "name", "uid"))
-    deadline, problem = time.monotonic() + timeout, ""
-    while time.monotonic() < deadline:
-        time.sleep(POLL_SECONDS)
-        current = api.get(JOB, namespace, name)  # first, so that the pods are not older than its result
-        pods = api.list_(POD, namespace, f"{JOB_NAME}={name}")
-        for pod in pods:
-            if _exit(pod):
-                return pod
-        problem = pod_start_error([_typed(pod, Pod) for pod in pods]) or problem
-        if problem.startswith(_PULL_ERRORS):
-            remedy = "Give the operator's image with --image, and check the namespace's pull secrets."
-            raise BucketError(f"Cannot pull {image} for the Job that reads the bucket ({problem}). {remedy}")
-        if not pods:
-            for event in api.list_(CORE_EVENT, namespace, fields=f"involvedObject.uid={uid},reason=FailedCreate"):
+class BucketJob:
+    """A Job that has been created. Its methods raise BucketError."""
+
+    def __init__(self, api: Api, job: Object, program: str, image: str, timeout: float) -> None:
+        self._api, self._program, self._image, self._timeout = api, program, image, timeout
+        self.namespace, self._name, self._uid = (str(job["metadata"][f]) for f in ("namespace", "name", "uid"))
+        self._started = time.monotonic()
+
+    def running_pod(self) -> str | None:
+        """Wait until the program has started. Return the name of its pod, or None if it has exited."""
+        pod = self._await(lambda state: "running" in state or "terminated" in state)
+        return None if "terminated" in self._state(pod) else str(pod["metadata"]["name"])
+
+    def result(self, action: str, type_: type[S]) -> S:
+        """Wait until the program has exited, and return what it wrote. An injected sidecar can outlive it."""
+        pod = self._await(lambda state: "terminated" in state)
+        result = read_result([_typed(pod, Pod)], BaseResult)
+        if result.reason:
+            raise BucketError(f"Cannot {action}: {result.reason}: {result.message}", checked=True)
+        path = POD.path(self.namespace, pod["metadata"]["name"])
+        log = self._api.request("GET", f"{path}/log", query={"container": self._program})
+        if (found := from_log(log, type_)) is not None:
+            return found
+        if f"invalid choice: '{self._program}'".encode() in log or b"unrecognized arguments: --" in log:
+            remedy = "Upgrade the operator, or give a newer image with --image."
+            raise BucketError(f"Image {self._image} is too old to {action}. {remedy}")
+        ended = self._state(pod)["terminated"]
+        last = log.decode(errors="replace").strip().rpartition("\n")[2][:300] or ended.get("message", "")
+        how = f"{ended.get('reason', 'Error')}, exit code {ended['exitCode']}"
+        raise BucketError(f"The Job with image {self._image} ended without a result ({how}): {last}")
+
+    def _await(self, reached: Callable[[Object], bool]) -> Object:
+        api, namespace, name, problem = self._api, self.namespace, self._name, ""
+        limit = min(self._timeout, START_SECONDS)
+        while time.monotonic() < self._started + limit:
+            time.sleep(POLL_SECONDS if time.monotonic() < self._started + 60 else 6 * POLL_SECONDS)
+            current = api.get(JOB, namespace, name)  # first, so that the pods are not older than its result
+            pods = api.list_(POD, namespace, f"{JOB_NAME}={name}")
+            for pod in pods:
+                if reached(self._state(pod)):
+                    return pod
+                limit = self._timeout if "running" in self._state(pod) else limit
+            problem = pod_start_error([_typed(pod, Pod) for pod in pods]) or problem
+            if problem.startswith(_PULL_ERRORS):
+                remedy = "Give the operator's image with --image, and check the namespace's pull secrets."
+                raise BucketError(f"Cannot pull {self._image} for the Job that reads the bucket ({problem}). {remedy}")
+            fields = f"involvedObject.uid={self._uid},reason=FailedCreate"
+            for event in () if pods else api.list_(CORE_EVENT, namespace, fields=fields):
                 raise BucketError(f"The pod that reads the bucket was rejected: {event.get('message', '')}")
-        end = None if current is None else _typed(current, Job).end
-        if current is None or (end is not None and end.reason != "DeadlineExceeded"):
-            raise BucketError(f"Job {name} was deleted, or its pod evicted, before it had read the bucket. Try again.")
-    advice = problem or "Check that NetworkPolicies let snapshot Jobs reach the S3 server."
-    raise BucketError(f"Job {name} did not read the bucket within {timeout:g}s. {advice}")
+            end = None if current is None else _typed(current, Job).end
+            if current is None or (end is not None and end.reason != "DeadlineExceeded"):
+                raise BucketError(
+                    f"Job {name} was deleted, or its pod evicted, before it had read the bucket. Try again."
+                )
+        advice = problem or "Check that NetworkPolicies let snapshot Jobs reach the destination, or raise --timeout."
+        raise BucketError(f"Job {name} did not read the bucket within {limit:g}s. {advice}")
 
-
-def _result(api: Api, pod: Object, action: str, image: str) -> Listing:
-    result = read_result([_typed(pod, Pod)], BaseResult)
-    if result.reason:
-        raise BucketError(f"Cannot {action}: {result.reason}: {result.message}", checked=True)
-    path = POD.path(pod["metadata"]["namespace"], pod["metadata"]["name"])
-    log = api.request("GET", f"{path}/log", query={"container": PROGRAM})
-    if (listing := from_log(log)) is not None:
-        return listing
-    if f"invalid choice: '{PROGRAM}'".encode() in log or b"unrecognized arguments: --to-" in log:
-        remedy = "Upgrade the operator, or give a newer image with --image."
-        raise BucketError(f"Image {image} is too old to list snapshots. {remedy}")
-    ended = _exit(pod)
-    last = log.decode(errors="replace").strip().rpartition("\n")[2][:300] or ended.get("message", "")
-    how = f"{ended.get('reason', 'Error')}, exit code {ended['exitCode']}"
-    raise BucketError(f"The Job with image {image} ended without a listing ({how}): {last}")
-
-
-def _exit(pod: Object) -> Object:
-    states = (c["state"] for c in pod["status"].get("containerStatuses", ()) if c["name"] == PROGRAM)
-    return next((state["terminated"] for state in states if "terminated" in state), {})
+    def _state(self, pod: Object) -> Object:
+        return next((c["state"] for c in pod["status"].get("containerStatuses", ()) if c["name"] == self._program), {})
 
 
 def _typed(found: Object, type_: type[T]) -> T:

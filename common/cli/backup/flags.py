@@ -13,12 +13,13 @@ from common.cli.session import Duration
 
 F = TypeVar("F", bound=Callable[..., Any])
 
+_KEYS = "clientEncryption.secretName"
 _FIELDS: dict[str, tuple[str, dict[str, Any]]] = {
-    "endpoint": ("--endpoint", {"metavar": "URL", "help": "S3 server. Default: AWS."}),
+    "endpoint": ("--endpoint", {"metavar": "URL", "help": "Server. Default: the public cloud's."}),
     "region": ("--region", {"metavar": "NAME", "help": "Region of the bucket."}),
     "pathStyle": ("--path-style/--no-path-style", {"help": "Put the bucket in the URL's path, or in its host name."}),
-    "secretName": ("--secret", {"metavar": "NAME", "help": "Secret with the S3 keys or a private CA."}),
-    "serviceAccountName": ("--service-account", {"metavar": "NAME", "help": "ServiceAccount with a role for S3."}),
+    "secretName": ("--secret", {"metavar": "NAME", "help": "Secret with the credentials or a private CA."}),
+    "serviceAccountName": ("--service-account", {"metavar": "NAME", "help": "ServiceAccount with a cloud identity."}),
     "webIdentity.roleArn": ("--role-arn", {"metavar": "ARN", "help": "Role to assume where no webhook injects one."}),
     "webIdentity.audience": ("--audience", {"help": "Audience of the token for --role-arn."}),
     "webIdentity.stsEndpoint": ("--sts-endpoint", {"metavar": "URL", "help": "Token service for --role-arn."}),
@@ -27,9 +28,11 @@ _FIELDS: dict[str, tuple[str, dict[str, Any]]] = {
         {"type": click.Choice(("AES256", "aws:kms")), "help": "Server-side encryption of new objects."},
     ),
     "encryption.kmsKeyId": ("--kms-key-id", {"metavar": "KEY", "help": "KMS key for --encryption aws:kms."}),
+    _KEYS: ("--encryption-secret", {"metavar": "NAME", "help": "Secret with age keys for client-side encryption."}),
 }
-FLAGS = {"bucket": "--destination", "prefix": "--destination"} | {path: flag for path, (flag, _) in _FIELDS.items()}
-"""The flag for each field of a destination."""
+FLAGS = {path: flag for path, (flag, _) in _FIELDS.items()}
+"""The flag for each field of a destination that is not part of its URL."""
+_URLS = "s3://BUCKET, azure://ACCOUNT/CONTAINER, gs://BUCKET or pvc://CLAIM, with an optional /PREFIX"
 
 
 @dataclass(frozen=True)
@@ -49,31 +52,58 @@ def destination_flags(*aliases: str) -> Callable[[F], Callable[..., Any]]:
         def collect(*arguments: Any, url: str | None, schedule: str | None, **options: Any) -> Any:
             if url is not None and schedule:
                 raise click.UsageError("Use either --schedule or --destination.")
-            fields = {} if url is None else _parse_url(url)
-            for path in _FIELDS:
-                parent, _, name = path.rpartition(".")
-                if (value := options.pop(_parameter(path))) is not None:
-                    (fields.setdefault(parent, {}) if parent else fields)[name] = value
+            fields = ({} if url is None else _parse_url(url, "--destination")) | _pop_fields(options)
             return command(*arguments, destination=DestinationFlags(schedule or "", fields), **options)
 
         for path, (flag, settings) in reversed(_FIELDS.items()):
             click.option(flag, _parameter(path), default=None, **settings)(collect)
-        url = "Bucket and optional prefix, as s3://BUCKET/PREFIX."
-        click.option(*aliases, "--destination", "url", metavar="URL", help=url)(collect)
+        click.option(*aliases, "--destination", "url", metavar="URL", help=f"{_URLS}.")(collect)
         return click.option("--schedule", metavar="NAME", help="Use the destination of this schedule.")(collect)
 
     return decorate
+
+
+def target_flags(command: F) -> Callable[..., Any]:
+    """Add --to and a --to-* flag for each further field of a destination, and pass the fields as `target`."""
+
+    @functools.wraps(command)
+    def collect(*arguments: Any, to: str, **options: Any) -> Any:
+        target = _parse_url(to, "--to") | _pop_fields(options, "to_")
+        return command(*arguments, target=target, **options)
+
+    for path, (flag, settings) in reversed(_FIELDS.items()):
+        if path != _KEYS:  # a copy is encrypted as its original is
+            described = settings | {"help": f"Like {flag.partition('/')[0]}, for the copy."}
+            click.option(flag.replace("--", "--to-"), f"to_{_parameter(path)}", default=None, **described)(collect)
+    return click.option("--to", required=True, metavar="URL", help=f"Destination of the copy: {_URLS}.")(collect)
 
 
 def _parameter(path: str) -> str:
     return path.replace(".", "_").lower()
 
 
-def _parse_url(url: str) -> dict[str, Any]:
-    if not url.startswith("s3://"):
-        raise click.BadParameter("Expected a URL such as s3://backups/production/db", param_hint="--destination")
-    bucket, _, prefix = url.removeprefix("s3://").partition("/")
-    return {"bucket": bucket, "prefix": prefix.strip("/") or None}
+def _pop_fields(options: dict[str, Any], prefix: str = "") -> dict[str, Any]:
+    fields: dict[str, Any] = {}
+    for path in _FIELDS:
+        parent, _, name = path.rpartition(".")
+        if (value := options.pop(prefix + _parameter(path), None)) is not None:
+            (fields.setdefault(parent, {}) if parent else fields)[name] = value
+    return fields
+
+
+def _parse_url(url: str, flag: str) -> dict[str, Any]:
+    scheme, separator, rest = url.partition("://")
+    account, _, rest = rest.partition("/") if scheme == "azure" else ("", "", rest)
+    name, _, prefix = rest.partition("/")
+    storages: dict[str, dict[str, Any]] = {
+        "s3": {"bucket": name},
+        "azure": {"azure": {"account": account, "container": name}},
+        "gs": {"gcs": {"bucket": name}},
+        "pvc": {"volume": {"claimName": name}},
+    }
+    if not separator or scheme not in storages:
+        raise click.BadParameter(f"Expected a URL such as s3://backups/production/db: {_URLS}", param_hint=flag)
+    return {**storages[scheme], "prefix": prefix.strip("/") or None}
 
 
 def bucket_flags(command: F) -> F:

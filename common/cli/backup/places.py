@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 
 import msgspec
@@ -12,11 +13,19 @@ from common.cli.backup.flags import FLAGS, DestinationFlags
 from common.cli.backup.model import Place, Subject
 from common.cli.errors import USAGE, CommandError
 from common.kube.errors import Forbidden
-from common.kube.resource import SECRET, Resource
+from common.kube.resource import PVC, SECRET, Resource
 from common.resources.decode import decode_spec, format_validation_error
 from common.snapshot.api import Destination, SnapshotSchedule
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.restore import without_nulls
+
+
+class MissingReference(CommandError):
+    """A Secret or PVC of a destination does not exist."""
+
+    def __init__(self, name: str, namespace: str, flag: str) -> None:
+        super().__init__(f"{name} does not exist in namespace {namespace}. Create it, or change {flag}.")
+        self.name = name
 
 
 def find_places(api: Api, subject: Subject) -> list[Place]:
@@ -71,8 +80,8 @@ def live_and_manifests(api: Api, subject: Subject, kind: Resource) -> list[Objec
 
 def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFlags) -> Place:
     """Return the destination of the flags, of the schedule, or of the latest snapshot resource."""
-    if "bucket" in flags.fields:
-        return Place(_destination(flags.fields), "the flags")
+    if flags.fields.keys() & set(Destination.exactly_one_of):
+        return Place(parse_destination(flags.fields), "the flags")
     schedules = [place for place in places if place.schedule]
     names = " or ".join(place.schedule for place in schedules)
     if flags.schedule:
@@ -88,15 +97,18 @@ def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFl
         )
     if not flags.fields:
         return places[0]
-    return replace(places[0], destination=_destination(destination_fields(places[0].destination) | flags.fields))
+    return replace(places[0], destination=parse_destination(destination_fields(places[0].destination) | flags.fields))
 
 
-def _destination(fields: Object) -> Destination:
+def parse_destination(fields: Object, url_flag: str = "--destination") -> Destination:
+    """Validate the fields that flags have set. Raises CommandError, which names the flag."""
     try:
         return msgspec.convert(fields, Destination)
     except msgspec.ValidationError as error:
         path, _, problem = format_validation_error(str(error), "").partition(": ")
-        raise CommandError(f"{FLAGS.get(path.lstrip('.'), '--kms-key-id')}: {problem}", USAGE) from None
+        flag = (FLAGS | {"encryption": "--kms-key-id"}).get(path.lstrip("."), "")
+        flag = flag.replace("--", "--to-") if url_flag == "--to" else flag
+        raise CommandError(f"{flag or url_flag}: {problem or path}", USAGE) from None
 
 
 def destination_fields(destination: Destination, **changes: str) -> Object:
@@ -106,18 +118,19 @@ def destination_fields(destination: Destination, **changes: str) -> Object:
 
 
 def url_of(subject: Subject, place: Place) -> str:
-    """Return the location as `s3://bucket/prefix`, with the server unless it is AWS."""
+    """Return the location as a URL, with the server unless it is the public cloud's."""
     to = place.destination
-    url = f"s3://{to.bucket}/{subject.feature.prefix(subject, to)}".rstrip("/")
+    url = to.url(subject.feature.prefix(subject, to))
     return f"{url} at {to.endpoint}" if to.endpoint else url
 
 
-def require_secret(api: Api, namespace: str, place: Place) -> None:
-    """Raise CommandError if the destination's Secret is known to be missing, since a Job would wait for it."""
-    name = place.destination.secret_name
-    try:
-        missing = name is not None and api.get(SECRET, namespace, name) is None
-    except Forbidden:
-        return
-    if missing:
-        raise CommandError(f"Secret {name} does not exist in namespace {namespace}. Create it, or change --secret.")
+def require_references(api: Api, namespace: str, to: Destination, prefix: str = "--") -> None:
+    """Raise CommandError if a Secret or PVC of the destination is known to be missing: a Job would wait for it."""
+    for resource, name, flag in (
+        (SECRET, to.secret_name, f"{prefix}secret"),
+        (SECRET, to.client_encryption and to.client_encryption.secret_name, "--encryption-secret"),
+        (PVC, to.volume and to.volume.claim_name, "the URL"),
+    ):
+        with suppress(Forbidden):
+            if name and api.get(resource, namespace, name) is None:
+                raise MissingReference(f"{resource.kind} {name}", namespace, flag)

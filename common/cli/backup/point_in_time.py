@@ -23,7 +23,7 @@ def parse_target(to: str, timeline: str | None, now: float) -> RecoveryTarget:
     if (age := _AGE.fullmatch(to)) and (seconds := duration_seconds(go_duration(age["age"]))) is not None:
         time = datetime.fromtimestamp(now - seconds, UTC).isoformat(timespec="milliseconds")
         return RecoveryTarget(time=time.replace("+00:00", "Z"), timeline=timeline)
-    if to.startswith("s3://"):
+    if "://" in to:
         raise CommandError(f"--to: {_EXPECTED}. Give the bucket with --destination.", USAGE)
     time = to.upper().replace(" ", "T", 1)
     try:

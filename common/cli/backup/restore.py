@@ -129,7 +129,7 @@ def describe_snapshots(request: RestoreRequest) -> list[Row]:
         details += [f"revision {one.revision}"] * bool(one.revision) + [f"version {one.version}"] * bool(one.version)
         details += [units.size(one.size)] if one.size else []
         key = one.key if one.key.startswith(one.prefix) else f"{one.prefix}/{one.key}"
-        rows += [("Snapshot", f"s3://{request.place.destination.bucket}/{key}"), ("Taken", ", ".join(details))]
+        rows += [("Snapshot", request.place.destination.url(key)), ("Taken", ", ".join(details))]
         if one.samples_from:
             rows.append(("Samples", f"{one.samples_from} to {one.samples_until}"))
         if one.state == PARTIAL:

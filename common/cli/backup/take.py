@@ -8,7 +8,7 @@ from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.model import Place, Subject
-from common.cli.backup.places import choose_place, destination_fields, find_places, require_secret
+from common.cli.backup.places import choose_place, destination_fields, find_places, require_references
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import live_subject, require_elasticsearch
 from common.snapshot.arguments import without_empty
@@ -25,7 +25,7 @@ def take_snapshot(
     spec = {subject.feature.CLUSTER_FIELD: subject.name, **subject.feature.snapshot_fields(subject, place), **own}
     if not _is_implicit(subject, place, places):
         spec["destination"] = destination_fields(place.destination)
-    require_secret(api, namespace, place)
+    require_references(api, namespace, place.destination)
     kind = subject.application.snapshot
     manifest = one_shot(kind, namespace, subject.name, spec)
     validate(api, kind, manifest)

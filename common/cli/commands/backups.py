@@ -1,17 +1,115 @@
-"""`triad backups`."""
+"""`triad backups` and its subcommands."""
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
 import click
 
-from common.cli.backup.flags import DestinationFlags, bucket_flags, destination_flags
+from common.cli.backup.flags import DestinationFlags, bucket_flags, destination_flags, target_flags
 from common.cli.session import Duration, Session, output_flag, with_session
 from common.cli.suggestions import CLUSTER_NAME
 
+if TYPE_CHECKING:
+    from common.cli.backup.transfers import Transfer
+
+
+def _transfer_flags(command: Callable[..., Any]) -> Callable[..., Any]:
+    timeout = click.option("--timeout", type=Duration(), default=0, help="Time limit of the Job. Default: 6h.")
+    return destination_flags()(bucket_flags(timeout(output_flag(with_session(command)))))
+
+
+def _transfer(
+    session: Session, name: str, destination: DestinationFlags, files: tuple[str, ...], **options: Any
+) -> Transfer:
+    from common.cli.backup.subject import find_subject
+    from common.cli.backup.transfers import Transfer
+
+    return Transfer(session.api, find_subject(session.api, session.namespace, name, files), destination, **options)
+
 
 @click.command()
+@click.argument("name", type=CLUSTER_NAME)
+@click.option("--from", "snapshot", default="", metavar="SNAPSHOT", help="Only this snapshot, or latest.")
+@_transfer_flags
+def verify(session: Session, snapshot: str, **options: Any) -> int:
+    """Check the checksums of a cluster's backups, and that its continuous backup has no gap.
+
+    A Job reads and decrypts everything, and restores nothing. The exit code is 1 if a check fails.
+
+    \b
+      triad backups verify db
+      triad backups verify db --from latest
+    """
+    from common.cli.backup.transfers import verify_backups
+
+    return verify_backups(_transfer(session, **options), snapshot)
+
+
+@click.command()
+@click.argument("name", type=CLUSTER_NAME)
+@target_flags
+@_transfer_flags
+def copy(session: Session, target: dict[str, Any], **options: Any) -> int:
+    """Copy a cluster's backups to another destination, and verify the copy.
+
+    Run it again to resume, or to add newer backups. It deletes nothing.
+
+    \b
+      triad backups copy db --to azure://myaccount/backups --to-secret azure-keys
+    """
+    from common.cli.backup.transfers import copy_backups
+
+    return copy_backups(_transfer(session, **options), target)
+
+
+@click.command()
+@click.argument("name", type=CLUSTER_NAME)
+@click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
+@click.option("--from", "snapshot", default="", metavar="SNAPSHOT", help="The snapshot. Default: latest.")
+@_transfer_flags
+def download(session: Session, file: Path, snapshot: str, **options: Any) -> int:
+    """Save a snapshot as a decrypted file that the application's own tools read.
+
+    \b
+      triad backups download db snapshot.db
+    """
+    from common.cli.backup.transfers import download_backup
+
+    return download_backup(_transfer(session, **options), snapshot, file)
+
+
+class _ListOrSubcommand(click.Command):
+    """Arguments that are valid for the listing select it, so a cluster may have the name of a subcommand."""
+
+    commands = {"verify": verify, "copy": copy, "download": download}  # noqa: RUF012
+
+    def make_context(
+        self, info_name: str | None, args: list[str], parent: click.Context | None = None, **extra: Any
+    ) -> click.Context:
+        context = click.Context(self, parent, ignore_unknown_options=False)
+        takes_value = {n for p in self.params if isinstance(p, click.Option) and not p.is_flag for n in p.opts}
+        words = (
+            at
+            for at, word in enumerate(args)
+            if not word.startswith("-") and (not at or args[at - 1] not in takes_value)
+        )
+        at = next(words, None)
+        if at is None or args[at] not in self.commands:
+            return super().make_context(info_name, args, parent, **extra)
+        with suppress(click.UsageError):
+            options, rest, _ = self.make_parser(context).parse_args(list(args))
+            if not (rest or options.get("help") is True or extra.get("resilient_parsing")):
+                return super().make_context(info_name, args, parent, **extra)
+        return self.commands[args[at]].make_context(
+            f"{info_name} {args[at]}", args[:at] + args[at + 1 :], parent, **extra
+        )
+
+
+@click.command(cls=_ListOrSubcommand)
 @click.argument("name", type=CLUSTER_NAME)
 @destination_flags()
 @bucket_flags
@@ -21,11 +119,13 @@ from common.cli.suggestions import CLUSTER_NAME
 def backups(session: Session, name: str, destination: DestinationFlags, files: tuple[str, ...], **options: Any) -> None:
     """List the snapshots of a cluster, and the windows of its continuous backup.
 
-    A short-lived Job in the namespace reads the bucket, so you need no access to it. The cluster need not exist.
+    A short-lived Job in the namespace reads the bucket, so you need no access to it. The cluster need not exist. The
+    subcommands verify, copy and download have their own help.
 
     \b
       triad backups db
       triad backups etcd/db --destination s3://backups --secret s3-keys
+      triad backups verify db
     """
     from common.cli.backup.catalog import list_snapshots
     from common.cli.backup.subject import find_subject

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from common.cli.backup.bucket import BucketError, read_bucket
 from common.cli.backup.image import job_defaults
 from common.cli.backup.model import Place, Subject
-from common.cli.backup.places import find_places, url_of
+from common.cli.backup.places import MissingReference, find_places, url_of
 from common.cli.backup.subject import subject_of
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.survey import Namespace, explain
@@ -61,8 +61,8 @@ def _probe(namespace: Namespace, subject: Subject, place: Place, images: set[str
             finding = BUCKETS.not_checked(
                 finding.message, f"If only the nodes have a role, try `triad backup {subject.argument}`."
             )
-    except CommandError:
-        return BUCKETS.failed(f"{subject}: Secret {place.destination.secret_name} for {url} does not exist", remedy)
+    except MissingReference as error:
+        return BUCKETS.failed(f"{subject}: {error.name} for {url} does not exist", remedy)
     except ApiError as error:
         return BUCKETS.not_checked(f"{url} of {subject}: {explain(error, 'read the result of the Job')}")
     images.add(job_defaults(api, subject.application, namespace.name).image)

@@ -29,4 +29,4 @@ def newly_expired(before: Retention, after: Retention) -> str:
 
 
 def _series(schedule: SnapshotSchedule) -> tuple[str, str, str | None]:
-    return schedule.name, schedule.destination.bucket, schedule.destination.prefix
+    return schedule.name, schedule.destination.url(), schedule.destination.prefix

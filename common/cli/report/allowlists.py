@@ -42,7 +42,7 @@ ANNOTATIONS = re.compile(
 
 SETTINGS = re.compile(
     r"(.*[-_.])?(base-path|bucket|cluster|domain|endpoint|feature-gates|features?|format|host(name)?|image|level|mirror"
-    r"|mode|namespaces?|owner(-uid)?|prefix|region|repository|roles|schedule|selector|server-name|style|version)",
+    r"|mode|namespaces?|owner(-uid)?|prefix|provider|region|repository|roles|schedule|selector|server-name|style|version)",
     re.IGNORECASE,
 )
 """Flags, environment variables and application settings."""

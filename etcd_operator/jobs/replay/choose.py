@@ -11,7 +11,7 @@ from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Failure
 from common.snapshot.listing import RecoveryPoint
 from common.snapshot.manifest import Manifest
 from common.snapshot.result import shorten
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from etcd_operator.jobs.replay.database import Growth
 from etcd_operator.jobs.replay.target import Target, format_time
 from etcd_operator.jobs.replay.timelines import (
@@ -62,7 +62,7 @@ class InGap(Failure):
         self.end = end
 
 
-def select_point(bucket: Bucket, query: SnapshotQuery, target: Target, *, best_effort: bool) -> SelectedSnapshot:
+def select_point(bucket: Storage, query: SnapshotQuery, target: Target, *, best_effort: bool) -> SelectedSnapshot:
     """Return what a restore to the target reads. Raises Failure, and changes nothing.
 
     With `best_effort`, damage to the continuous backup only limits how far the latest revision is.
@@ -88,7 +88,7 @@ def select_point(bucket: Bucket, query: SnapshotQuery, target: Target, *, best_e
         return _warn(selected, _skipped(newer, failure))
 
 
-def preview_point(bucket: Bucket, prefix: str, target: Target) -> tuple[str, RecoveryPoint]:
+def preview_point(bucket: Storage, prefix: str, target: Target) -> tuple[str, RecoveryPoint]:
     """Return the snapshot's key and the point that `select_point` finds if that snapshot is intact. Raises Failure."""
     try:
         base, end, warning = ContinuousBackup(bucket, prefix).preview(target)
@@ -106,19 +106,19 @@ def _snapshot_point(snapshot: Manifest, target: Target) -> tuple[str, RecoveryPo
     return snapshot.key, RecoveryPoint(timeline="", revision=snapshot.revision, time=snapshot.time, warning=warning)
 
 
-def _verify_newer(bucket: Bucket, snapshot: Manifest, version: str, target: Target) -> SelectedSnapshot:
+def _verify_newer(bucket: Storage, snapshot: Manifest, version: str, target: Target) -> SelectedSnapshot:
     selected = verify_snapshot(bucket, snapshot.key, snapshot, version)
     selected = msgspec.structs.replace(selected, cluster_id=snapshot.owner.cluster_id)
     return _warn(selected, _newer_snapshot_warning(snapshot, target))
 
 
-def _snapshot_in_gap(bucket: Bucket, target: Target, gap: InGap) -> Manifest:
+def _snapshot_in_gap(bucket: Storage, target: Target, gap: InGap) -> Manifest:
     if (snapshot := _newer_snapshot(bucket, target, gap.end)) is None:
         raise gap
     return snapshot
 
 
-def _newer_snapshot(bucket: Bucket, target: Target, end: Replay | None) -> Manifest | None:
+def _newer_snapshot(bucket: Storage, target: Target, end: Replay | None) -> Manifest | None:
     """Return the full snapshot that is closer to the target, because no streamer had recorded its revision by then."""
     if end is None or target.revision is not None or target.timeline:
         return None
@@ -144,7 +144,7 @@ def _newer_snapshot_warning(snapshot: Manifest, target: Target) -> str:
 class ContinuousBackup:
     """The timelines under a prefix, listed once at construction. Raises Failure if there are none."""
 
-    def __init__(self, bucket: Bucket, prefix: str) -> None:
+    def __init__(self, bucket: Storage, prefix: str) -> None:
         self._store = StreamStore(bucket, prefix)
         self._timelines = read_timelines(self._store)
         if not self._timelines:

@@ -17,7 +17,7 @@ from aetcd import rpc
 from msgspec import Struct
 
 from common.snapshot.failure import OBJECT_MISSING, Failure
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from etcd_operator.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.jobs.restore_volume import fsync_path
 from etcd_operator.jobs.snapshot_file import (
@@ -75,7 +75,7 @@ class Growth:
         return sum(self._sizes.values())
 
 
-def replay_stream(bucket: Bucket, base_key: str, replay: Replay, file: Path) -> KeyspaceDigest:
+def replay_stream(bucket: Storage, base_key: str, replay: Replay, file: Path) -> KeyspaceDigest:
     """Replace the downloaded base snapshot with the snapshot of the target. Raises Failure."""
     store = StreamStore(bucket, replay.prefix)
     base = next((base for base in store.bases(replay.timeline) if base.manifest.key == base_key), None)

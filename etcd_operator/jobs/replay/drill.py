@@ -7,7 +7,7 @@ from pathlib import Path
 import msgspec
 
 from common.snapshot.failure import Failure
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import translate_volume_errors
 from etcd_operator.jobs.replay.choose import ContinuousBackup
 from etcd_operator.jobs.replay.database import KeyspaceDigest, replay_stream
@@ -19,7 +19,7 @@ from etcd_operator.observation.restore_result import DRILL_DIFFERS, RestoreResul
 DIGEST_FILE = "keyspace.json"
 
 
-def replay_for_drill(bucket: Bucket, query: SnapshotQuery, target: Target, folder: Path) -> SelectedSnapshot:
+def replay_for_drill(bucket: Storage, query: SnapshotQuery, target: Target, folder: Path) -> SelectedSnapshot:
     """Write the snapshot of the target. Raises Failure, also for a corrupt base that a restore would skip."""
     selected = ContinuousBackup(bucket, query.prefix).select(target, query.version, newest_base_only=True)
     assert selected.replay is not None  # noqa: S101

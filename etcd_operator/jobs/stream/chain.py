@@ -8,9 +8,9 @@ from concurrent.futures import Future, ThreadPoolExecutor
 
 from common.snapshot.catalog import MAX_CONCURRENT_READS
 from common.snapshot.failure import OBJECT_MISSING, Failure
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from etcd_operator.jobs.stream.segment import CorruptSegment, Event, Revision, decode_chunks, next_digest
-from etcd_operator.jobs.stream.store import Base, Segment, StreamStore
+from etcd_operator.jobs.stream.store import Base, Segment, StreamStore, authenticated
 from etcd_operator.observation.stream_report import CHAIN_BROKEN
 
 PREFETCH_BYTES = 16 << 20
@@ -35,13 +35,13 @@ def read_revisions(
     """Yield each revision after the base once and in order, up to `until` or else the end of the timeline.
 
     Without `with_events`, the events are verified and dropped, so that a large revision is never in memory as a whole.
-    Raises ChainBroken after the last reachable revision, and Failure if S3 fails.
+    Raises ChainBroken after the last reachable revision, and Failure if the storage fails.
     """
     chain = _Chain(base, with_events)
     failed_at = None
     while until is None or chain.reached < until:
         newest, skipped = chain.reached, 0
-        for segment, chunks in _prefetch(store.bucket, store.segments(base.timeline, chain.reached)):
+        for segment, chunks in _prefetch(store, store.segments(base.timeline, chain.reached)):
             newest = segment.last
             skipped = skipped + 1 if segment.first > chain.reached + 1 else 0
             if skipped > MAX_SKIPPED_SEGMENTS:
@@ -98,19 +98,21 @@ class _Chain:
             raise CorruptSegment(f"has only a part of revision {begun}")
 
 
-def _prefetch(bucket: Bucket, segments: Iterable[Segment]) -> Iterator[tuple[Segment, Iterator[bytes]]]:
+def _prefetch(store: StreamStore, segments: Iterable[Segment]) -> Iterator[tuple[Segment, Iterator[bytes]]]:
     """Yield each segment with its contents, while the next small ones are being downloaded."""
     ahead: deque[tuple[Segment, Iterator[bytes]]] = deque()
     with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
         for segment in segments:
             if segment.size <= CHUNK_BYTES:
-                ahead.append((segment, map(Future.result, [readers.submit(bucket.read, segment.key)])))
+                ahead.append((segment, map(Future.result, [readers.submit(store.read_segment, segment.key)])))
             else:
-                ahead.append((segment, _ranges(bucket, segment)))
+                ahead.append((segment, _ranges(store.bucket, segment)))
             while len(ahead) > MAX_CONCURRENT_READS or sum(s.size for s, _ in ahead) > PREFETCH_BYTES:
                 yield ahead.popleft()
         yield from ahead
 
 
-def _ranges(bucket: Bucket, segment: Segment) -> Iterator[bytes]:
-    return (bucket.read(segment.key, first, CHUNK_BYTES) for first in range(0, segment.size, CHUNK_BYTES))
+def _ranges(bucket: Storage, segment: Segment) -> Iterator[bytes]:
+    stored = (bucket.read(segment.key, first, CHUNK_BYTES) for first in range(0, segment.size, CHUNK_BYTES))
+    with authenticated():
+        yield from bucket.keyring.decrypt(segment.key, stored)

@@ -6,6 +6,7 @@ import logging
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from functools import partial
 from typing import TypeVar
 
@@ -14,16 +15,18 @@ from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.snapshot.catalog import MAX_CONCURRENT_READS
-from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.snapshot.encryption import encrypt, key_suffix
+from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_LOCKED, OBJECT_MISSING, Failure
 from common.snapshot.listing import RecoverableWindow
 from common.snapshot.manifest import Manifest
-from common.snapshot.s3 import STREAM_FOLDER, Bucket, StoredObject
+from common.snapshot.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
+from etcd_operator.jobs.stream.segment import CorruptSegment
 
 log = logging.getLogger(__name__)
 REVISIONS_PER_FOLDER = 100_000
 """MinIO and file system gateways read a whole folder to list any part of it."""
 _TIMELINE_ID = re.compile(r"(\d+)-[0-9a-f]+")
-_SEGMENT_NAME = re.compile(r"(\d{19})-(\d+)-(\d+)\.seg")
+_SEGMENT_NAME = re.compile(r"(\d{19})-(\d+)-(\d+)\.seg(\.age)?")
 _BASE_NAME = re.compile(r"(\d{19})-(.+)\.base")
 T = TypeVar("T")
 
@@ -95,7 +98,7 @@ def sequence_number(timeline: str) -> int:
 class StreamStore:
     """Reads and writes the continuous backup under a schedule's prefix. Its methods raise Failure."""
 
-    def __init__(self, bucket: Bucket, prefix: str) -> None:
+    def __init__(self, bucket: Storage, prefix: str) -> None:
         self.bucket, self.prefix = bucket, prefix
         self._root = f"{prefix}/{STREAM_FOLDER}"
 
@@ -163,10 +166,30 @@ class StreamStore:
     def write_segment(
         self, timeline: str, body: bytes, *, first: int, last: int, observed: int, merged: bool = False
     ) -> Segment:
-        """Store a segment."""
-        key = f"{self._segment_folder(timeline, merged)}{_position(last)}-{first}-{observed}.seg"
-        self.bucket.write(key, body, content_type="application/octet-stream")
-        return Segment(key, len(body), first, last, observed)
+        """Store a segment, encrypted if the destination has keys."""
+        recipients = self.bucket.keyring.recipients()
+        name = f"{_position(last)}-{first}-{observed}.seg{key_suffix(recipients)}"
+        key = self._segment_folder(timeline, merged) + name
+        try:
+            if recipients and len(body) > PART_BYTES:  # to avoid a second copy in memory
+                size = self.bucket.upload(key, encrypt([body], recipients))
+            else:
+                size = len(stored := b"".join(encrypt([body], recipients)))
+                self.bucket.write(key, stored, content_type="application/octet-stream")
+        except Failure as failure:
+            # After a lost response, an immutable container rejects the repeated write of an object that it has.
+            if failure.reason != OBJECT_LOCKED or not (size := self.bucket.size(key) or 0):
+                raise
+        return Segment(key, size, first, last, observed)
+
+    def merged_key(self, timeline: str, segment: Segment) -> str:
+        """Return the key that a stored segment has among the merged ones."""
+        return self._segment_folder(timeline, merged=True) + "/".join(segment.key.rsplit("/", 2)[1:])
+
+    def read_segment(self, key: str) -> bytes:
+        """Return a segment's blocks. Raises CorruptSegment if it is encrypted, and has been altered."""
+        with authenticated():
+            return self.bucket.keyring.decrypt_bytes(key, self.bucket.read(key))
 
     def windows(self, timeline: str) -> list[RecoverableWindow]:
         """Return what can be restored, oldest first, judging by listings alone. A missing segment splits a window."""
@@ -188,6 +211,17 @@ class StreamStore:
             if failure.reason != OBJECT_MISSING:
                 raise
         return None
+
+
+@contextmanager
+def authenticated() -> Iterator[None]:
+    """Report an encrypted segment that has been altered like any other corrupt one."""
+    try:
+        yield
+    except Failure as failure:
+        if failure.reason == CHECKSUM_MISMATCH:
+            raise CorruptSegment("is truncated or altered") from None
+        raise
 
 
 def contiguous_runs(segments: Iterable[Segment]) -> list[Segment]:

@@ -22,7 +22,7 @@ from etcd_operator.jobs.streamer.source import WINDOW_BYTES
 from etcd_operator.jobs.streamer.transfer import Session
 
 log = logging.getLogger(__name__)
-NO_BASE, AUTH_CHANGED, LONG_REPLAY = "NoBase", "AuthChanged", "LongReplay"
+NO_BASE, AUTH_CHANGED, KEY_CHANGED, LONG_REPLAY = "NoBase", "AuthChanged", "KeyChanged", "LongReplay"
 MAX_REPLAY_BYTES = 1 << 30
 """Segments beyond this size, and beyond that of the snapshot, call for a new base."""
 MAX_BACKOFF_FACTOR = 64
@@ -32,12 +32,21 @@ PART_BYTES = 5 << 20
 """The smallest part that S3 allows, to save memory."""
 
 
-def snapshot_reason(bases: Sequence[Base], tail: Sequence[Segment], stored: int, auth: str, max_replay: int) -> str:
+def snapshot_reason(
+    bases: Sequence[Base],
+    tail: Sequence[Segment],
+    stored: int,
+    auth: str,
+    max_replay: int,
+    recipients: Sequence[str] = (),
+) -> str:
     """Return why a timeline needs a full snapshot, if it does. `tail` has the contiguous runs after its newest base."""
     if not bases or not reaches_end(bases[-1], tail, stored):
         return NO_BASE
     if auth and all(base.auth != auth for base in bases):
         return AUTH_CHANGED
+    if set(bases[-1].manifest.recipients or ()) != set(recipients):
+        return KEY_CHANGED
     size = sum(run.size for run in tail)
     too_long = stored - bases[-1].revision >= max_replay or size > max(MAX_REPLAY_BYTES, bases[-1].manifest.size)
     return LONG_REPLAY if too_long else ""
@@ -72,7 +81,7 @@ class BaseKeeper:
     def __init__(self, request: SnapshotRequest, store: StreamStore, backoff: float) -> None:
         self._request, self._store = request, store
         self._series = stream_series(request.schedule)
-        self._backoffs = {reason: Backoff(backoff) for reason in (NO_BASE, AUTH_CHANGED, LONG_REPLAY)}
+        self._backoffs = {reason: Backoff(backoff) for reason in (NO_BASE, AUTH_CHANGED, KEY_CHANGED, LONG_REPLAY)}
         self._examined: set[str] = set()
         self._pending: dict[str, tuple[Manifest, str]] = {}
         """The snapshots that the stream has not reached yet, each with the auth state that it has at least."""
@@ -148,7 +157,7 @@ class BaseKeeper:
     def _stored_revision(self, timeline: str, number: int) -> tuple[int, int]:
         for segment in self._store.segments(timeline, number - 1):
             if segment.first <= number:
-                for part in decode_parts(self._store.bucket.read(segment.key)):
+                for part in decode_parts(self._store.read_segment(segment.key)):
                     if part.number == number and not part.partial:
                         return part.digest, part.observed
         raise CorruptSegment(f"with revision {number} is missing")

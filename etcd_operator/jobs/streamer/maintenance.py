@@ -101,7 +101,9 @@ class Maintenance:
             self._bases = self._store.bases(timeline)
         stored = self._progress.stored_revision
         tail = contiguous_runs(self._store.segments(timeline, self._bases[-1].revision)) if self._bases else []
-        reason = snapshot_reason(self._bases, tail, stored, auth, self._options.max_replay)
+        reason = snapshot_reason(
+            self._bases, tail, stored, auth, self._options.max_replay, self._store.bucket.keyring.recipients()
+        )
         based = reason != NO_BASE
         if self._surveyed != (contents, based):
             self._publish_windows(timeline if based else "")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Iterator
 
+from common.snapshot.failure import KEY_MISSING, Failure
 from etcd_operator.jobs.stream.retention import delete_segments
 from etcd_operator.jobs.stream.segment import CorruptSegment, verified_blocks
 from etcd_operator.jobs.stream.store import Segment, StreamStore
@@ -24,7 +25,7 @@ def merge_segments(store: StreamStore, timeline: str, merged_until: int, now: fl
     # A segment in a hole between merged ones is corrupt, or was uploaded late and repeats revisions.
     delete_segments(store, store.list_segments(timeline, merged=False), merged_until + 1, now)
     for group in _groups(store.list_segments(timeline, merged_until, merged=False)):
-        for run, bodies in _intact_runs(store, group):
+        for run, bodies in _intact_runs(store, timeline, group):
             first, last = min(segment.first for segment in run), run[-1]
             body = b"".join(bodies)
             bodies.clear()
@@ -46,14 +47,21 @@ def _groups(segments: Iterator[Segment]) -> Iterator[list[Segment]]:
         yield group
 
 
-def _intact_runs(store: StreamStore, group: list[Segment]) -> Iterator[tuple[list[Segment], list[bytes]]]:
+def _intact_runs(
+    store: StreamStore, timeline: str, group: list[Segment]
+) -> Iterator[tuple[list[Segment], list[bytes]]]:
     """Yield the segments and contents of each stretch that lacks no revision. A corrupt segment becomes a hole."""
     run: list[Segment] = []
     bodies: list[bytes] = []
     for segment in group:
-        body = store.bucket.read(segment.key)
         try:
-            verified_blocks(body)
+            verified_blocks(body := store.read_segment(segment.key))
+        except Failure as failure:
+            if failure.reason != KEY_MISSING:
+                raise
+            # The original is deleted in the next round, and its key may still exist elsewhere.
+            store.bucket.upload(store.merged_key(timeline, segment), store.bucket.stream(segment.key))
+            continue
         except CorruptSegment as corrupt:
             log.error("Skipping a corrupt segment", extra={"key": segment.key, "error": str(corrupt)})
             continue

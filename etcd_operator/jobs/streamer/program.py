@@ -13,8 +13,9 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from common.control.logs import configure_logging
+from common.snapshot.backends import open_storage
 from common.snapshot.entrypoint import owner_from, request_from
-from common.snapshot.s3 import Bucket
+from common.snapshot.storage import Storage
 from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
 from etcd_operator.jobs.backup import SnapshotRequest
 from etcd_operator.jobs.stream.store import StreamStore
@@ -57,10 +58,10 @@ def _stream(options: argparse.Namespace, progress: Progress) -> bool:
     return streamer is None or streamer.flush(FLUSH_TIMEOUT_SECONDS)
 
 
-def _open_bucket(request: SnapshotRequest, progress: Progress) -> Bucket:
+def _open_bucket(request: SnapshotRequest, progress: Progress) -> Storage:
     while True:
         try:
-            return Bucket(request.place)
+            return open_storage(request.place)
         except Exception as error:
             progress.fail("watch", error)
             time.sleep(MAX_RETRY_SECONDS)

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from common.control.condition import timestamp
-from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.snapshot.failure import KEY_MISSING, OBJECT_MISSING, Failure
 from etcd_operator.jobs.stream.segment import CorruptSegment, Event, decode_parts, next_digest
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline, sequence_number
 from etcd_operator.jobs.streamer.backlog import Backlog
@@ -25,6 +25,7 @@ GAP_REASONS = (COMPACTED, FELL_BEHIND, MESSAGE_TOO_LARGE)
 CLUSTER_REPLACED = "ClusterReplaced"
 DIVERGED = "Diverged"
 STREAM_DAMAGED = "StreamDamaged"
+KEY_REMOVED = "KeyRemoved"
 TIMELINE_CONFLICT = "TimelineConflict"
 COMPARED_SEGMENTS = 8
 COMPARED_BYTES = 2 << 20
@@ -182,7 +183,7 @@ def _read_checksums(store: StreamStore, segments: Sequence[Segment]) -> tuple[di
     running = digest = 0
     for segment in segments:
         try:
-            for part in decode_parts(store.bucket.read(segment.key)):
+            for part in decode_parts(store.read_segment(segment.key)):
                 if part.number > end - COMPARED_REVISIONS:
                     checksums[part.number] = next_digest(running, part.events)
                     running = checksums[part.number] if part.partial else 0
@@ -190,6 +191,10 @@ def _read_checksums(store: StreamStore, segments: Sequence[Segment]) -> tuple[di
                     events, digest = part.events[:COMPARED_KEYS], part.digest
         except CorruptSegment as corrupt:
             raise TimelineEnded(STREAM_DAMAGED, f"{segment.key} {corrupt}") from None
+        except Failure as failure:
+            if failure.reason != KEY_MISSING:
+                raise
+            raise TimelineEnded(KEY_REMOVED, f"the key of {segment.key} is no longer configured") from None
     if end not in checksums:
         raise TimelineEnded(STREAM_DAMAGED, f"{segments[-1].key} lacks revision {end}")
     return checksums, events, digest

@@ -96,7 +96,7 @@ class Streamer:
                 if not self._stopping:
                     self._progress.fail("watch", error)
             self.session = None
-            self.outbox.wait_until_stored()  # the next session resumes from what S3 has
+            self.outbox.wait_until_stored()  # the next session resumes from what is stored
             delay = FIRST_RETRY_SECONDS if time.monotonic() - began > MAX_RETRY_SECONDS else delay
             delay = _back_off(delay)
 
@@ -150,6 +150,7 @@ class Streamer:
                 "UnsupportedVersion", f"Continuous backup needs etcd 3.4 or later; upgrade from {member.version}"
             )
         owner = msgspec.structs.replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
+        self._store.bucket.keyring.recipients()  # an unusable key must not end the timeline
         claim_prefix(self._store.bucket, self._store.prefix, owner)
         try:
             with client.channel(member.url, self._max_message_bytes) as channel:

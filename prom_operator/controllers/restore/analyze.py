@@ -47,9 +47,8 @@ def analyze_restore(observed: RestoreObservation) -> Plan:
         return _finished(observed, problem)
     if isinstance(observed.location, str):
         return _in_progress(observed, Reason("SourceMissing", observed.location))
-    if observed.secret_missing:
-        secret = observed.location.destination.secret_name
-        return _in_progress(observed, Reason("SecretMissing", missing_secret_message(secret)))
+    if observed.missing_secret:
+        return _in_progress(observed, Reason("SecretMissing", missing_secret_message(observed.missing_secret)))
     return _restore(observed, observed.location)
 
 

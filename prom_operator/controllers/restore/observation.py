@@ -44,7 +44,7 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The decoded template, or the validation error."""
     location: SnapshotLocation | str = ""
     """The location, or why it cannot be resolved."""
-    secret_missing: bool = False
+    missing_secret: str = ""
     replicas: tuple[Replica, ...] = ()
     """The replicas of all shards; empty if their volumes cannot be restored."""
     claims: frozenset[str] = frozenset()

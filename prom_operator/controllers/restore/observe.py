@@ -19,7 +19,7 @@ from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.restore.objects import APPLICATION
 from prom_operator.controllers.restore.observation import MAX_VOLUMES, RestoreObservation, SnapshotLocation
-from prom_operator.controllers.snapshot.observe import secret_missing
+from prom_operator.controllers.snapshot.observe import missing_secret
 from prom_operator.server.observation.job_results import RestoreResult
 from prom_operator.settings import CONTROLLER_ID, Settings, settings_of
 
@@ -45,8 +45,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         initial=initial,
         template=decoded.problem.message if decoded.problem is not None else decoded.spec,
         location=location,
-        secret_missing=isinstance(location, SnapshotLocation)
-        and secret_missing(namespace, location.destination, world),
+        missing_secret="" if isinstance(location, str) else missing_secret(namespace, location.destination, world),
         replicas=replicas,
         claims=frozenset(r.pvc_name for r in replicas if world.store(PVC).get(namespace, r.pvc_name) is not None),
         runs=tuple(observe_job(job, pods, RestoreResult) for job, pods in jobs_with_pods(key, world, APPLICATION)),

@@ -63,8 +63,8 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
         return Reason("AdminAPIOff", message)
     if prometheus.listen_local:
         return Reason("ListensLocally", f"Jobs cannot reach Prometheus {name}; disable its spec.listenLocal")
-    if observed.secret_missing:
-        return Reason("SecretMissing", missing_secret_message(observed.spec.destination.secret_name))
+    if observed.missing_secret:
+        return Reason("SecretMissing", missing_secret_message(observed.missing_secret))
     return None
 
 
@@ -119,7 +119,7 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
         status={
             "phase": "Scheduled",
             "message": problem,
-            "bucket": observed.spec.destination.bucket,
+            "bucket": observed.spec.destination.name,
             **snapshot_status(observed.snapshots),
         },
         events=_events(observed),

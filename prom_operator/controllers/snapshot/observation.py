@@ -34,6 +34,6 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     sources: tuple[SnapshotSource, ...] = ()
     """One per shard; empty if a Job cannot mount the volumes."""
     snapshots: Snapshots = Snapshots()
-    secret_missing: bool = False
+    missing_secret: str = ""
     not_ready: tuple[str, ...] = ()
     """Source pods that are not ready, or have not yet restarted with the admin API enabled."""

@@ -45,7 +45,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         status=resource.status,
         now=world.now,
         snapshots=await with_secret_keys(snapshots, key.namespace, [spec.destination], world),
-        secret_missing=secret_missing(key.namespace, spec.destination, world),
+        missing_secret=missing_secret(key.namespace, spec.destination, world),
     )
     found = world.resource(Key(PROMETHEUS.key, key.namespace, spec.prometheus_name))
     if found is None or found.spec is None:
@@ -83,12 +83,10 @@ def _is_ready(source: SnapshotSource, world: World) -> bool:
     return current and pod.ready and pod.revision == sts.status.update_revision
 
 
-def secret_missing(namespace: str, destination: Destination, world: World) -> bool:
-    """Whether the destination names a Secret that does not exist."""
-    name = destination.secret_name
-    if name is None or world.offline:
-        return False
-    return find_referenced("Secret", namespace, name, world) is None
+def missing_secret(namespace: str, destination: Destination, world: World) -> str:
+    """Return the name of a Secret of the destination that does not exist, or an empty string."""
+    named = () if world.offline else destination.secret_names
+    return next((name for name in named if find_referenced("Secret", namespace, name, world) is None), "")
 
 
 def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None:

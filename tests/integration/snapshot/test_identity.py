@@ -22,7 +22,8 @@ from common.snapshot import s3 as s3_module
 from common.snapshot.catalog import claim_prefix
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Owner
-from common.snapshot.s3 import Bucket, BucketConfig, upload
+from common.snapshot.s3 import Bucket, upload
+from common.snapshot.storage import BucketConfig
 from deploy.install.waiting import TIMEOUT_FACTOR
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.test_restore import choose

@@ -15,7 +15,8 @@ import pytest
 from common.snapshot.catalog import Catalog, claim_prefix, hold_snapshot, prune_and_list, write_manifest
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.s3 import Bucket, BucketConfig, upload
+from common.snapshot.s3 import Bucket, upload
+from common.snapshot.storage import BucketConfig
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.test_restore import choose
 from tests.support.minio import REGION, MinIO

@@ -22,7 +22,8 @@ from common.snapshot.catalog import HOLD_SUFFIX, write_manifest
 from common.snapshot.failure import Failure
 from common.snapshot.listing import from_log
 from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.s3 import Bucket, BucketConfig
+from common.snapshot.s3 import Bucket
+from common.snapshot.storage import BucketConfig
 from etcd_operator.jobs import restore
 from etcd_operator.jobs.replay.database import apply_revisions
 from etcd_operator.jobs.replay.drill import verify_replayed_data

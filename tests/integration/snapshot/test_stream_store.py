@@ -9,7 +9,7 @@ import pytest
 from common.control.condition import timestamp
 from common.snapshot.catalog import hold_snapshot, write_manifest
 from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.s3 import BucketConfig
+from common.snapshot.storage import BucketConfig
 from etcd_operator.jobs.backup import SnapshotRequest, apply_retention
 from etcd_operator.jobs.stream.chain import ChainBroken, read_revisions
 from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest

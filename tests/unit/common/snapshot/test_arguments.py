@@ -6,7 +6,7 @@ from common.snapshot.api import Destination
 from common.snapshot.arguments import bucket_options, format_args
 from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, snapshot_parser
 from common.snapshot.manifest import Owner
-from common.snapshot.s3 import BucketConfig
+from common.snapshot.storage import BucketConfig
 
 
 def parse(**more):

@@ -11,7 +11,7 @@ PROGRAM = """
 import sys, threading, time, msgspec
 from common.snapshot.catalog import MAX_CONCURRENT_READS, read_manifests
 from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.s3 import StoredObject
+from common.snapshot.storage import StoredObject
 
 owner = Owner(uid="u", namespace="default", name="db")
 text = msgspec.json.encode(Manifest(key="k", time="2026-01-01T00:00:00Z", size=1, sha256="0" * 64, owner=owner))

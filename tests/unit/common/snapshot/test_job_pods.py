@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from common.kube.objects import Job
-from common.snapshot.api import S3Location, WebIdentity
+from common.snapshot.api import StorageLocation, WebIdentity
 from common.snapshot.job_pods import with_job_access
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.observe import job_start_error
@@ -159,7 +159,7 @@ def test_a_member_that_downloads_a_snapshot_gets_the_access_of_the_job_that_chec
     }
     spec = {"nodeSelector": {"pool": "batch"}, "containers": [job], "volumes": [{"name": "ca"}, {"name": "unused"}]}
     settings = msgspec.convert({"podTemplate": {"spec": spec}}, JobSettings)
-    location = S3Location(bucket="b", service_account_name="backup", web_identity=WebIdentity(role_arn=ROLE))
+    location = StorageLocation(bucket="b", service_account_name="backup", web_identity=WebIdentity(role_arn=ROLE))
     own = {"serviceAccountName": "etcd", "initContainers": [{"name": "fetch"}], "containers": [{"name": "etcd"}]}
     member = {"metadata": {"labels": {"a": "b"}}, "spec": own}
 
@@ -170,7 +170,7 @@ def test_a_member_that_downloads_a_snapshot_gets_the_access_of_the_job_that_chec
     assert [volume["name"] for volume in restoring["volumes"]] == ["ca", "web-identity-token"]
     assert restoring["containers"] == own["containers"]
     assert "nodeSelector" not in restoring
-    assert with_job_access(member, "fetch", JobSettings(), S3Location(bucket="b")) == member
+    assert with_job_access(member, "fetch", JobSettings(), StorageLocation(bucket="b")) == member
 
 
 @pytest.mark.parametrize(("given", "expected"), [({}, "Etc/UTC"), ({"timeZone": "Asia/Tokyo"}, "Asia/Tokyo")])

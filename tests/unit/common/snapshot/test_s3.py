@@ -14,7 +14,8 @@ import pytest
 from common.snapshot.catalog import claim_prefix, write_manifest
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.s3 import Bucket, BucketConfig
+from common.snapshot.s3 import Bucket
+from common.snapshot.storage import BucketConfig
 
 OBJECTS: dict[str, bytes] = {}
 

@@ -11,7 +11,7 @@ import pytest
 from common.snapshot.failure import ACCESS_DENIED, PREFIX_TAKEN, Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.result import MAX_MESSAGE_BYTES, decode_result, encode_with_newest
-from common.snapshot.s3 import BucketConfig
+from common.snapshot.storage import BucketConfig
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import KEYS_NOT_LOADED, PLUGIN_MISSING, ShardFailure, SnapshotClient, SnapshotInfo
 from es_operator.jobs import backup as program

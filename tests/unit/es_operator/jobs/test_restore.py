@@ -8,7 +8,7 @@ import pytest
 
 from common.snapshot.entrypoint import request_from
 from common.snapshot.failure import Failure
-from common.snapshot.s3 import BucketConfig, StoredObject
+from common.snapshot.storage import BucketConfig, StoredObject
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs import repository

@@ -21,7 +21,7 @@ from hypothesis import strategies as st
 from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.result import MAX_MESSAGE_BYTES, decode_result
-from common.snapshot.s3 import BucketConfig, StoredObject
+from common.snapshot.storage import BucketConfig, StoredObject
 from common.snapshot.termination import Terminated, raise_on_sigterm
 from etcd_operator.jobs import backup as program
 from etcd_operator.jobs.backup import SnapshotRequest, abort_stale_uploads, apply_retention, delete_incomplete_snapshots

@@ -16,7 +16,7 @@ import pytest
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.result import decode_result
-from common.snapshot.s3 import StoredObject
+from common.snapshot.storage import StoredObject
 from etcd_operator.jobs import restore_volume
 from etcd_operator.jobs.restore import parser
 from etcd_operator.jobs.restore_fetch import WAL_BYTES, empty_snapshot, ensure_free_space, needs_restore

@@ -6,7 +6,7 @@ import os
 import pytest
 
 from common.snapshot.failure import Failure
-from common.snapshot.s3 import BucketConfig
+from common.snapshot.storage import BucketConfig
 from etcd_operator.jobs import restore_fetch
 from etcd_operator.jobs.restore_volume import MemberDataDir
 

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 import pytest
 
 from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.s3 import BucketConfig
+from common.snapshot.storage import BucketConfig
 from prom_operator.jobs import restore as module
 from prom_operator.jobs.restore import IN_PROGRESS_FILE, RestoreRequest, restore_snapshot
 

@@ -1,0 +1,161 @@
+"""`triad backups verify`, `copy` and `download`. Each runs a Job, and prints its checks."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import secrets
+import tempfile
+import time
+from collections.abc import Mapping
+from contextlib import AbstractContextManager, closing, suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import IO, Any
+
+import msgspec
+
+from common.cli import terminal, units
+from common.cli.api import Api
+from common.cli.backup.bucket import POLL_SECONDS, BucketJob, bucket_job
+from common.cli.backup.flags import DestinationFlags
+from common.cli.backup.model import Place, Subject
+from common.cli.backup.places import choose_place, destination_fields, find_places, parse_destination, url_of
+from common.cli.errors import FAILED, USAGE, CommandError
+from common.cli.terminal import Part, Styled
+from common.cli.tunnel import open_stream
+from common.snapshot.api import Destination
+from common.snapshot.arguments import TARGET_CREDENTIALS_DIRECTORY
+from common.snapshot.listing import LATEST
+from common.snapshot.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Report
+from common.snapshot.storage import bucket_config_of
+
+DEFAULT_TIMEOUT_SECONDS = 6 * 3600.0
+_STYLES = {"OK": "green", "Failed": "red", "Skipped": "yellow"}
+
+
+@dataclass(frozen=True)
+class Transfer:
+    """What the three commands share."""
+
+    api: Api
+    subject: Subject
+    flags: DestinationFlags
+    image: str
+    timeout: float
+    output: str | None
+
+    def source(self) -> Place:
+        """Return the destination to read."""
+        return choose_place(self.subject, find_places(self.api, self.subject), self.flags)
+
+    def job(
+        self, place: Place, query: Mapping[str, object], target: Destination | None = None
+    ) -> AbstractContextManager[BucketJob]:
+        """Return the context manager of the running Job."""
+        timeout = self.timeout or DEFAULT_TIMEOUT_SECONDS
+        return bucket_job(
+            self.api, self.subject, place, PROGRAM, query, image=self.image, timeout=timeout, target=target
+        )
+
+    def finish(self, place: Place, report: Report, summary: str, **data: object) -> int:
+        """Print the report and return the exit code. The summary is only for one without failures."""
+        failed = sum(check.result == "Failed" for check in report.checks)
+        if self.output:
+            checks = msgspec.to_builtins(report.checks)
+            terminal.write_data(
+                {"destination": destination_fields(place.destination), **data, "checks": checks}, self.output
+            )
+        else:
+            rows: list[list[Part]] = [[c.name, Styled(c.result, _STYLES[c.result]), c.message] for c in report.checks]
+            terminal.show(terminal.table(("NAME", "RESULT", "DETAILS"), rows))
+        skipped = sum(check.result == "Skipped" for check in report.checks)
+        terminal.note(
+            f"{failed} of {len(report.checks)} checks failed."
+            if failed
+            else summary + f" {skipped} skipped." * bool(skipped)
+        )
+        return FAILED if failed else 0
+
+
+def verify_backups(transfer: Transfer, snapshot: str) -> int:
+    """Read all backups, or one snapshot, and return the exit code."""
+    place = transfer.source()
+    url = url_of(transfer.subject, place)
+    terminal.note(f"Verifying {url} (from {place.origin})")
+    with transfer.job(place, {"action": "verify", "select": snapshot}) as job:
+        report = job.result(f"verify {url}", Report)
+    return transfer.finish(place, report, "No damage found.")
+
+
+def copy_backups(transfer: Transfer, fields: dict[str, Any]) -> int:
+    """Copy what the target lacks, verify the copy, and return the exit code."""
+    subject, place = transfer.subject, transfer.source()
+    to = parse_destination(fields, "--to")
+    _require_separate(transfer, place, to)
+    prefix, target = subject.feature.prefix(subject, to), replace(place, destination=to)
+    config = msgspec.json.encode(bucket_config_of(to, TARGET_CREDENTIALS_DIRECTORY)).decode()
+    url = url_of(subject, target)
+    terminal.note(f"Copying {url_of(subject, place)} (from {place.origin}) to {url}")
+    with transfer.job(place, {"action": "copy", "target": config, "target-prefix": prefix}, to) as job:
+        report = job.result(f"copy to {url}", Report)
+    summary = f"Copied {report.copied} objects ({units.size(report.size)}), found {report.present}, and verified them."
+    counts = {"copied": report.copied, "present": report.present, "size": report.size}
+    return transfer.finish(place, report, summary, target=destination_fields(to), **counts)
+
+
+def _require_separate(transfer: Transfer, source: Place, to: Destination) -> None:
+    subject, origin = transfer.subject, source.destination
+    address = to.address(subject.feature.prefix(subject, to))
+    for place in (source, *(place for place in find_places(transfer.api, subject) if place.schedule)):
+        if place.destination.address(subject.feature.prefix(subject, place.destination)) == address:
+            raise CommandError(f"--to: {address[1]} is the destination of {place.origin}. Choose another.", USAGE)
+    for flag, ours, theirs in (
+        ("--to-service-account", origin.service_account_name, to.service_account_name),
+        ("--to-role-arn", origin.web_identity, to.web_identity),
+    ):
+        if ours and theirs and ours != theirs:
+            problem = "one pod reads and writes, and it has only one identity"
+            raise CommandError(f"{flag}: {problem}. Give the source's access to both, or use --to-secret.", USAGE)
+
+
+def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
+    """Write a snapshot to a new file, which appears only once it is complete and verified."""
+    if os.path.lexists(file):
+        raise CommandError(f"{file} exists. Delete it, or choose another name.")
+    place, token = transfer.source(), secrets.token_bytes(32)
+    url = url_of(transfer.subject, place)
+    query = {"action": "download", "select": snapshot or LATEST, "token-sha256": hashlib.sha256(token).hexdigest()}
+    with tempfile.NamedTemporaryFile(dir=file.parent, prefix=f".{file.name}.") as partial:
+        terminal.note(f"Downloading from {url} (from {place.origin})")
+        with transfer.job(place, query) as job:
+            digest = _receive(transfer.api, job, token, partial)
+            report = job.result(f"download from {url}", Report)
+        if digest != report.sha256:
+            raise CommandError("The download was interrupted or damaged in transit. Try again.")
+        partial.flush()
+        os.fsync(partial)
+        os.replace(partial.name, file)
+        Path(partial.name).touch()  # which the context manager deletes
+    summary = f"Wrote {file} ({units.size(report.size)})."
+    return transfer.finish(place, report, summary, file=str(file), size=report.size, sha256=digest)
+
+
+def _receive(api: Api, job: BucketJob, token: bytes, file: IO[bytes]) -> str:
+    """Return the digest of the file; empty if the Job ends first. It listens only once it has chosen a snapshot."""
+    digest = hashlib.sha256()
+    while (pod := job.running_pod()) is not None:
+        with closing(open_stream(api, job.namespace, pod, DOWNLOAD_PORT)) as forward:
+            remote = forward.socket(DOWNLOAD_PORT)
+            with suppress(ConnectionError):
+                remote.sendall(token)
+            with remote.makefile("rb") as frames, suppress(ConnectionError):
+                while len(header := frames.read(FRAME_HEADER_BYTES)) == FRAME_HEADER_BYTES:
+                    if not (length := int.from_bytes(header, "big")):
+                        return digest.hexdigest()
+                    file.write(chunk := frames.read(length))
+                    digest.update(chunk)
+        if file.tell():
+            break
+        time.sleep(POLL_SECONDS)
+    return ""

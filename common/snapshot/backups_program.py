@@ -1,0 +1,159 @@
+"""The `backups` command, which `triad backups verify`, `copy` and `download` run in a Job."""
+
+from __future__ import annotations
+
+import argparse
+import hashlib
+import hmac
+import os
+import socket
+import sys
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+import msgspec
+
+from common.snapshot.backends import open_storage
+from common.snapshot.copying import Copier
+from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
+from common.snapshot.failure import PERMANENT_REASONS, Failure
+from common.snapshot.list_program import ListRequest
+from common.snapshot.listing import LATEST, StoredSnapshot, select, to_log
+from common.snapshot.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Check, Report
+from common.snapshot.result import BaseResult
+from common.snapshot.storage import BucketConfig, HashingStream, Storage
+
+SNAPSHOT_MISSING, DOWNLOAD_INTERRUPTED = "SnapshotMissing", "DownloadInterrupted"
+CLIENT_SECONDS = 300.0
+"""How long a download waits for the `triad` command to connect, or to take more data."""
+_TOKEN_BYTES = 32
+
+
+class BackupFormat(NamedTuple):
+    """What an application knows about its backups."""
+
+    list_: Callable[[Storage, ListRequest], Sequence[StoredSnapshot]]
+    verify: Callable[[Storage, ListRequest, Sequence[StoredSnapshot], bool], Iterable[Check]]
+    """Checks these snapshots and what belongs to them. With the flag, they are all that the prefix has."""
+    copy: Callable[[Copier, Sequence[StoredSnapshot]], Iterable[Check]]
+    contents: Callable[[Storage, StoredSnapshot], Iterable[bytes]]
+    """Yields the file that the application's own tool reads. Raises Failure unless it is intact."""
+
+
+def backups_parser(operator: str) -> argparse.ArgumentParser:
+    """Return the parser for the options that common/cli/backup/transfers.py passes."""
+    command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description="Verify, copy or download backups.")
+    add = command.add_argument
+    add("--action", required=True, choices=("verify", "copy", "download"), help="what to do")
+    add_bucket_options(command)
+    add("--prefix", default="", help="key prefix of the cluster")
+    add("--select", default="", metavar="SNAPSHOT", help="verify or download only this snapshot, or the latest")
+    add("--owner-uid", default="", help="UID of the cluster, if it exists")
+    add("--target", default="", metavar="JSON", help="the destination of a copy")
+    add("--target-prefix", default="", help="key prefix of a copy")
+    add("--token-sha256", default="", metavar="DIGEST", help="digest of the token that a download's client must send")
+    add("--port", type=int, default=DOWNLOAD_PORT, help="loopback port of a download (default: %(default)s)")
+    add_termination_log_option(command)
+    return command
+
+
+def run_backups_program(parser: argparse.ArgumentParser, arguments: Sequence[str], backups: BackupFormat) -> int:
+    """Write the report to stdout and a failure to the termination message, and return the exit code."""
+    options = parser.parse_args(arguments)
+
+    def work() -> BaseResult:
+        request = request_from(ListRequest, options)
+        storage = _open_apart(request.place)
+        snapshots = backups.list_(storage, request)
+        if options.action == "verify":
+            report = Report(checks=tuple(backups.verify(storage, request, snapshots, not request.select)))
+        elif options.action == "copy" and snapshots:
+            report = _copy(backups, storage, request, snapshots, options)
+        else:
+            report = _download(backups, storage, select(snapshots, request.select or LATEST), snapshots, options)
+        if not report.checks:
+            wanted = f"snapshot {request.select}" if request.select not in ("", LATEST) else "snapshots"
+            raise Failure(SNAPSHOT_MISSING, f"Found no {wanted} in {storage.name}/{request.prefix}")
+        sys.stdout.buffer.write(to_log(report))
+        sys.stdout.flush()
+        return BaseResult()
+
+    return run_restore_job(work, PERMANENT_REASONS, options.termination_log)
+
+
+def _open_apart(config: BucketConfig) -> Storage:
+    """Open a destination, and undo the variables with which S3's client finds its Secret, as a copy has two."""
+    environment = dict(os.environ)
+    try:
+        return open_storage(config)
+    finally:
+        for name in os.environ.keys() - environment.keys():
+            del os.environ[name]
+        os.environ.update(environment)
+
+
+def _copy(
+    backups: BackupFormat,
+    source: Storage,
+    request: ListRequest,
+    snapshots: Sequence[StoredSnapshot],
+    options: argparse.Namespace,
+) -> Report:
+    config = msgspec.json.decode(options.target, type=BucketConfig)
+    config = msgspec.structs.replace(config, encryption_keys=request.place.encryption_keys)
+    copier = Copier(source, request.prefix, _open_apart(config), options.target_prefix)
+    copier.claim()
+    checks = list(backups.copy(copier, snapshots))
+    at_target = ListRequest(place=config, prefix=options.target_prefix)
+    copies = [one for one in backups.list_(copier.target, at_target) if {one.key, one.prefix} & copier.keys]
+    checks += backups.verify(copier.target, at_target, copies, False)
+    unlisted = copier.keys - {name for one in copies for name in (one.key, one.prefix)}
+    checks += (Check(key, "Failed", "The copy is not listed; check its manifest") for key in sorted(unlisted))
+    return Report(checks=tuple(checks), copied=copier.copied, present=copier.present, size=copier.size)
+
+
+def _download(
+    backups: BackupFormat,
+    storage: Storage,
+    chosen: StoredSnapshot | None,
+    snapshots: Sequence[StoredSnapshot],
+    options: argparse.Namespace,
+) -> Report:
+    if chosen is None:
+        return Report()
+    sent = HashingStream(backups.contents(storage, chosen))
+    with _await_client(options.port, options.token_sha256) as client:
+        for frame in _frames(sent):
+            try:
+                client.sendall(frame)
+            except OSError as error:
+                raise Failure(DOWNLOAD_INTERRUPTED, f"The connection ended after {sent.size} bytes: {error}") from None
+        with suppress(OSError):
+            client.recv(1)  # a port forward can drop data that is still in transit when the pod ends
+    others = (Check(one.name, "Skipped", "Another shard; download it too") for one in snapshots if one != chosen)
+    return Report(
+        checks=(Check(chosen.name, "OK", f"taken at {chosen.time}"), *others), size=sent.size, sha256=sent.sha256
+    )
+
+
+def _frames(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    yield from (len(chunk).to_bytes(FRAME_HEADER_BYTES, "big") + chunk for chunk in chunks if chunk)
+    yield bytes(FRAME_HEADER_BYTES)
+
+
+def _await_client(port: int, token_sha256: str) -> socket.socket:
+    """Return the first connection that sends the token. Others may also forward ports, but not read the backup."""
+    with socket.create_server(("127.0.0.1", port)) as listener:
+        listener.settimeout(CLIENT_SECONDS)
+        while True:
+            try:
+                client = listener.accept()[0]
+            except TimeoutError:
+                raise Failure(DOWNLOAD_INTERRUPTED, "The triad command did not connect") from None
+            client.settimeout(10)
+            with suppress(OSError), client.makefile("rb") as received:
+                if hmac.compare_digest(hashlib.sha256(received.read(_TOKEN_BYTES)).hexdigest(), token_sha256):
+                    client.settimeout(CLIENT_SECONDS)
+                    return client
+            client.close()

@@ -1,0 +1,202 @@
+"""Client-side encryption in the age format, with the keys of a mounted Secret.
+
+An object is encrypted if its key ends with `.age`. pyrage is imported lazily, because most destinations have no keys.
+"""
+
+from __future__ import annotations
+
+import io
+import threading
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from itertools import chain, repeat
+from queue import SimpleQueue
+from typing import Any
+
+from common.snapshot.failure import CHECKSUM_MISMATCH, KEY_INVALID, KEY_MISSING, Failure
+from common.snapshot.mounted_secret import MountedSecret
+from common.snapshot.secret_keys import CURRENT_KEY, MORE_RECIPIENTS
+
+SUFFIX = ".age"
+BATCH_BYTES = 256 << 10
+ReadRange = Callable[[int, int], bytes]
+"""Reads a file, given an offset and a length."""
+_IDENTITY_PREFIX = "AGE-SECRET-KEY-"
+
+
+class Keyring:
+    """The keys in a Secret. Each call reads the files again, so a rotation needs no restart."""
+
+    def __init__(self, directory: str) -> None:
+        self._secret = MountedSecret(directory)
+
+    def recipients(self) -> tuple[str, ...]:
+        """Return the public keys for new objects; none if encryption is off. Raises Failure."""
+        if not self._secret.directory:
+            return ()
+        from pyrage import RecipientError, x25519
+
+        current = [str(identity.to_public()) for identity in self._identities(CURRENT_KEY)]
+        if not current:
+            remedy = "create it with age-keygen"
+            raise Failure(KEY_MISSING, f"The Secret in clientEncryption has no age key in {CURRENT_KEY}; {remedy}")
+        lines = (line for line in self._lines(MORE_RECIPIENTS) if line and not line.startswith("#"))
+        try:
+            more = [str(x25519.Recipient.from_str(line)) for line in lines]
+        except RecipientError:
+            problem = f"{MORE_RECIPIENTS} in the Secret in clientEncryption has a line that is not a public key"
+            raise Failure(KEY_INVALID, f"{problem}; use the output of age-keygen -y") from None
+        return tuple(dict.fromkeys((*current, *more)))
+
+    def decrypt(self, key: str, chunks: Iterable[bytes]) -> Iterable[bytes]:
+        """Yield an object's plaintext, each part after it is authenticated. Raises Failure, also if it is truncated."""
+        return self._decrypt(key, chunks) if key.endswith(SUFFIX) else chunks
+
+    def decrypt_bytes(self, key: str, body: bytes) -> bytes:
+        """Like `decrypt`, for a small object."""
+        if not key.endswith(SUFFIX):
+            return body
+        import pyrage
+
+        with self._decrypting(key) as identities:
+            return bytes(pyrage.decrypt(body, identities))
+
+    def decrypt_ranges(self, key: str, read: ReadRange) -> ReadRange:
+        """Return a function that reads parts of an object's plaintext."""
+        if not key.endswith(SUFFIX):
+            return read
+        from common.snapshot.age_ranges import RangeReader
+
+        with self._decrypting(key) as identities:
+            return RangeReader(key, read, [str(identity) for identity in identities]).read
+
+    def _decrypt(self, key: str, chunks: Iterable[bytes]) -> Iterator[bytes]:
+        import pyrage
+
+        def run(source: Any, sink: Any) -> None:
+            with self._decrypting(key) as identities:
+                pyrage.decrypt_io(source, sink, identities)
+
+        return _filtered(run, chunks)
+
+    @contextmanager
+    def _decrypting(self, key: str) -> Iterator[list[Any]]:
+        from pyrage import DecryptError
+
+        if not self._secret.directory:
+            remedy = "set the destination's clientEncryption.secretName to the Secret with its key"
+            raise Failure(KEY_MISSING, f"{key} is encrypted; {remedy}")
+        identities = [identity for name in self._secret.names() for identity in self._identities(name)]
+        try:
+            yield identities
+        except (DecryptError, OSError, LookupError) as error:
+            if isinstance(error, LookupError) or "No matching keys" in str(error):
+                tried = ", ".join(str(identity.to_public()) for identity in identities[:5]) or "none"
+                problem = f"No key in the Secret in clientEncryption decrypts {key} (it has {tried})"
+                raise Failure(KEY_MISSING, f"{problem}; add the key that was current when it was written") from None
+            raise Failure(CHECKSUM_MISMATCH, f"{key} is truncated or altered, and cannot be decrypted") from None
+
+    def _identities(self, name: str) -> list[Any]:
+        from pyrage import IdentityError, x25519
+
+        try:
+            return [x25519.Identity.from_str(line) for line in self._lines(name) if line.startswith(_IDENTITY_PREFIX)]
+        except IdentityError:
+            problem = f"{name} in the Secret in clientEncryption has a key that is damaged or not of type X25519"
+            raise Failure(KEY_INVALID, f"{problem}; use the output of age-keygen, without -pq") from None
+
+    def _lines(self, name: str) -> list[str]:
+        return [line.strip() for line in self._secret.text(name).splitlines()]
+
+
+def key_suffix(recipients: Sequence[str]) -> str:
+    """Return the suffix of the key of an object for these recipients."""
+    return SUFFIX if recipients else ""
+
+
+def encrypt(chunks: Iterable[bytes], recipients: Sequence[str]) -> Iterable[bytes]:
+    """Encrypt a stream, unless there are no recipients. An error of the stream is raised before the last chunk."""
+    if not recipients:
+        return chunks
+    import pyrage
+
+    parsed = [pyrage.x25519.Recipient.from_str(recipient) for recipient in recipients]
+    return _filtered(lambda source, sink: pyrage.encrypt_io(source, sink, parsed), chunks)
+
+
+def _filtered(run: Callable[[Any, Any], None], chunks: Iterable[bytes]) -> Iterator[bytes]:
+    """Yield what `run` writes while it reads the chunks. It needs a thread, because it expects two files.
+
+    The chunks are still read in the caller's thread, which is the one that receives their errors and signals.
+    """
+    pipe = _Pipe()
+
+    def work() -> None:
+        try:
+            with io.BufferedWriter(pipe, BATCH_BYTES) as sink:
+                run(io.BufferedReader(pipe, BATCH_BYTES), sink)
+        except BaseException as error:
+            pipe.outputs.put(error)
+        else:
+            pipe.outputs.put(StopIteration())
+
+    worker = threading.Thread(target=work, daemon=True)
+    worker.start()
+    try:
+        for batch in chain(_batches(chunks), repeat(b"")):
+            while (output := pipe.outputs.get()) is not None:
+                if isinstance(output, StopIteration):
+                    return
+                if isinstance(output, BaseException):
+                    raise output
+                yield output
+            pipe.inputs.put(batch)
+    finally:
+        pipe.inputs.put(None)
+        worker.join()
+
+
+class _Pipe(io.RawIOBase):
+    """The files of `_filtered`. None as an output asks for an input, and None as an input cancels."""
+
+    def __init__(self) -> None:
+        self.inputs: SimpleQueue[bytes | None] = SimpleQueue()
+        self.outputs: SimpleQueue[bytes | BaseException | None] = SimpleQueue()
+        self._rest = memoryview(b"")
+
+    def readable(self) -> bool:
+        return True
+
+    def writable(self) -> bool:
+        return True
+
+    def close(self) -> None:
+        """Stay open, because the reader and the writer both close their file."""
+
+    def readinto(self, buffer: Any, /) -> int:
+        if not self._rest:
+            self.outputs.put(None)
+            if (batch := self.inputs.get()) is None:
+                self.inputs.put(None)
+                raise BrokenPipeError
+            self._rest = memoryview(batch)
+        size = min(len(buffer), len(self._rest))
+        buffer[:size], self._rest = self._rest[:size], self._rest[size:]
+        return size
+
+    def write(self, data: Any, /) -> int:
+        self.outputs.put(bytes(data))
+        return len(data)
+
+
+def _batches(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    """Join small chunks, which saves thread switches, and split large ones, which limits memory."""
+    batch = bytearray()
+    for chunk in chunks:
+        for start in range(0, len(chunk), BATCH_BYTES):
+            batch += memoryview(chunk)[start : start + BATCH_BYTES]
+            if len(batch) >= BATCH_BYTES:
+                yield bytes(batch)
+                batch.clear()
+    if batch:
+        yield bytes(batch)

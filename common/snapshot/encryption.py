@@ -5,20 +5,16 @@ An object is encrypted if its key ends with `.age`. pyrage is imported lazily, b
 
 from __future__ import annotations
 
-import io
-import threading
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from itertools import chain, repeat
-from queue import SimpleQueue
 from typing import Any
 
 from common.snapshot.failure import CHECKSUM_MISMATCH, KEY_INVALID, KEY_MISSING, Failure
 from common.snapshot.mounted_secret import MountedSecret
+from common.snapshot.pipe import piped
 from common.snapshot.secret_keys import CURRENT_KEY, MORE_RECIPIENTS
 
 SUFFIX = ".age"
-BATCH_BYTES = 256 << 10
 ReadRange = Callable[[int, int], bytes]
 """Reads a file, given an offset and a length."""
 _IDENTITY_PREFIX = "AGE-SECRET-KEY-"
@@ -77,7 +73,7 @@ class Keyring:
             with self._decrypting(key) as identities:
                 pyrage.decrypt_io(source, sink, identities)
 
-        return _filtered(run, chunks)
+        return piped(run, chunks)
 
     @contextmanager
     def _decrypting(self, key: str) -> Iterator[list[Any]]:
@@ -121,82 +117,4 @@ def encrypt(chunks: Iterable[bytes], recipients: Sequence[str]) -> Iterable[byte
     import pyrage
 
     parsed = [pyrage.x25519.Recipient.from_str(recipient) for recipient in recipients]
-    return _filtered(lambda source, sink: pyrage.encrypt_io(source, sink, parsed), chunks)
-
-
-def _filtered(run: Callable[[Any, Any], None], chunks: Iterable[bytes]) -> Iterator[bytes]:
-    """Yield what `run` writes while it reads the chunks. It needs a thread, because it expects two files.
-
-    The chunks are still read in the caller's thread, which is the one that receives their errors and signals.
-    """
-    pipe = _Pipe()
-
-    def work() -> None:
-        try:
-            with io.BufferedWriter(pipe, BATCH_BYTES) as sink:
-                run(io.BufferedReader(pipe, BATCH_BYTES), sink)
-        except BaseException as error:
-            pipe.outputs.put(error)
-        else:
-            pipe.outputs.put(StopIteration())
-
-    worker = threading.Thread(target=work, daemon=True)
-    worker.start()
-    try:
-        for batch in chain(_batches(chunks), repeat(b"")):
-            while (output := pipe.outputs.get()) is not None:
-                if isinstance(output, StopIteration):
-                    return
-                if isinstance(output, BaseException):
-                    raise output
-                yield output
-            pipe.inputs.put(batch)
-    finally:
-        pipe.inputs.put(None)
-        worker.join()
-
-
-class _Pipe(io.RawIOBase):
-    """The files of `_filtered`. None as an output asks for an input, and None as an input cancels."""
-
-    def __init__(self) -> None:
-        self.inputs: SimpleQueue[bytes | None] = SimpleQueue()
-        self.outputs: SimpleQueue[bytes | BaseException | None] = SimpleQueue()
-        self._rest = memoryview(b"")
-
-    def readable(self) -> bool:
-        return True
-
-    def writable(self) -> bool:
-        return True
-
-    def close(self) -> None:
-        """Stay open, because the reader and the writer both close their file."""
-
-    def readinto(self, buffer: Any, /) -> int:
-        if not self._rest:
-            self.outputs.put(None)
-            if (batch := self.inputs.get()) is None:
-                self.inputs.put(None)
-                raise BrokenPipeError
-            self._rest = memoryview(batch)
-        size = min(len(buffer), len(self._rest))
-        buffer[:size], self._rest = self._rest[:size], self._rest[size:]
-        return size
-
-    def write(self, data: Any, /) -> int:
-        self.outputs.put(bytes(data))
-        return len(data)
-
-
-def _batches(chunks: Iterable[bytes]) -> Iterator[bytes]:
-    """Join small chunks, which saves thread switches, and split large ones, which limits memory."""
-    batch = bytearray()
-    for chunk in chunks:
-        for start in range(0, len(chunk), BATCH_BYTES):
-            batch += memoryview(chunk)[start : start + BATCH_BYTES]
-            if len(batch) >= BATCH_BYTES:
-                yield bytes(batch)
-                batch.clear()
-    if batch:
-        yield bytes(batch)
+    return piped(lambda source, sink: pyrage.encrypt_io(source, sink, parsed), chunks)

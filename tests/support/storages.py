@@ -6,8 +6,12 @@ import base64
 import hmac
 import json
 import subprocess
+import threading
 import uuid
+from contextlib import closing
 from functools import cache
+from http.client import HTTPConnection
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from urllib.parse import urlencode
 from urllib.request import Request, urlopen
@@ -25,6 +29,7 @@ from tests.support.ports import free_port
 from tests.support.servers import Process, program
 
 ACCOUNT, ACCOUNT_KEY = "triadtests", base64.b64encode(b"the key of the account in tests").decode()
+SAS_VERSION, NEVER = "2020-04-08", "2099-01-01T00:00:00Z"
 
 
 def secret_folder(folder: Path, **files: str) -> str:
@@ -40,16 +45,19 @@ def age_key() -> str:
     return subprocess.run([AGE.fetch() / "age-keygen"], check=True, capture_output=True, text=True).stdout
 
 
-def account_sas(permissions: str, expiry: str = "2099-01-01T00:00:00Z") -> str:
-    """Return a SAS token for the blob service of the account."""
-    fields = {"sp": permissions, "ss": "b", "srt": "sco", "se": expiry, "sv": "2019-12-12"}
-    signed = "\n".join((ACCOUNT, permissions, "b", "sco", "", expiry, "", "", fields["sv"], ""))
-    signature = hmac.digest(base64.b64decode(ACCOUNT_KEY), signed.encode(), "sha256")
-    return urlencode(fields | {"sig": base64.b64encode(signature).decode()})
+def _sas(signed: tuple[str, ...], **fields: str) -> str:
+    signature = hmac.digest(base64.b64decode(ACCOUNT_KEY), "\n".join(signed).encode(), "sha256")
+    return urlencode(fields | {"sv": SAS_VERSION, "sig": base64.b64encode(signature).decode()})
+
+
+def container_sas(container: str, permissions: str, expiry: str = NEVER) -> str:
+    signed = (permissions, "", expiry, f"/blob/{ACCOUNT}/{container}", "", "", "", SAS_VERSION, "c", *[""] * 6)
+    return _sas(signed, sp=permissions, se=expiry, sr="c")
 
 
 def create_container(endpoint: str, name: str, context=None) -> None:
-    url = f"{endpoint}/{name}?restype=container&{account_sas('rwdlc')}"
+    token = _sas((ACCOUNT, "c", "b", "c", "", NEVER, "", "", SAS_VERSION, ""), sp="c", ss="b", srt="c", se=NEVER)
+    url = f"{endpoint}/{name}?restype=container&{token}"
     urlopen(Request(url, b"", method="PUT"), timeout=30, context=context).close()
 
 
@@ -60,6 +68,38 @@ def service_account_key() -> str:
     pem = key.private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
     fields = {"private_key": pem.decode(), "private_key_id": "1", "client_id": "1", "client_email": "db@example.com"}
     return json.dumps({"type": "service_account", **fields})
+
+
+class ScriptedServer(ThreadingHTTPServer):
+    """A server on loopback. `answer(request)` returns the status, the body and optionally the headers."""
+
+    def __init__(self, answer, context=None) -> None:
+        class Handler(BaseHTTPRequestHandler):
+            def respond(self):
+                self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                status, body, headers, *_ = (*answer(self), {})
+                body = body.encode() if isinstance(body, str) else body
+                self.send_response(status)
+                defaults = {"content-length": len(body), "etag": '"1"'}
+                for name, value in (defaults | {name.lower(): value for name, value in headers.items()}).items():
+                    if name != "transfer-encoding":
+                        self.send_header(name, value)
+                self.end_headers()
+                self.wfile.write(body)
+
+            do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = respond
+
+            def log_message(self, *_):
+                pass
+
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.socket = context.wrap_socket(self.socket, server_side=True) if context else self.socket
+        self.url = f"{'https' if context else 'http'}://127.0.0.1:{self.server_port}"
+        threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
+
+    def close(self) -> None:
+        self.shutdown()
+        self.server_close()
 
 
 class Azurite(Process):
@@ -77,14 +117,30 @@ class Azurite(Process):
 
 
 class FakeGcs(Process):
-    """It checks no credentials, and has no multipart uploads."""
+    """fake-gcs-server checks no credentials or preconditions, and its XML API has no paging or multipart uploads.
+
+    That API takes a PUT only from a signed URL, and returns no ETag for it. A proxy at `url` makes up for both.
+    """
 
     def __init__(self, folder: Path) -> None:
         port = free_port()
-        self.url = f"http://127.0.0.1:{port}"
+
+        def forward(request):
+            path = request.path + "?X-Goog-Algorithm=none" * (request.command == "PUT")
+            with closing(HTTPConnection("127.0.0.1", port, timeout=30)) as connection:
+                connection.request(request.command, path, request.body, dict(request.headers))
+                response = connection.getresponse()
+                return response.status, response.read(), response.headers
+
+        self._proxy = ScriptedServer(forward)
+        self.url = self._proxy.url
         self.keys = secret_folder(folder / "gcs-keys", credentials__json=service_account_key())
         words = [str(program("fake-gcs-server", "fake-gcs-server")), "-scheme=http", "-host=127.0.0.1", f"-port={port}"]
-        super().__init__([*words, "-backend=memory", f"-public-host=127.0.0.1:{port}"], port, folder / "gcs.log")
+        super().__init__([*words, "-backend=memory", "-public-host=127.0.0.1"], port, folder / "gcs.log")
+
+    def stop(self) -> None:
+        self._proxy.close()
+        super().stop()
 
     def destination(self) -> BucketConfig:
         body = json.dumps({"name": (name := f"snaps_{uuid.uuid4().hex[:8]}")}).encode()

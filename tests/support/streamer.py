@@ -11,13 +11,14 @@ from typing import Any
 import msgspec
 
 from common.snapshot.arguments import format_args
-from common.snapshot.s3 import Bucket
+from common.snapshot.backends import open_storage
 from common.snapshot.storage import BucketConfig
 from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.observation.stream_report import StreamReport
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import Store
 from tests.support.servers import Process
+from tests.support.storages import job_options, s3_destination
 from tests.support.waiting import eventually
 
 PREFIX = "default/db"
@@ -28,11 +29,11 @@ QUICK = {"flush_interval": 0.05, "survey_interval": 0.5, "snapshot_backoff": 0.1
 class Streamer(Process):
     """`python -m etcd_operator stream`. Options override the defaults; `stop` kills it, and `start` runs it again."""
 
-    def __init__(self, folder: Path, etcd_url: str | list[str], s3: Store, **options: Any) -> None:
+    def __init__(self, folder: Path, etcd_url: str | list[str], s3: Store | BucketConfig, **options: Any) -> None:
         port = free_port()
         given = {
-            "endpoint": etcd_url, "bucket": s3.bucket, "prefix": PREFIX, "s3-endpoint": s3.url, "path-style": True,
-            "credentials": s3.keys, "owner-uid": "uid-1", "owner": "default/db", "schedule": "hourly",
+            "endpoint": etcd_url, **job_options(_config(s3)), "prefix": PREFIX,
+            "owner-uid": "uid-1", "owner": "default/db", "schedule": "hourly",
             "address": "127.0.0.1", "port": port, **{k.replace("_", "-"): v for k, v in options.items()},
         }  # fmt: skip
         words = [sys.executable, "-m", "etcd_operator", "stream", *format_args(given)]
@@ -69,7 +70,10 @@ class Streamer(Process):
         return int(status.partition("VmHWM:")[2].split()[0]) * 1024
 
 
-def stream_store(s3: Store, prefix: str = PREFIX) -> StreamStore:
+def _config(s3: Store | BucketConfig) -> BucketConfig:
+    return s3 if isinstance(s3, BucketConfig) else s3_destination(s3)
+
+
+def stream_store(s3: Store | BucketConfig, prefix: str = PREFIX) -> StreamStore:
     """Return a reader of the continuous backup in a test bucket."""
-    place = BucketConfig(bucket=s3.bucket, endpoint=s3.url, path_style=True, credentials=str(s3.keys))
-    return StreamStore(Bucket(place), prefix)
+    return StreamStore(open_storage(_config(s3)), prefix)

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import re
 from abc import abstractmethod
+from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import timedelta
+from functools import partial
 from itertools import chain
-from typing import Any, Literal
+from typing import IO, Any, Literal
 
 from obstore.exceptions import AlreadyExistsError, BaseError, PreconditionError
 from obstore.store import AzureStore, GCSStore
@@ -16,6 +18,7 @@ from obstore.store import AzureStore, GCSStore
 from common.snapshot import failure
 from common.snapshot.failure import Failure
 from common.snapshot.mounted_secret import MountedSecret
+from common.snapshot.pipe import BATCH_BYTES, piped
 from common.snapshot.s3_errors import summarize
 from common.snapshot.secret_keys import CA
 from common.snapshot.storage import CONNECT_SECONDS, PART_BYTES, READ_SECONDS, BucketConfig, Storage, StoredObject
@@ -37,7 +40,9 @@ class ServiceError:
         status = re.search(r"(?:status code|\(code): (\d{3})", text)
         self.status = int(status[1]) if status else 404 if isinstance(error, FileNotFoundError) else 0
         # What precedes the response has the key, in which any word can occur.
-        response = re.split(r" in [\d.]+\S?s(?:, after [^-]*)? +- |Bulk delete request failed for key \S+: ", text, maxsplit=1)[-1]
+        response = re.split(
+            r" in [\d.]+\S?s(?:, after [^-]*)? +- |Bulk delete request failed for key \S+: ", text, maxsplit=1
+        )[-1]
         fields = re.findall(r"<(?:Code|Message|Details|AuthenticationErrorDetail)>([^<\n]*)", response)
         self._summary = ": ".join(fields) or response
         self.getting_token = "performing token request" in text
@@ -166,31 +171,29 @@ class CloudStorage(Storage):
 
     def upload(self, key: str, chunks: Iterable[bytes], part_bytes: int = PART_BYTES) -> int:
         """Upload a stream in parts, or in one request if it is smaller than a part."""
-        rest, head = iter(chunks), bytearray()
-        while len(head) < part_bytes and (chunk := next(rest, None)) is not None:
-            head += chunk
-        if (size := len(head)) < part_bytes:
-            self.write(key, bytes(head), content_type="application/octet-stream")
+        rest, head, size = iter(chunks), deque[bytes](), 0
+        while size < part_bytes and (chunk := next(rest, None)) is not None:
+            head.append(chunk)
+            size += len(chunk)
+        if size < part_bytes:
+            self.write(key, b"".join(head), content_type="application/octet-stream")
             return size
-        source_errors: list[BaseException] = []
 
-        def parts() -> Iterator[bytes]:
-            nonlocal size
-            yield bytes(head)
-            head.clear()
-            try:
-                for chunk in rest:
-                    size += len(chunk)
-                    yield chunk
-            except BaseException as error:
-                source_errors.append(error)
-                raise
-
-        try:
+        def send(source: IO[bytes], _: IO[bytes]) -> None:
             with self._translate_errors("write", key):
-                self._store.put(key, parts(), chunk_size=part_bytes, max_concurrency=PARTS_IN_FLIGHT)
-        except Failure as failed:
-            raise next(iter(source_errors), failed) from None
+                parts = iter(partial(source.read, BATCH_BYTES), b"")
+                self._store.put(key, parts, chunk_size=part_bytes, max_concurrency=PARTS_IN_FLIGHT)
+
+        def counted() -> Iterator[bytes]:
+            nonlocal size
+            while head:
+                yield head.popleft()
+            for chunk in rest:
+                size += len(chunk)
+                yield chunk
+
+        # In a copy, obstore also reads the chunks, and it panics if it is called from within `put`.
+        deque(piped(send, counted()), maxlen=0)
         return size
 
     def delete(self, key: str) -> None:

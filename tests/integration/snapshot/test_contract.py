@@ -34,8 +34,8 @@ def storage(config):
     return open_storage(config)
 
 
-with_multipart = pytest.mark.parametrize("config", ["s3", "azure", "volume"], indirect=True)
-"""fake-gcs-server has no multipart uploads."""
+not_on_fake_gcs = pytest.mark.parametrize("config", ["s3", "azure", "volume"], indirect=True)
+"""For what the emulator lacks. test_cloud_access.py checks the requests that Google would get."""
 
 
 def keys(listed):
@@ -81,6 +81,7 @@ def test_a_missing_object(storage):
     assert storage.delete_unless_locked("a/x", time.time()) is None
 
 
+@not_on_fake_gcs
 def test_a_missing_bucket_is_not_an_empty_one(config):
     with pytest.raises(Failure, match=r"^BucketMissing"):
         open_storage(msgspec.structs.replace(config, bucket="absent", directory=config.directory + "x")).list_("a/")
@@ -117,21 +118,23 @@ def test_a_scan_continues_after_a_position_in_order(storage):
     assert keys(storage.scan("s/", after="s/03/000")) == names[6:]
 
 
+@not_on_fake_gcs
 def test_a_listing_is_longer_than_a_page(storage):
-    """A page of S3 and Google has 1,000 keys."""
+    """A page of S3 has 1,000 keys, as has a batch of obstore."""
     names = [f"s/{number:04d}" for number in range(1010)]
     with ThreadPoolExecutor(4) as writers:
         list(writers.map(lambda name: storage.write(name, b""), names))
     assert keys(storage.scan("s/")) == keys(storage.scan("s/", recursive=False)) == names
 
 
+@not_on_fake_gcs
 def test_a_conditional_write_never_replaces_an_object(storage):
     assert storage.write("a/owner", b"first", only_new=True)
     assert not storage.write("a/owner", b"second", only_new=True)
     assert storage.read("a/owner") == b"first"
 
 
-@pytest.mark.parametrize("config", ["s3", "azure", "volume"], indirect=True)
+@not_on_fake_gcs
 def test_one_of_several_concurrent_conditional_writes_wins(storage):
     with ThreadPoolExecutor(6) as writers:
         won = list(writers.map(lambda n: storage.write("a/owner", b"%d" % n, only_new=True), range(6)))
@@ -143,7 +146,7 @@ def test_a_small_stream_is_uploaded(storage):
     assert storage.read("a/small") == b"onetwo"
 
 
-@with_multipart
+@not_on_fake_gcs
 def test_a_large_stream_appears_only_when_it_is_complete(storage):
     chunks = [os.urandom(3 << 20) for _ in range(4)]
 
@@ -156,14 +159,14 @@ def test_a_large_stream_appears_only_when_it_is_complete(storage):
     assert b"".join(storage.stream("a/large")) == b"".join(chunks)
 
 
-@with_multipart
+@not_on_fake_gcs
 def test_a_large_object_is_copied_within_one_storage(storage):
     storage.upload("a/large", [body := os.urandom(2 * PART + 1)], PART)
     storage.upload("b/large", storage.stream("a/large"), PART)
     assert storage.read("b/large") == body
 
 
-@with_multipart
+@not_on_fake_gcs
 @pytest.mark.parametrize("error", [Failure("StreamCut", "cut"), FileNotFoundError("of the source"), Terminated()])
 def test_a_failed_stream_leaves_the_object_unchanged(storage, error):
     def cut():

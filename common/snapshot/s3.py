@@ -18,10 +18,9 @@ from urllib.parse import urlsplit
 from common.snapshot import failure
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.failure import Failure
-from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.object_lock import Lock, LockReader
 from common.snapshot.s3_errors import ServerError, agent_failure, bucket_failure, connection_remedy, summarize
-from common.snapshot.s3_session import create_session, static_keys
+from common.snapshot.s3_session import AwsSecret, create_session
 from common.snapshot.storage import (
     CONNECT_SECONDS,
     MAX_ATTEMPTS,
@@ -43,7 +42,7 @@ class Bucket(Storage):
         self._config = config
         self._where = config.endpoint or "AWS"
         self._about = f"Bucket {self.name} at {self._where}"
-        self._secret = MountedSecret(config.credentials)
+        self._secret = AwsSecret(config.credentials)
         encryption = {"ServerSideEncryption": config.encryption, "SSEKMSKeyId": config.kms_key_id}
         self._encryption = {name: value for name, value in encryption.items() if value}
         if config.virtual_host and (problem := virtual_host_error(config.bucket, config.endpoint)):
@@ -69,8 +68,8 @@ class Bucket(Storage):
         try:
             yield
         except boto.ClientError as error:
-            has_keys = bool(static_keys(self._secret))
-            raise bucket_failure(ServerError(error.response), self._about, what, static_keys=has_keys) from None
+            static_keys = bool(self._secret.static_keys)
+            raise bucket_failure(ServerError(error.response), self._about, what, static_keys=static_keys) from None
         except (boto.NoCredentialsError, boto.PartialCredentialsError, boto.ProfileNotFound) as error:
             remedy = "check the destination's Secret, or give its ServiceAccount a role"
             raise Failure(failure.CREDENTIALS_MISSING, f"{error}; {remedy}") from None
@@ -233,7 +232,7 @@ class Bucket(Storage):
         return [(u["Key"], u["UploadId"]) for u in found if u["Initiated"] < moment]
 
 
-def _client(bucket: BucketConfig, secret: MountedSecret) -> Any:
+def _client(bucket: BucketConfig, secret: AwsSecret) -> Any:
     from botocore.config import Config
 
     limits = Config(

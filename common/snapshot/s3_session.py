@@ -13,37 +13,39 @@ import os
 from pathlib import Path
 from typing import Any
 
-from common.snapshot import failure
+from common.snapshot import failure, mounted_secret
 from common.snapshot.failure import Failure
-from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.s3_errors import ServerError, role_failure, sts_unreachable
 from common.snapshot.secret_keys import ALL_KEY_NAMES, OWN_NAMES, key_names
 
 _AWS_FILES = {"credentials": "AWS_SHARED_CREDENTIALS_FILE", "config": "AWS_CONFIG_FILE"}
 
 
-def static_keys(secret: MountedSecret) -> list[str]:
-    """Return the names of the files with static keys, which conflict with a web identity."""
-    return [name for name in (*OWN_NAMES, "credentials") if secret.path(name) is not None]
+class AwsSecret(mounted_secret.MountedSecret):
+    """The files of an S3 destination's Secret."""
+
+    @property
+    def static_keys(self) -> list[str]:
+        """The names of the files with static keys that conflict with a web identity."""
+        return [name for name in (*OWN_NAMES, "credentials") if self.path(name) is not None]
+
+    def use_aws_files(self) -> None:
+        """Make boto3 use the AWS files from the Secret instead of those in a home directory."""
+        if self.directory:
+            os.environ.update({variable: str(Path(self.directory, name)) for name, variable in _AWS_FILES.items()})
+        if self.path("credentials") is not None:
+            # boto3 would prefer the role that EKS injects for the application's ServiceAccount, which Jobs inherit.
+            os.environ.pop("AWS_WEB_IDENTITY_TOKEN_FILE", None)
 
 
-def _use_aws_files(secret: MountedSecret) -> None:
-    """Make boto3 use the AWS files from the Secret instead of those in a home directory."""
-    if secret.directory:
-        os.environ.update({variable: str(Path(secret.directory, name)) for name, variable in _AWS_FILES.items()})
-    if secret.path("credentials") is not None:
-        # boto3 would prefer the role that EKS injects for the application's ServiceAccount, which Jobs inherit.
-        os.environ.pop("AWS_WEB_IDENTITY_TOKEN_FILE", None)
-
-
-def create_session(secret: MountedSecret, config: Any, *, web_identity: bool) -> Any:
+def create_session(secret: AwsSecret, config: Any, *, web_identity: bool) -> Any:
     """Return a session whose requests to STS use the timeouts and retries of `config`."""
     import boto3
     import botocore.session
 
     if web_identity:
         _require_web_identity(secret)
-    _use_aws_files(secret)
+    secret.use_aws_files()
     core = botocore.session.get_session()
     core.register_component("data_loader", _model_loader())
     core.set_default_client_config(config)
@@ -76,9 +78,9 @@ def _model_loader() -> Any:
     return loaders.Loader(file_loader=FileLoader())
 
 
-def _require_web_identity(secret: MountedSecret) -> None:
+def _require_web_identity(secret: AwsSecret) -> None:
     """Raise Failure if boto3 would use other credentials than the role, which it does silently."""
-    keys = [f"{name} in its Secret" for name in static_keys(secret)]
+    keys = [f"{name} in its Secret" for name in secret.static_keys]
     keys += ["AWS_ACCESS_KEY_ID in the pod"] if os.environ.get("AWS_ACCESS_KEY_ID") else []
     if keys:
         problem = f"The destination has both webIdentity and static keys ({', '.join(keys)})"

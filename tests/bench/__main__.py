@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster
-from tests.bench import baseline, catch_up, command, continuous, plan, table, unrelated
+from tests.bench import baseline, catch_up, command, continuous, plan, snapshots, table, unrelated
 from tests.bench.account import as_in_a_pod
 from tests.bench.clusters import ELASTICSEARCH, ETCD, Run
 from tests.bench.environment import environment
@@ -64,6 +64,7 @@ def main() -> int:
         "--rules", type=int, default=10_000, help=("number of PrometheusRules that one Prometheus selects")
     )
     parser.add_argument("--unrelated", type=int, default=10_000, help="number of unrelated Secrets and ConfigMaps")
+    parser.add_argument("--database-mb", type=int, default=1000, help="size of the database for etcd-snapshots-*")
     parser.add_argument("--write", action="store_true", help="also write the results to docs/benchmarks.md")
     options = parser.parse_args()
     results = asyncio.run(_measure_all(options))
@@ -110,6 +111,10 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["plan"] = partial(asyncio.to_thread, plan.measure, options.listed)
     runs["unrelated"] = partial(unrelated.measure, options.unrelated, LOGS)
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)
+    for provider in snapshots.PROVIDERS:
+        runs[f"etcd-snapshots-{provider}"] = partial(
+            asyncio.to_thread, snapshots.measure, provider, options.database_mb
+        )
     runs["etcd-catch-up"] = partial(asyncio.to_thread, catch_up.measure)
     results: dict[str, Any] = {}
     for name in options.operators or runs:

@@ -42,6 +42,10 @@ UNRELATED = (
 )  # fmt: skip
 PLAN = tuple(f"{name}_{figure}" for name in ("etcd", "elasticsearch", "prometheus") for figure in ("one_s", "ratio"))
 CATCH_UP = ("alone_p99_ms", "recovering_p99_ms", "ratio", "recovering_max_ms", "recovery_s", "etcd_growth_mb")
+SNAPSHOTS = (
+    "snapshot_s", "snapshot_ratio", "restore_ratio", "stopped_ratio", "encrypted_snapshot_percent",
+    "encrypted_restore_percent", "memory_mb",
+)  # fmt: skip
 ASKED = ("requests_per_minute", "largest_kb")
 
 
@@ -70,6 +74,9 @@ ROWS = {
     "prometheus-one": Row("## Prometheus", "**triad: one server with 1,000 monitors**", MONITORS),
     "prometheus-loaded": Row("## Prometheus reload latency", "**triad: Prometheus**", ("p50_s", "max_s")),
     "etcd-catch-up": Row("## etcd catch-up", "**triad: etcd**", CATCH_UP),
+    "etcd-snapshots-s3": Row("## etcd snapshots", "**S3: versitygw**", SNAPSHOTS),
+    "etcd-snapshots-azure": Row("## etcd snapshots", "**Azure: Azurite**", SNAPSHOTS),
+    "etcd-snapshots-volume": Row("## etcd snapshots", "**Volume**", SNAPSHOTS),
     "etcd-ready": Row("## etcd startup", "**triad: etcd**", READY),
     "etcd-upgrade": Row("## etcd under load", "**upgrade 3.5.35 to 3.6.16**", CLIENTS),
     "etcd-resize": Row("## etcd under load", "**resize 3 to 5 to 3**", CLIENTS),

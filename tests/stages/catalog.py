@@ -126,6 +126,7 @@ RELEASE = (
     _e2e("cli-commands", "cli", "backups connect doctor ready status"),
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _e2e("lost-namespace", "recreation", "lost_namespace"),
+    _e2e("destinations", "recreation", "destinations"),
     Stage(
         "watched-namespaces",
         ".venv/bin/python -m pytest tests/integration/namespaces",

@@ -90,7 +90,7 @@ class _ListOrSubcommand(click.Command):
     def make_context(
         self, info_name: str | None, args: list[str], parent: click.Context | None = None, **extra: Any
     ) -> click.Context:
-        context = click.Context(self, parent, ignore_unknown_options=False)
+        context = click.Context(self, parent)
         takes_value = {n for p in self.params if isinstance(p, click.Option) and not p.is_flag for n in p.opts}
         words = (
             at
@@ -101,8 +101,8 @@ class _ListOrSubcommand(click.Command):
         if at is None or args[at] not in self.commands:
             return super().make_context(info_name, args, parent, **extra)
         with suppress(click.UsageError):
-            options, rest, _ = self.make_parser(context).parse_args(list(args))
-            if not (rest or options.get("help") is True or extra.get("resilient_parsing")):
+            _, rest, _ = self.make_parser(context).parse_args(list(args))
+            if not (rest or {*args} & {*context.help_option_names} or extra.get("resilient_parsing")):
                 return super().make_context(info_name, args, parent, **extra)
         return self.commands[args[at]].make_context(
             f"{info_name} {args[at]}", args[:at] + args[at + 1 :], parent, **extra

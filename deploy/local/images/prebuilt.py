@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
+from .. import azurite as azurite_package
 from .. import debian, tools
 from ..shell import Trouble, run
 from .base import account_entries, static_layer
@@ -14,6 +15,7 @@ from .recipe import Recipe, cached_layer
 
 DEBIAN_RELEASE = "trixie"  # the Prometheus of bookworm lacks Kubernetes service discovery
 ELASTICSEARCH_EXPORTER = "quay.io/prometheuscommunity/elasticsearch-exporter:v1.5.0"
+AZURITE = "localhost/azurite:local"
 MINIO = "localhost/minio:local"
 
 
@@ -41,6 +43,20 @@ def minio() -> Image:
     return Image((MINIO,), (static_layer(), layer), entrypoint=("/minio",))
 
 
+def azurite() -> Image:
+    """Build an image with Azurite's blob service and this machine's Node.js."""
+    package = azurite_package.fetch()
+
+    def entries(scratch: Path) -> Iterator[Entry]:
+        yield from folder_entries(debian.unpack(("libstdc++6",), scratch), "")
+        yield from account_entries()
+        yield Entry("usr/bin/node", debian.installed_program("node"))
+        yield from folder_entries(package, "opt/azurite")
+
+    command = ("/usr/bin/node", f"/opt/azurite/{azurite_package.PROGRAM}", *azurite_package.FLAGS)
+    return Image((AZURITE,), (cached_layer("azurite", (package.name,), entries),), entrypoint=command)
+
+
 def elasticsearch_exporter() -> Image:
     """Build an image with Debian's elasticsearch_exporter."""
 
@@ -53,6 +69,7 @@ def elasticsearch_exporter() -> Image:
 
 RECIPES = (
     Recipe(f"prometheus-{DEBIAN_PROMETHEUS}", prometheus, seconds=30),
+    Recipe("azurite", azurite, seconds=30),
     Recipe("minio", minio, seconds=10),
     Recipe("elasticsearch-exporter", elasticsearch_exporter, seconds=10),
 )

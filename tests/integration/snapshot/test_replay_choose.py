@@ -156,7 +156,9 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[S3]:
 def backup(server: S3, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Backup:
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
     backup = Backup(server, tmp_path)
-    monkeypatch.setattr(restore, "Bucket", lambda _: backup.bucket)  # creating a client takes longer than a choice
+    monkeypatch.setattr(
+        restore, "open_storage", lambda _: backup.bucket
+    )  # creating a client takes longer than a choice
     return backup
 
 

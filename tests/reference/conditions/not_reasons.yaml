@@ -9,12 +9,14 @@ Kubernetes: [
   ContainerCannotRun, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
 ]
 states of listed snapshots: [Complete, Corrupt, Partial]
+results of a verification: [Skipped]
+Azure: [BlobArchived, KeyVault]
 stages of an etcd import and TLS switch: [
   Aborted, Aborting, Checking, Completed, Promoting, Removing, Advertising, Issuing, Preparing,
 ]
 why a streamer takes a snapshot or ends a timeline: [
-  AuthChanged, LongReplay, NoBase, TakingSnapshot, ClusterReplaced, Compacted, Diverged, FellBehind,
-  MessageTooLarge, StreamDamaged,
+  AuthChanged, KeyChanged, LongReplay, NoBase, TakingSnapshot, ClusterReplaced, Compacted, Diverged, FellBehind,
+  KeyRemoved, MessageTooLarge, StreamDamaged,
 ]
 cert-manager: [Issuer]
 schemas and HTTP: [Items, Length, Maximum, Minimum, Properties, ClusterDomain, DNSTimeoutInSecond, Accept, Bearer, OAuth]

@@ -5,7 +5,7 @@ import os
 import pytest
 from botocore.config import Config
 
-from common.snapshot.s3_session import MountedSecret, create_session
+from common.snapshot.s3_session import AwsSecret, create_session
 
 AWS = {"AWS_ACCESS_KEY_ID": "aws\n", "AWS_SECRET_ACCESS_KEY": "s"}
 
@@ -24,5 +24,5 @@ def test_aws_key_names_apply_unless_the_secret_has_other_credentials(tmp_path, m
     monkeypatch.setattr(os, "environ", {"AWS_EC2_METADATA_DISABLED": "true"})
     for name, text in files.items():
         (tmp_path / name).write_text(text)
-    found = create_session(MountedSecret(str(tmp_path)), Config(), web_identity=False).get_credentials()
+    found = create_session(AwsSecret(str(tmp_path)), Config(), web_identity=False).get_credentials()
     assert (found.access_key, found.secret_key, found.token) == (access_key, "s", token)

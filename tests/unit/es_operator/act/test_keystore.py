@@ -21,8 +21,9 @@ from common.kube.objects import Object, Secret
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
-from es_operator.act.keystore import parse_s3_credentials, write_keystore
+from es_operator.act.keystore import write_keystore
 from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore
+from es_operator.act.repository_keys import parse_s3_credentials
 from es_operator.api import v1
 from es_operator.api.versions import Version
 from es_operator.objects.keystore import keystore_file_name, keystore_format, s3_client_name

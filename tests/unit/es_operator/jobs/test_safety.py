@@ -175,7 +175,7 @@ async def test_snapshots_from_before_a_re_creation_are_found_and_those_of_anothe
         yield SnapshotClient(env, Version(8, 19, 0)), "same"
 
     monkeypatch.setattr(restore_job, "connect_when_ready", asked)
-    monkeypatch.setattr(restore_job, "Bucket", lambda _: bucket)
+    monkeypatch.setattr(restore_job, "open_storage", lambda _: bucket)
     assert (await restore_job.run_restore(make_request(base_path="ns/c/same-3", earlier_paths=True))).key == "one"
     tried = dict.fromkeys(body["settings"]["base_path"] for body in env.bodies if "settings" in body)
     assert list(tried) == ["ns/c/same-3", "ns/c/same-2", "ns/c/same-1"]

@@ -7,6 +7,7 @@ import signal
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
@@ -18,6 +19,7 @@ from aetcd.rpc import rpc_pb2_grpc
 from hypothesis import given
 from hypothesis import strategies as st
 
+from common.snapshot.encryption import Keyring
 from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.result import MAX_MESSAGE_BYTES, decode_result
@@ -140,7 +142,7 @@ def test_key_with_a_similar_prefix_is_not_in_the_series(style: KeyStyle, prefix:
 class Shelf:
     """A fake Bucket that records deletions."""
 
-    name = "b"
+    name, keyring = "b", Keyring("")
 
     def __init__(self, *manifests: Manifest) -> None:
         self.files = {m.key: b"x" for m in manifests} | {m.key + ".json": msgspec.json.encode(m) for m in manifests}
@@ -172,6 +174,13 @@ class Shelf:
 
     def write(self, key: str, body: bytes, **_: Any) -> None:
         self.files[key] = body
+
+    def upload(self, key: str, chunks: Any, _: int) -> int:
+        self.write(key, b"".join(chunks))
+        return self.size(key)
+
+    def ranges(self, key: str) -> Any:
+        return partial(self.read, key)
 
 
 def test_cleanup_ignores_a_series_with_a_similar_prefix() -> None:
@@ -240,7 +249,7 @@ def test_nothing_is_deleted_under_the_prefix_of_another_cluster(monkeypatch: pyt
     shelf.write("p/.owner.json", msgspec.json.encode(Owner(uid="another")))
     shelf.write(snapshot_key("plain", "p", AT, 1, "3.6.16", "a"), b"x")
     before = dict(shelf.files)
-    monkeypatch.setattr(program, "Bucket", lambda _: shelf)
+    monkeypatch.setattr(program, "open_storage", lambda _: shelf)
     monkeypatch.setattr(program, "SnapshotClient", lambda *_: Idle())
     request = SnapshotRequest(
         endpoints=(), place=BucketConfig(bucket="b"), prefix="p", owner=Owner(uid="u"), schedule="a", count=1
@@ -257,9 +266,8 @@ def test_overwritten_backup_matches_its_manifest_even_if_the_run_is_killed(
     key = "p/3.6.16_0000000000000005_etcd.backup"
     before = Manifest(key=key, time="2026-11-25T02:54:11Z", size=1, sha256="old", owner=Owner(uid="u"), revision=1)
     shelf = Shelf(before)
-    monkeypatch.setattr(program, "Bucket", lambda _: shelf)
+    monkeypatch.setattr(program, "open_storage", lambda _: shelf)
     monkeypatch.setattr(program, "SnapshotClient", lambda *_: Idle())
-    monkeypatch.setattr(program, "upload", lambda _, key, chunks, _size: shelf.write(key, b"".join(chunks)))
     request = SnapshotRequest(
         endpoints=(), place=BucketConfig(bucket="b"), prefix="p", style="2017", owner=Owner(uid="u")
     )

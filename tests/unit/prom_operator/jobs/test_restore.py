@@ -44,7 +44,7 @@ def test_leftovers_do_not_count_against_free_space(tmp_path: Path, monkeypatch: 
     block.mkdir()
     (block / "index").write_bytes(bytes(50))
     (tmp_path / IN_PROGRESS_FILE).touch()
-    monkeypatch.setattr(module, "Bucket", Reachable)
+    monkeypatch.setattr(module, "open_storage", Reachable)
     monkeypatch.setattr(module, "choose_snapshot", lambda *_: chosen)
     monkeypatch.setattr(
         shutil, "disk_usage",

@@ -32,6 +32,10 @@ spec:
           dyn(object).spec.?jobs.?podTemplate.hasValue() ? 'spec.jobs.podTemplate' : '',
           dyn(object).spec.?source.?destination.?serviceAccountName.hasValue() ? 'spec.source.destination.serviceAccountName' : '',
           dyn(object).spec.?source.?destination.?webIdentity.hasValue() ? 'spec.source.destination.webIdentity' : '',
+          dyn(object).spec.?destination.?volume.hasValue() ? 'spec.destination.volume' : '',
+          dyn(object).spec.?source.?destination.?volume.hasValue() ? 'spec.source.destination.volume' : '',
+          dyn(object).spec.?destination.?endpoint.hasValue() && !dyn(object).spec.?destination.?bucket.hasValue() ? 'spec.destination.endpoint' : '',
+          dyn(object).spec.?source.?destination.?endpoint.hasValue() && !dyn(object).spec.?source.?destination.?bucket.hasValue() ? 'spec.source.destination.endpoint' : '',
         ].filter(field, field != '')
   validations:
     # Whoever creates Jobs runs any pod too. An operator copies these fields from a schedule to the restore of a new cluster.
@@ -42,7 +46,7 @@ spec:
       reason: Forbidden
       messageExpression: >-
         variables.fields.map(field, string(field)).join(', ') +
-        ': a Job could use any ServiceAccount of this namespace for you. Remove the field, or ask for permission to
+        ': a Job could use any ServiceAccount or PVC of this namespace for you. Remove the field, or ask for permission to
         create pods here.'
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -167,17 +167,22 @@ def test_inline_token_is_accepted_with_a_warning(user, parent):
     assert f"spec.{parent}.bearerToken: everyone with the view role" in response.warning
 
 
-IDENTITIES = {"serviceAccountName": "other", "webIdentity": {"roleArn": "arn:aws:iam::1:role/a"}}
+DESTINATIONS = {
+    "serviceAccountName": {"bucket": "backups", "serviceAccountName": "other"},
+    "webIdentity": {"bucket": "backups", "webIdentity": {"roleArn": "arn:aws:iam::1:role/a"}},
+    "volume": {"volume": {"claimName": "other"}},
+    "endpoint": {"gcs": {"bucket": "backups"}, "endpoint": "https://a.invalid"},
+}
 JOB_FIELDS = [
     *(
         (kind, "jobs.podTemplate", {"jobs": {"podTemplate": {}}})
         for kind in ("PrometheusSnapshot", "PrometheusRestore")
     ),
     *(
-        (application + operation, f"{parent}.{field}", nested(parent, {"bucket": "backups", field: value}))
+        (application + operation, f"{parent}.{field}", nested(parent, destination))
         for application in ("Etcd", "Elasticsearch", "Prometheus")
         for operation, parent in (("Snapshot", "destination"), ("Restore", "source.destination"))
-        for field, value in IDENTITIES.items()
+        for field, destination in DESTINATIONS.items()
     ),
 ]
 

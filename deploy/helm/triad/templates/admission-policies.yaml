@@ -14,8 +14,14 @@
       expression: |-
         [
           {{- range list "destination.serviceAccountName" "destination.webIdentity" "jobs.podTemplate"
-            "source.destination.serviceAccountName" "source.destination.webIdentity" }}
+            "source.destination.serviceAccountName" "source.destination.webIdentity"
+            "destination.volume" "source.destination.volume" }}
           dyn(object).spec.?{{ replace "." ".?" . }}.hasValue() ? 'spec.{{ . }}' : '',
+          {{- end }}
+          {{- /* Unlike S3, Azure and Google Cloud get a bearer token, which the endpoint could use. */}}
+          {{- range list "destination" "source.destination" }}
+          {{- $to := print "dyn(object).spec.?" (replace "." ".?" .) }}
+          {{ $to }}.?endpoint.hasValue() && !{{ $to }}.?bucket.hasValue() ? 'spec.{{ . }}.endpoint' : '',
           {{- end }}
         ].filter(field, field != '')
   validations:
@@ -27,7 +33,7 @@
       reason: Forbidden
       messageExpression: >-
         variables.fields.map(field, string(field)).join(', ') +
-        ': a Job could use any ServiceAccount of this namespace for you. Remove the field, or ask for permission to
+        ': a Job could use any ServiceAccount or PVC of this namespace for you. Remove the field, or ask for permission to
         create pods here.'
 {{- end }}
 

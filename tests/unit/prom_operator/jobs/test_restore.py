@@ -33,7 +33,7 @@ class Reachable:
     def folders(self, _: str) -> list[str]:
         return ["shard-0"]
 
-    def stream(self, _: str) -> Any:
+    def contents(self, _: str) -> Any:
         raise Reached
 
 

@@ -21,10 +21,13 @@ from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.pipe import BATCH_BYTES, piped
 from common.snapshot.s3_errors import summarize
 from common.snapshot.secret_keys import CA
-from common.snapshot.storage import CONNECT_SECONDS, PART_BYTES, READ_SECONDS, BucketConfig, Storage, StoredObject
+from common.snapshot.storage import PART_BYTES, READ_SECONDS, BucketConfig, Storage, StoredObject
 
 MAX_RETRIES = 5
 """Both services ask for retries with exponential backoff. These take up to about six seconds."""
+RETRY_SECONDS = 60
+CONNECT_SECONDS = 30
+"""Unlike boto3's limit, it includes DNS, where each lost packet costs five seconds."""
 PARTS_IN_FLIGHT = 2
 REQUEST_SECONDS = 600
 """The time limit of a request, including the download of its body."""
@@ -48,6 +51,10 @@ class ServiceError:
         self.getting_token = "performing token request" in text
         self.unreachable = not self.status and "HTTP error" in response
         self.untrusted = self.unreachable and "InvalidCertificate" in causes
+        if self.unreachable and (
+            cause := re.search("dns error|Connection refused|TimedOut|InvalidCertificate", causes)
+        ):
+            self._summary += f" ({cause[0]})"
 
     def matches(self, pattern: str) -> bool:
         """Whether the response contains a regular expression, in any case."""
@@ -86,7 +93,11 @@ class CloudStorage(Storage):
             "timeout": timedelta(seconds=REQUEST_SECONDS),
         }
         client |= {"root_certificate": ca} if (ca := self._secret.text(CA)) else {}
-        retries = {"max_retries": MAX_RETRIES, "backoff": {"init_backoff": timedelta(milliseconds=200)}}
+        retries = {
+            "max_retries": MAX_RETRIES,
+            "retry_timeout": timedelta(seconds=RETRY_SECONDS),
+            "backoff": {"init_backoff": timedelta(milliseconds=200)},
+        }
         try:
             self._store = self._connect({"client_options": client, "retry_config": retries})
         except (BaseError, ValueError):  # its text may quote the Secret

@@ -130,7 +130,7 @@ def test_etcd_returns_to_a_revision_of_an_encrypted_stream(
 
 
 @pytest.mark.parametrize("kind", [Container, Volume])
-def test_prometheus(cluster, namespace, destination, kind, triad, tmp_path):
+def test_prometheus(cluster, namespace, destination, kind, triad, triad_as, tmp_path):
     prometheus = PrometheusApplication(cluster, namespace, destination(kind, encrypted=True))
     apply(prometheus, optional=False)
     prometheus.log_in()
@@ -145,7 +145,7 @@ def test_prometheus(cluster, namespace, destination, kind, triad, tmp_path):
     await_reason(prometheus, "NotStartedEmpty")
     prometheus.log_in()
     assert prometheus.stored("first") == {7}
-    assert results(triad.json("backups", "verify", "p")) == {"OK"}
+    assert results(triad_as("edit").json("backups", "verify", "p")) == {"OK"}
 
 
 class Elasticsearch(ElasticsearchApplication):
@@ -156,7 +156,7 @@ class Elasticsearch(ElasticsearchApplication):
         return spec | {"snapshots": [spec["snapshots"][0] | one for one in self.schedules]}
 
 
-def test_elasticsearch_on_a_volume(cluster, namespace, destination, triad, tmp_path):
+def test_elasticsearch_on_a_volume(cluster, namespace, destination, triad, triad_as, tmp_path):
     search = Elasticsearch(cluster, namespace, destination(Volume, encrypted=False))
     search.apply_original()
     search.log_in()
@@ -198,6 +198,7 @@ def test_elasticsearch_on_a_volume(cluster, namespace, destination, triad, tmp_p
 
     # Through Azure and back, and then restored from the copy.
     azure.give_access()
+    triad = triad_as("edit")
     second = destination(Volume, encrypted=False, name="second")
     source = ("--destination", azure.url, "--endpoint", ENDPOINT, "--secret", "azure")
     assert results(triad.json("backups", "copy", "find", *source, "--to", second.url)) == {"OK"}

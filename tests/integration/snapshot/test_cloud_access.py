@@ -161,6 +161,11 @@ def test_gke_workload_identity(scripted, monkeypatch):
     assert sent == ["Bearer of-the-pod"]
 
 
+def test_a_failed_connection_names_its_cause(tmp_path):
+    failed = failure_of(lambda: scripted_storage("azure", f"http://127.0.0.1:{free_port()}", tmp_path).read("a"))
+    assert (failed.reason, "(Connection refused)" in failed.message) == ("EndpointUnreachable", True), failed
+
+
 def test_a_file_that_is_no_service_account_key_is_not_quoted(tmp_path):
     config = with_secret(BucketConfig(provider="gcs", bucket="b"), tmp_path, key__json='{"token": "hunter2"}')
     failed = failure_of(lambda: open_storage(config))

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import logging
+import time
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 
 import msgspec
 
@@ -12,7 +14,7 @@ from common.snapshot.failure import OBJECT_MISSING, PREFIX_TAKEN, Failure
 from common.snapshot.listing import COMPLETE, StoredSnapshot
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from common.snapshot.report import Check
-from common.snapshot.storage import Storage, part_bytes_for
+from common.snapshot.storage import PART_BYTES, Storage, part_bytes_for
 
 log = logging.getLogger(__name__)
 COPY_MARKER = ".copy.json"
@@ -57,12 +59,15 @@ class Copier:
         """Copy an object as it is stored, unless the target has it. Return False if it was deleted meanwhile."""
         target_key = target_key or self.moved(key)
         found = self.target.size(target_key)
-        if found is not None and found > size:
-            raise self._differs(target_key)
         if found == size:
             self.present += 1
             return True
-        log.info("Copying", extra={"key": key, "bytes": size})
+        # A smaller one was copied while Elasticsearch was writing it. Legacy keys can lie next to the claimed prefix.
+        if found is not None and (found > size or not target_key.startswith(f"{self.target_prefix}/")):
+            raise self._differs(target_key)
+        if size >= PART_BYTES:
+            log.info("Copying", extra={"key": key, "bytes": size})
+            self._abort_killed_uploads(target_key)
         try:
             self.size += self.target.upload(target_key, self.source.stream(key), part_bytes_for(size))
         except Failure as failed:
@@ -100,6 +105,12 @@ class Copier:
                 self.keys.add(self.moved(snapshot.key))
                 if manifest is not None:
                     self.record(snapshot.key + MANIFEST_SUFFIX, encode_manifest(self.manifest(manifest)))
+
+    def _abort_killed_uploads(self, key: str) -> None:
+        with suppress(Failure):  # not every server lists uploads
+            for found, upload in self.target.unfinished(key, time.time()):
+                if found == key:
+                    self.target.abort(key, upload)
 
     def _differs(self, key: str) -> Failure:
         remedy = "verify both, and delete the copy if the original is intact"

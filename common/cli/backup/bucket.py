@@ -146,7 +146,7 @@ class BucketJob:
     def __init__(self, api: Api, job: Object, program: str, image: str, timeout: float) -> None:
         self._api, self._program, self._image, self._timeout = api, program, image, timeout
         self.namespace, self._name, self._uid = (str(job["metadata"][f]) for f in ("namespace", "name", "uid"))
-        self._started = time.monotonic()
+        self._started, self._limit = time.monotonic(), min(timeout, START_SECONDS)
 
     def running_pod(self) -> str | None:
         """Wait until the program has started. Return the name of its pod, or None if it has exited."""
@@ -173,15 +173,14 @@ class BucketJob:
 
     def _await(self, reached: Callable[[Object], bool]) -> Object:
         api, namespace, name, problem = self._api, self.namespace, self._name, ""
-        limit = min(self._timeout, START_SECONDS)
-        while time.monotonic() < self._started + limit:
+        while time.monotonic() < self._started + self._limit:
             time.sleep(POLL_SECONDS if time.monotonic() < self._started + 60 else 6 * POLL_SECONDS)
             current = api.get(JOB, namespace, name)  # first, so that the pods are not older than its result
             pods = api.list_(POD, namespace, f"{JOB_NAME}={name}")
             for pod in pods:
+                self._limit = self._timeout if "running" in self._state(pod) else self._limit
                 if reached(self._state(pod)):
                     return pod
-                limit = self._timeout if "running" in self._state(pod) else limit
             problem = pod_start_error([_typed(pod, Pod) for pod in pods]) or problem
             if problem.startswith(_PULL_ERRORS):
                 remedy = "Give the operator's image with --image, and check the namespace's pull secrets."
@@ -195,7 +194,7 @@ class BucketJob:
                     f"Job {name} was deleted, or its pod evicted, before it had read the bucket. Try again."
                 )
         advice = problem or "Check that NetworkPolicies let snapshot Jobs reach the destination, or raise --timeout."
-        raise BucketError(f"Job {name} did not read the bucket within {limit:g}s. {advice}")
+        raise BucketError(f"Job {name} did not read the bucket within {self._limit:g}s. {advice}")
 
     def _state(self, pod: Object) -> Object:
         return next((c["state"] for c in pod["status"].get("containerStatuses", ()) if c["name"] == self._program), {})

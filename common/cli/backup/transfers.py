@@ -24,6 +24,7 @@ from common.cli.backup.places import choose_place, destination_fields, find_plac
 from common.cli.errors import FAILED, USAGE, CommandError
 from common.cli.terminal import Part, Styled
 from common.cli.tunnel import open_stream
+from common.kube.errors import ApiError
 from common.snapshot.api import Destination
 from common.snapshot.arguments import TARGET_CREDENTIALS_DIRECTORY
 from common.snapshot.listing import LATEST
@@ -145,7 +146,13 @@ def _receive(api: Api, job: BucketJob, token: bytes, file: IO[bytes]) -> str:
     """Return the digest of the file; empty if the Job ends first. It listens only once it has chosen a snapshot."""
     digest = hashlib.sha256()
     while (pod := job.running_pod()) is not None:
-        with closing(open_stream(api, job.namespace, pod, DOWNLOAD_PORT)) as forward:
+        try:
+            forward = open_stream(api, job.namespace, pod, DOWNLOAD_PORT)
+        except ApiError:
+            if job.running_pod() is None:  # the Job's own error says more
+                break
+            raise
+        with closing(forward):
             remote = forward.socket(DOWNLOAD_PORT)
             with suppress(ConnectionError):
                 remote.sendall(token)

@@ -11,6 +11,7 @@ from collections.abc import Collection, Sequence
 import msgspec
 
 from common.snapshot.catalog import read_manifest_at
+from common.snapshot.failure import KEY_MISSING, Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client, store_snapshot
 from etcd_operator.jobs.backup_keys import is_scheduled_key, snapshot_key
@@ -124,6 +125,10 @@ class BaseKeeper:
                     log.info("Adopted a snapshot as a base", extra={"key": key, "timeline": current.timeline.id})
             except CorruptSegment as corrupt:
                 log.warning("Cannot adopt a snapshot", extra={"key": key, "error": f"a segment {corrupt}"})
+            except Failure as failure:
+                if failure.reason != KEY_MISSING:
+                    raise
+                current.etcd.close(failure)  # the next session starts a timeline if it cannot read this one's end
             del self._pending[key]
 
     def is_due(self, reason: str) -> bool:

@@ -189,6 +189,20 @@ def test_a_stream_continues_on_a_new_timeline_if_its_key_is_replaced_and_loses_n
     rig.assert_stored(first, start, history)
 
 
+def test_an_idle_stream_becomes_restorable_again_if_its_key_is_replaced(rig, keys):
+    streamer = rig.streamer()
+    streamer.wait_until_recoverable(1)
+    streamer.wait_until_recoverable(rig.fill(2))
+    secret_folder(rig.folder / "next", key__txt=age_key())
+    (rig.folder / "next/key.txt").rename(keys / "key.txt")
+    eventually(
+        lambda: rig.store.timeline_ids()[1:] and rig.store.bases(rig.store.timeline_ids()[1]),
+        streamer.log.read_text,
+        60,
+    )
+    assert rig.jobs.run("restore", "choose", to_latest=True)["chosen"]["replay"]["revision"] == rig.revision
+
+
 @pytest.mark.parametrize("size", [10, 9 << 20])
 def test_an_altered_segment_breaks_the_chain(rig, size):
     rig.etcd.stop()

@@ -87,7 +87,9 @@ class Container(Destination):
     def give_access(self):
         super().give_access()
         self.cluster.apply(manifest("Secret", "azure", stringData={"account-key": ACCOUNT_KEY}), self.namespace)
-        if self.cluster.list_("networking.k8s.io/v1", "NetworkPolicy", self.namespace):
+        if self.cluster.list_(
+            "networking.k8s.io/v1", "NetworkPolicy", NAMESPACE
+        ):  # the production profile denies by default
             rule = {"to": [{"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": NAMESPACE}}}]}
             spec = {"podSelector": {}, "policyTypes": ["Egress"], "egress": [rule]}
             self.cluster.apply(manifest("NetworkPolicy", "azurite", "networking.k8s.io/v1", spec=spec), self.namespace)

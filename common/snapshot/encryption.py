@@ -11,7 +11,7 @@ from typing import Any
 
 from common.snapshot.failure import CHECKSUM_MISMATCH, KEY_INVALID, KEY_MISSING, Failure
 from common.snapshot.mounted_secret import MountedSecret
-from common.snapshot.pipe import piped
+from common.snapshot.pipe import piped, read_ahead
 from common.snapshot.secret_keys import CURRENT_KEY, MORE_RECIPIENTS
 
 SUFFIX = ".age"
@@ -73,7 +73,7 @@ class Keyring:
             with self._decrypting(key) as identities:
                 pyrage.decrypt_io(source, sink, identities)
 
-        return piped(run, chunks)
+        return read_ahead(piped(run, chunks))
 
     @contextmanager
     def _decrypting(self, key: str) -> Iterator[list[Any]]:

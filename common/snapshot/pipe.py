@@ -1,15 +1,16 @@
-"""Connects a stream of chunks to a library that pulls its input from a file."""
+"""Moves the work on a stream of chunks to a second thread."""
 
 from __future__ import annotations
 
 import io
 import threading
 from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from itertools import chain, repeat
 from queue import SimpleQueue
 from typing import IO, Any
 
-BATCH_BYTES = 256 << 10
+BATCH_BYTES = 1 << 20
 
 
 def piped(run: Callable[[IO[bytes], IO[bytes]], object], chunks: Iterable[bytes]) -> Iterator[bytes]:
@@ -42,6 +43,16 @@ def piped(run: Callable[[IO[bytes], IO[bytes]], object], chunks: Iterable[bytes]
     finally:
         pipe.inputs.put(None)
         worker.join()
+
+
+def read_ahead(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    """Yield the chunks, and fetch the next one in a thread while the caller hashes or writes this one."""
+    rest = iter(chunks)
+    with ThreadPoolExecutor(1) as reader:
+        pending = reader.submit(next, rest, None)
+        while (chunk := pending.result()) is not None:
+            pending = reader.submit(next, rest, None)
+            yield chunk
 
 
 class _Pipe(io.RawIOBase):

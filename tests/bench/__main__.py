@@ -65,6 +65,7 @@ def main() -> int:
     )
     parser.add_argument("--unrelated", type=int, default=10_000, help="number of unrelated Secrets and ConfigMaps")
     parser.add_argument("--database-mb", type=int, default=1000, help="size of the database for etcd-snapshots-*")
+    parser.add_argument("--rounds", type=int, default=3, help="repetitions of etcd-snapshots-*")
     parser.add_argument("--write", action="store_true", help="also write the results to docs/benchmarks.md")
     options = parser.parse_args()
     results = asyncio.run(_measure_all(options))
@@ -113,7 +114,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)
     for provider in snapshots.PROVIDERS:
         runs[f"etcd-snapshots-{provider}"] = partial(
-            asyncio.to_thread, snapshots.measure, provider, options.database_mb
+            asyncio.to_thread, snapshots.measure, provider, options.database_mb, options.rounds
         )
     runs["etcd-catch-up"] = partial(asyncio.to_thread, catch_up.measure)
     results: dict[str, Any] = {}

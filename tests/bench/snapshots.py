@@ -21,7 +21,6 @@ from deploy.local.tools import tool
 from tests.support import storages
 from tests.support.servers import ACCESS, S3, SECRET, Etcd, program
 
-ROUNDS = 3
 PROVIDERS = ("s3", "azure", "volume")
 """fake-gcs-server cannot store an object of this size."""
 PREFIX = "default/db"
@@ -71,7 +70,7 @@ class Bench:
         fetch = self.timed(*rclone, f"{remote}/manual.db", self.work / "fetched")
         return {"snapshot": snapshot, "restore": fetch + self.etcdutl(self.work / "fetched" / "manual.db")}
 
-    def compare(self, config: BucketConfig, remote: str, keys: str) -> dict[str, float]:
+    def compare(self, config: BucketConfig, remote: str, keys: str, rounds: int) -> dict[str, float]:
         """Return the ratios of the medians. The three variants take turns, to cancel out drift."""
         variants = {
             "manual": lambda: self.manual(remote),
@@ -80,7 +79,7 @@ class Bench:
         }
         runs: dict[str, list[dict[str, float]]] = {name: [] for name in variants}
         self.peak_mb, storage = 0, open_storage(config)
-        for name in list(variants) * ROUNDS:
+        for name in list(variants) * rounds:
             self.work = self.folder / "work"
             self.work.mkdir()
             runs[name].append(variants[name]())
@@ -101,7 +100,7 @@ class Bench:
         }
 
 
-def measure(provider: str, database_mb: int) -> dict[str, Any]:
+def measure(provider: str, database_mb: int, rounds: int) -> dict[str, Any]:
     """Return the figures of one provider."""
     os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
     with TemporaryDirectory() as name, ExitStack() as stack:
@@ -126,4 +125,4 @@ def measure(provider: str, database_mb: int) -> dict[str, Any]:
         etcd = started(Etcd(folder))
         etcd.fill(database_mb * 10)
         keys = storages.secret_folder(folder / "age", key__txt=storages.age_key())
-        return Bench(folder, etcd).compare(config, remote, keys)
+        return Bench(folder, etcd).compare(config, remote, keys, rounds)

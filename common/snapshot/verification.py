@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from common.snapshot import failure
 from common.snapshot.catalog import read_manifest_at
+from common.snapshot.encryption import SUFFIX
 from common.snapshot.failure import Failure
 from common.snapshot.listing import StoredSnapshot
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
@@ -41,7 +42,7 @@ def check_snapshots(
             else:
                 yield failed_check(snapshot.name, failed)
         else:
-            yield Check(snapshot.name, "OK", f"{size} bytes" + ", decrypted" * snapshot.key.endswith(".age"))
+            yield Check(snapshot.name, "OK", f"{size} bytes" + ", decrypted" * snapshot.key.endswith(SUFFIX))
 
 
 def check_manifests(

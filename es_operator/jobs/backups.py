@@ -12,7 +12,7 @@ from functools import partial
 
 from common.snapshot.backups_program import BackupFormat, backups_parser, run_backups_program
 from common.snapshot.copying import COPY_DIFFERS, Copier
-from common.snapshot.failure import Failure
+from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
 from common.snapshot.list_program import ListRequest
 from common.snapshot.listing import COMPLETE, StoredSnapshot
 from common.snapshot.report import Check
@@ -59,7 +59,7 @@ def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
     files = RepositoryFiles(storage, snapshot.prefix)
     if damaged := next((check for check in files.check() if check.result == "Failed"), None):
         files.require_unchanged()
-        raise Failure("ChecksumMismatch", f"{damaged.name}: {damaged.message}")
+        raise Failure(CHECKSUM_MISMATCH, f"{damaged.name}: {damaged.message}")
     for key, size in (*((blob.key, blob.size) for blob in files.blobs), (files.index_key, len(files.index))):
         member = tarfile.TarInfo(key.removeprefix(files.folder))
         member.size, member.mode = size, 0o644

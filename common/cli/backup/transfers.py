@@ -27,6 +27,7 @@ from common.cli.tunnel import open_stream
 from common.kube.errors import ApiError
 from common.snapshot.api import Destination
 from common.snapshot.arguments import TARGET_CREDENTIALS_DIRECTORY
+from common.snapshot.backends.volume import publish_new
 from common.snapshot.listing import LATEST
 from common.snapshot.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Report
 from common.snapshot.storage import bucket_config_of
@@ -122,8 +123,9 @@ def _require_separate(transfer: Transfer, source: Place, to: Destination) -> Non
 
 def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
     """Write a snapshot to a new file, which appears only once it is complete and verified."""
+    exists = CommandError(f"{file} exists. Delete it, or choose another name.")
     if os.path.lexists(file):
-        raise CommandError(f"{file} exists. Delete it, or choose another name.")
+        raise exists
     place, token = transfer.source(), secrets.token_bytes(32)
     url = url_of(transfer.subject, place)
     query = {"action": "download", "select": snapshot or LATEST, "token-sha256": hashlib.sha256(token).hexdigest()}
@@ -136,7 +138,8 @@ def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
             raise CommandError("The download was interrupted or damaged in transit. Try again.")
         partial.flush()
         os.fsync(partial)
-        os.replace(partial.name, file)
+        if not publish_new(Path(partial.name), file):
+            raise exists
         Path(partial.name).touch()  # which the context manager deletes
     summary = f"Wrote {file} ({units.size(report.size)})."
     return transfer.finish(place, report, summary, file=str(file), size=report.size, sha256=digest)

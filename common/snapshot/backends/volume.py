@@ -193,19 +193,27 @@ def _make_folder(folder: Path) -> None:
 
 
 def _publish(written: Path, path: Path, *, only_new: bool) -> bool:
-    """A hard link fails if its name exists, also on NFS. SMB has none, so there two first writers can both succeed."""
     if not only_new:
         written.replace(path)
-    else:
-        try:
-            os.link(written, path)
-        except OSError as error:
-            if error.errno not in (errno.EEXIST, *_NO_HARD_LINKS):
-                raise
-            if error.errno == errno.EEXIST or path.exists():
-                return False
-            written.replace(path)
+    elif not publish_new(written, path):
+        return False
     _sync_folder(path.parent)
+    return True
+
+
+def publish_new(written: Path, path: Path) -> bool:
+    """Give a temporary file its final name, or return False if that exists. The caller deletes the temporary name.
+
+    A hard link fails if its name exists, also on NFS. SMB has none, so there two first writers can both succeed.
+    """
+    try:
+        os.link(written, path)
+    except OSError as error:
+        if error.errno not in (errno.EEXIST, *_NO_HARD_LINKS):
+            raise
+        if error.errno == errno.EEXIST or os.path.lexists(path):
+            return False
+        written.replace(path)
     return True
 
 

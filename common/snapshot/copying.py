@@ -67,13 +67,17 @@ class Copier:
             raise self._differs(target_key)
         if size >= PART_BYTES:
             log.info("Copying", extra={"key": key, "bytes": size})
-            self._abort_killed_uploads(target_key)
         try:
             self.size += self.target.upload(target_key, self.source.stream(key), part_bytes_for(size))
         except Failure as failed:
+            if self._is_complete(target_key, size):  # a simultaneous copy finished first, and aborted this upload
+                self.present += 1
+                return True
             if failed.reason != OBJECT_MISSING or self.source.size(key) is not None:
                 raise
             return False
+        if size >= PART_BYTES:
+            self._abort_other_uploads(target_key)
         self.copied += 1
         return True
 
@@ -106,7 +110,13 @@ class Copier:
                 if manifest is not None:
                     self.record(snapshot.key + MANIFEST_SUFFIX, encode_manifest(self.manifest(manifest)))
 
-    def _abort_killed_uploads(self, key: str) -> None:
+    def _is_complete(self, key: str, size: int) -> bool:
+        with suppress(Failure):  # the upload's own error says more
+            return self.target.size(key) == size
+        return False
+
+    def _abort_other_uploads(self, key: str) -> None:
+        """Discard the parts of killed runs. A running upload looks the same, so the object must be complete first."""
         with suppress(Failure):  # not every server lists uploads
             for found, upload in self.target.unfinished(key, time.time()):
                 if found == key:

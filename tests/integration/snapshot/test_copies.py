@@ -1,14 +1,18 @@
 """Verifying, copying and downloading the backups of a real etcd, across the kinds of storage."""
 
 import hashlib
+import json
 import os
 import shutil
 import subprocess
+import time
 from contextlib import ExitStack
 
 import pytest
 
 from common.snapshot.backends import open_storage
+from common.snapshot.copying import Copier
+from common.snapshot.storage import PART_BYTES
 from etcd_operator.jobs.streamer.merge import merge_segments
 from tests.integration.snapshot.streaming import Rig
 from tests.support.job_programs import TOKEN, Jobs, failed_checks
@@ -128,6 +132,32 @@ def test_a_copy_resumes_and_adds_only_what_is_missing(jobs, original, tmp_path):
     store = stream_store(jobs.config)
     merge_segments(store, original.timeline, merge_segments(store, original.timeline, 0, 0), 0)
     assert jobs.copy(target, "x")["report"].copied == 0
+
+
+@pytest.mark.parametrize("kind", ["s3", "volume"])
+def test_simultaneous_copies_both_succeed_and_leave_no_parts(kind, s3, tmp_path, monkeypatch):
+    source, slow = map(open_storage, [volume(tmp_path / "source")] * 2)
+    target = open_storage(s3_destination(s3) if kind == "s3" else volume(tmp_path / "target"))
+    size = source.upload("db/large", [body := os.urandom(2 * PART_BYTES + 2)])
+
+    def overtaken(key):
+        yield body[:-1]
+        time.sleep(1)  # servers record the start of an upload in whole seconds
+        assert Copier(source, "db", target, "x").object(key, size)
+        yield body[-1:]
+
+    monkeypatch.setattr(slow, "stream", overtaken)
+    assert Copier(slow, "db", target, "x").object("db/large", size)
+    assert (target.read("x/large") == body, target.unfinished("x/", time.time() + 60)) == (True, [])
+
+
+def test_a_restore_refuses_a_snapshot_whose_manifest_has_another_size(jobs):
+    (file,) = jobs.files.glob("*-hourly.db")
+    manifest, size = file.with_name(f"{file.name}.json"), file.stat().st_size
+    manifest.write_text(json.dumps(json.loads(manifest.read_text()) | {"size": size + 1}))
+    result = jobs.run("restore", "choose", key=f"default/db/{file.name}")
+    assert (result["exit"], result["reason"]) == (2, "ChecksumMismatch")
+    assert f"{size} bytes, {size + 1} in" in result["message"]
 
 
 def test_a_damaged_original_fails_the_copy_and_does_not_replace_a_good_one(jobs, tmp_path):

@@ -117,14 +117,19 @@ def observe_snapshot_jobs(
     )
 
 
-async def with_secret_keys(
-    snapshots: ObservedSnapshots[T], namespace: str, destinations: Iterable[StorageLocation], world: World
+async def with_destinations(
+    snapshots: ObservedSnapshots[T],
+    namespace: str,
+    destinations: Iterable[StorageLocation],
+    world: World,
+    *,
+    sources: Iterable[StorageLocation] = (),
 ) -> ObservedSnapshots[T]:
-    """Add the keys of the destinations' Secrets, and the state of their PVCs."""
+    """Add the keys of the destinations' Secrets, and the state of their PVCs and those of the restores' `sources`."""
     destinations = list(destinations)
     secrets = {name for to in destinations for name in to.secret_names}
     found = {name: keys for name in secrets if (keys := await world.secret_keys(namespace, name)) is not None}
-    volumes = await observe_volumes(namespace, destinations, world)
+    volumes = await observe_volumes(namespace, (*destinations, *sources), world)
     return msgspec.structs.replace(snapshots, secret_keys=found, volumes=volumes) if found or volumes else snapshots
 
 

@@ -13,7 +13,7 @@ from common.control.operator import World
 from common.resources.kind import Kind
 from common.snapshot.api import BackupVolume, Destination
 from common.snapshot.arguments import default_destination
-from common.snapshot.observe import jobs_with_pods, observe_volumes, with_secret_keys
+from common.snapshot.observe import jobs_with_pods, observe_volumes, with_destinations
 from common.snapshot.on_demand import FINAL_PHASES
 from common.workload.manifests import DIGEST_LENGTH
 from es_operator.api import v1_restore, v1_snapshot
@@ -45,7 +45,7 @@ async def with_s3(observed: Observation, world: World) -> Observation:
     )
     # Only the cluster's reconcile asks the nodes for these plugins, so it also adds the keys that others request.
     sources = key_source_versions(observed.key, (to for to in requested if to.provider != "s3"), world)
-    snapshots = await with_secret_keys(observed.snapshots, observed.key.namespace, scheduled, world)
+    snapshots = await with_destinations(observed.snapshots, observed.key.namespace, scheduled, world)
     return msgspec.structs.replace(observed, s3=found, snapshots=snapshots, s3_secrets=observed.s3_secrets | sources)
 
 

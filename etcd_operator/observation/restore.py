@@ -121,8 +121,6 @@ class RestoreObservation(Struct, frozen=True, kw_only=True):
     taken: Mapping[str, tuple[Destination, str]] = {}
     """The destination and key of each successful EtcdSnapshot, by name."""
     drills: ObservedDrills = ObservedDrills()
-    volumes: Mapping[str, ClaimState] = {}
-    """The PVCs from which a restore may read, as far as they are known."""
 
     def run(self, id_: str, part: RestoreJobType, pod: str = "") -> ObservedRestoreJob | None:
         """Return the Job with this restore ID, type and pod, if it exists."""

@@ -20,7 +20,7 @@ from common.kube.lookup import Lookup
 from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP, CRD, POD, POD_MONITOR, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.resources.kind import CustomResource
-from common.snapshot.observe import observe_snapshot_jobs, with_secret_keys
+from common.snapshot.observe import observe_snapshot_jobs, with_destinations
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
 from etcd_operator.api import v1
@@ -43,7 +43,7 @@ from etcd_operator.observe.backup_search import observe_backup_search
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source
 from etcd_operator.observe.resources import effective_spec, find_cluster
-from etcd_operator.observe.restore import observe_restores, with_source_volumes
+from etcd_operator.observe.restore import observe_restores, restore_destinations
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
@@ -126,6 +126,8 @@ async def _build_observation(
         report = await with_leaderless_members(report, running, known, as_peer)
         if record is not None and _is_pre_restore_cluster(record.recovery.restoring, report.cluster_id):
             report = ClusterReport()
+    overdue = sum(pod.overdue for pod in pods)
+    restores = observe_restores(key, resource, world, hub.spec.snapshots, objects.stateful_set, report, overdue)
     observed = Observation(
         key=key,
         resource=resource.kind.resource,
@@ -151,20 +153,14 @@ async def _build_observation(
         notes=state.decode_maintenance_state({} if objects.notes is None else _config_map_data(objects.notes)),
         missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
-        snapshots=await with_secret_keys(
+        snapshots=await with_destinations(
             observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
             key.namespace,
             (schedule.destination for schedule in hub.spec.snapshots),
             world,
+            sources=restore_destinations(restores, hub.spec),
         ),
-        restores=await with_source_volumes(
-            observe_restores(
-                key, resource, world, hub.spec.snapshots, objects.stateful_set, report, sum(p.overdue for p in pods)
-            ),
-            key.namespace,
-            hub.spec,
-            world,
-        ),
+        restores=restores,
         streams=await observe_streams(key, hub.spec, resource.status, world),
         monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
         tls=await with_stale_members(tls.certificates, running),

@@ -23,7 +23,6 @@ from common.snapshot.observe import (
     job_start_error,
     jobs_with_pods,
     observe_cron_jobs,
-    observe_volumes,
     read_result,
 )
 from common.snapshot.on_demand import FINAL_PHASES
@@ -96,15 +95,11 @@ def observe_restores(
     )
 
 
-async def with_source_volumes(
-    restores: RestoreObservation, namespace: str, spec: EtcdClusterSpec, world: World
-) -> RestoreObservation:
-    """Add the PVCs from which a requested, an initial or an automatic restore reads."""
+def restore_destinations(restores: RestoreObservation, spec: EtcdClusterSpec) -> list[Destination]:
+    """Return the destinations from which a requested or an initial restore reads."""
     initial = spec.restore_from and resolve_source(spec.restore_from, "", spec.snapshots, restores.taken)
     sources = (initial, *(request.source for request in restores.requests))
-    destinations = [one.destination for one in (*spec.snapshots, *sources) if one and not isinstance(one, str)]
-    volumes = await observe_volumes(namespace, destinations, world)
-    return msgspec.structs.replace(restores, volumes=volumes) if volumes else restores
+    return [source.destination for source in sources if source and not isinstance(source, str)]
 
 
 def pending_requests(

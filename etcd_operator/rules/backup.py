@@ -10,6 +10,7 @@ import msgspec
 from common.control.plan import Apply, Plan, Reason, Step
 from common.snapshot.api import Destination, SnapshotSchedule
 from common.snapshot.arguments import default_destination, key_prefix
+from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.jobs import build_job, cron_job_name, job_name
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
 from common.workload.schedule import schedule_error
@@ -81,6 +82,8 @@ def safety_snapshot(observed: Observation, restore_id: str, restored_from: Desti
     destination = default_destination(observed.spec.snapshots) or restored_from
     if secret := observed.snapshots.missing_secret(destination):
         return SafetySnapshot(skipped=f"Secret {secret} does not exist")
+    if unusable := volume_problem(observed.snapshots.volumes, destination):
+        return SafetySnapshot(skipped=unusable.message)
     # Use a deeper prefix, so that "the newest snapshot" never means the data that the user wanted to discard.
     prefix = f"{key_prefix(destination, observed.key.namespace, observed.key.name)}/before-restore-{restore_id}"
     options = SnapshotOptions(destination=destination, prefix=prefix, longest=SAFETY_TIMEOUT_SECONDS)

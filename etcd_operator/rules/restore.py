@@ -117,7 +117,7 @@ def _restore_in_place(observed: Observation) -> Plan | None:
         return None
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
-    if restore_volume_problem(observed.restores.volumes, request.source, observed.spec.size) is not None:
+    if restore_volume_problem(observed.snapshots.volumes, request.source, observed.spec.size) is not None:
         return None
     safety = safety_snapshot(observed, request.id, request.source.destination)
     if isinstance(safety, Plan):
@@ -134,7 +134,7 @@ def restore_after_loss(observed: Observation, request: RestoreRequest, confirmat
 def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmations: Action) -> Plan:
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
-    if (unusable := restore_volume_problem(observed.restores.volumes, request.source, observed.spec.size)) is not None:
+    if (unusable := restore_volume_problem(observed.snapshots.volumes, request.source, observed.spec.size)) is not None:
         return wait("RestoreFailed", f"{request.asked_by}: {unusable.message}")
     run = observed.restores.run(request.id, "choose")
     if run is not None and run.ended and not run.succeeded:

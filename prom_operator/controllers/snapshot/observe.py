@@ -18,7 +18,7 @@ from common.snapshot.observe import (
     job_image,
     observe_snapshot_jobs,
     snapshot_outcome,
-    with_secret_keys,
+    with_destinations,
 )
 from common.snapshot.result import decode_result
 from prom_operator.api.v1 import KIND as PROMETHEUS
@@ -44,7 +44,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         spec=spec,
         status=resource.status,
         now=world.now,
-        snapshots=await with_secret_keys(snapshots, key.namespace, [spec.destination], world),
+        snapshots=await with_destinations(snapshots, key.namespace, [spec.destination], world),
         missing_secret=missing_secret(key.namespace, spec.destination, world),
     )
     found = world.resource(Key(PROMETHEUS.key, key.namespace, spec.prometheus_name))

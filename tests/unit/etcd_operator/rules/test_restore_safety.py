@@ -35,6 +35,7 @@ from tests.unit.etcd_operator.rules.test_restore import (
 
 NOW = 2000.0
 SCHEDULES = [{"name": "h", "schedule": "@hourly", "destination": {"bucket": "own", "secretName": "keys"}}]
+ON_VOLUME = [{"name": "h", "schedule": "@hourly", "destination": {"volume": {"claimName": "backups"}}}]
 
 
 def verified(observed, *runs, **snapshots):
@@ -88,6 +89,7 @@ def test_status_says_how_to_undo_the_restore():
     [
         (verified(cluster("abc", down="abc", known=False)), "no quorum"),
         (verified(cluster("abc", snapshots=SCHEDULES), missing_secrets=("keys",)), "Secret keys does not exist"),
+        (verified(cluster("abc", snapshots=ON_VOLUME), volumes={"backups": "missing"}), "PVC backups does not exist"),
         (verified(cluster("abc"), job(ended=NOW - 1, reason="AccessDenied")), "failed: AccessDenied"),
         (verified(cluster("abc"), job(started=NOW - 120, complaint="Unschedulable")), "120 s: Unschedulable"),
         (verified(cluster("abc"), job(started=NOW - 1800)), "did not finish in 1800 s"),

@@ -58,7 +58,7 @@ def job_pod(subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
     template = without_fixed_ids(template) if assigned_uids else template
     return JobPod(
         names.labels(es_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
-        with_node_user(template) if place.destination.volume else template,
+        with_node_user(template, place.destination),
         hub.jobs if hub else JobSettings(),
     )
 

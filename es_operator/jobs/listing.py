@@ -22,6 +22,7 @@ from common.snapshot.listing import COMPLETE, FAILED, PARTIAL, StoredSnapshot, n
 from common.snapshot.manifest import Owner
 from common.snapshot.storage import Storage
 from es_operator.jobs import safety
+from es_operator.jobs.repository_files import newest_generation
 from es_operator.jobs.restore import SNAPSHOT_BLOB_PREFIX
 
 _SUCCESS = 1
@@ -97,16 +98,15 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
 
 def _repository_data(bucket: Storage, path: str) -> _RepositoryData:
     """Read the highest generation, as Elasticsearch does. `index.latest` is optional, and can lag behind."""
-    start = _below(path) + "index-"
 
     def read() -> _RepositoryData:
-        numbers = [int(o.key[len(start) :]) for o in bucket.list_(start) if o.key[len(start) :].isdecimal()]
-        if not numbers:
+        if (generation := newest_generation(bucket, path)) < 0:
             return _RepositoryData()
+        key = f"{_below(path)}index-{generation}"
         try:
-            return msgspec.json.decode(bucket.read(f"{start}{max(numbers)}"), type=_RepositoryData)
+            return msgspec.json.decode(bucket.read(key), type=_RepositoryData)
         except msgspec.MsgspecError as error:
-            raise Failure(STORAGE_ERROR, f"{start}{max(numbers)} is not the index of a repository: {error}") from None
+            raise Failure(STORAGE_ERROR, f"{key} is not the index of a repository: {error}") from None
 
     return retry_failures(read, REPLACED_SECONDS, {OBJECT_MISSING})
 

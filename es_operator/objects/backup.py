@@ -81,7 +81,7 @@ def job_template(
         arguments=["es_operator", program, *format_args({"host": target.host, **options})],
         secrets=secrets,
         longest=JOB_DEADLINE_SECONDS,
-        pod_template=with_node_user(target.pod_template) if destination.volume else target.pod_template,
+        pod_template=with_node_user(target.pod_template, destination),
         settings=target.settings,
         location=destination,
     )
@@ -229,11 +229,11 @@ def node_user(hub: ElasticsearchClusterSpec, node_set: NodeSet) -> dict[str, Any
     return {k: v for k, v in as_mapping(spec.get("securityContext")).items() if k in ("runAsUser", "runAsGroup")}
 
 
-def with_node_user(template: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Make a Job that inherits this template run as the nodes do, so that both can write to a backup PVC."""
+def with_node_user(template: Mapping[str, Any], destination: Destination) -> Mapping[str, Any]:
+    """If the destination is a PVC, make a Job with this template run as the nodes do, so that both can write to it."""
     spec = as_mapping(template.get("spec"))
     security = {"runAsUser": RUN_AS_USER, "runAsGroup": RUN_AS_GROUP, "fsGroup": RUN_AS_GROUP}
-    if spec.get("securityContext", {}) is None:
+    if not destination.volume or spec.get("securityContext", {}) is None:
         return template
     return {**template, "spec": {**spec, "securityContext": {**security, **as_mapping(spec.get("securityContext"))}}}
 

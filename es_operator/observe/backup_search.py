@@ -25,7 +25,7 @@ def observe_backup_search(
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = job_pod_template(hub) if hub.snapshots else {}
     locations = (
-        msgspec.structs.replace(at, pod_template=with_node_user(pod)) if at.destination.volume else at
+        msgspec.structs.replace(at, pod_template=with_node_user(pod, at.destination))
         for at in schedule_locations(key, hub.snapshots, labels, pod, hub.jobs)
     )
     return observe_search(key, resource, world, locations)

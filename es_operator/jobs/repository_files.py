@@ -23,8 +23,11 @@ REPOSITORY_CHANGED = "RepositoryChanged"
 MAX_REPORTED_FILES = 100
 _BLOB = re.compile(r"(snap|meta)-[^/]+\.dat|indices/[^/]+/(\d+/)?((snap|meta)-[^/]+\.dat|index-[^/]+|__[^/]+)")
 _PART = re.compile(r"(.*?)(?:\.part(\d+))?")
-_DATA_FILE = re.compile(rb"\x57(__[A-Za-z0-9_-]{22})")
-"""A string of 24 characters in SMILE, the binary JSON in which a shard's snapshot lists its files."""
+_DATA_FILE = re.compile(rb"\xfa(?:[\x40-\x7f]|\x83name)\x57(__[A-Za-z0-9_-]{22})")
+"""A file in a shard's snapshot, in SMILE: the start of an object, the key `name`, and a string of 24 characters.
+
+Only the first byte cannot occur inside a name, so the string alone is no evidence.
+"""
 _DEFLATED = b"DFL\0"
 
 
@@ -55,6 +58,7 @@ class RepositoryFiles:
 
     def __init__(self, storage: Storage, path: str) -> None:
         self._storage, self._path, self.folder = storage, path, f"{path}/".lstrip("/")
+        self._indices = f"{self.folder}indices/"
         self.generation = newest_generation(storage, path)
         self.index_key = f"{self.folder}index-{self.generation}"
         self.index = storage.read(self.index_key)
@@ -62,7 +66,7 @@ class RepositoryFiles:
         if any(index.shard_path_type for index in self._contents.indices.values()):
             problem = f"The repository in {storage.name}/{path} keeps its shards under hashed paths elsewhere"
             raise Failure(DESTINATION_UNSUPPORTED, f"{problem}; use a drill, or a second schedule for a second copy")
-        listed = list(chain(storage.scan(self.folder, recursive=False), storage.scan(f"{self.folder}indices/")))
+        listed = list(chain(storage.scan(self.folder, recursive=False), storage.scan(self._indices)))
         self._written = next((stored.modified for stored in listed if stored.key == self.index_key), 0.0)
         self.blobs = [stored for stored in listed if _BLOB.fullmatch(stored.key.removeprefix(self.folder))]
 
@@ -86,7 +90,7 @@ class RepositoryFiles:
         problems = {}
         for name, parts in files.items():
             folder, _, base = name.rpartition("/")
-            listing = "/indices/" in f"/{name}" and base.removeprefix("snap-").removesuffix(".dat") in uuids
+            listing = name.startswith(self._indices) and base.removeprefix("snap-").removesuffix(".dat") in uuids
             if not self._is_intact(parts):
                 problems[name] = "The file does not match its checksum"
             elif listing and base.startswith("snap-"):
@@ -99,12 +103,15 @@ class RepositoryFiles:
         name = f"repository {self._path or '/'}"
         if not problems:
             yield Check(name, "OK", f"{len(uuids)} snapshots in {len(files)} files")
-        if any((base := key.rpartition("/")[2]).startswith("__") and len(base) != 24 for key in files):
+        data_files = {key: base for key in files if (base := key.rpartition("/")[2]).startswith("__")}
+        if any(len(base) != 24 for base in data_files.values()):
             yield Check(name, "Skipped", "An old version wrote it, so missing data files are not detected")
+        elif data_files and not problems and needed.isdisjoint(data_files):
+            yield Check(name, "Skipped", "No snapshot is seen to use its data files, so missing ones are not detected")
 
     def _missing_indices(self, files: Iterable[str]) -> list[str]:
-        present = {name.removeprefix(self.folder).split("/")[1] for name in files if "/indices/" in f"/{name}"}
-        return [f"{self.folder}indices/{i.id}/" for i in self._contents.indices.values() if i.id not in present]
+        present = {name.removeprefix(self._indices).split("/")[0] for name in files if name.startswith(self._indices)}
+        return [f"{self._indices}{i.id}/" for i in self._contents.indices.values() if i.id not in present]
 
     def _is_intact(self, parts: Iterable[StoredObject]) -> bool:
         checksum, tail = 0, b""

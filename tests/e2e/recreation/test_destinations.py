@@ -87,6 +87,7 @@ def test_etcd_returns_to_a_revision_of_an_encrypted_stream(
     etcd.schedule["drill"] = "@every 45s"
     etcd.apply_original()
     etcd.log_in()
+    await_condition(etcd, "ContinuousBackupHealthy", "Streaming")  # earlier revisions are not recoverable
     etcd.write("run", 1)
     assert triad.json("backup", "db")["status"]["key"].endswith(".db.age")
     etcd.write("run", 2)

@@ -20,6 +20,8 @@ FAULT_AFTER_REVISIONS = 60
 """The number of correct revisions before the fault starts, so that every client is running."""
 FAULT_COUNT = 5
 """The number of faulty responses. The store then behaves again, so that every client can finish."""
+STALE_VERSIONS = 5
+"""How many writes a stale read misses at least."""
 THREADS = 32  # one per watch and per request in flight
 Handler = Callable[["Store", Any, Any], Any]
 
@@ -43,7 +45,6 @@ class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
         self.revision = 1
         self.puts: list[Any] = []
         self.now: dict[bytes, Any] = {}
-        self.before: dict[bytes, Any] = {}
         self.changed = threading.Condition()
         self.ended = False
         self.occasions = 0
@@ -84,7 +85,6 @@ class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
         self.revision += 1
         kv = kv_pb2.KeyValue(key=key, value=value, mod_revision=self.revision)
         if kept:
-            self.before[key] = self.now.get(key)
             self.now[key] = kv
         self.puts.append(kv)
         self.changed.notify_all()
@@ -106,8 +106,10 @@ class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
         kvs = [
             kv for key, kv in sorted(self.now.items()) if key == request.key or request.key <= key < request.range_end
         ]
-        if not request.range_end and kvs and self.should_fail("reads old values"):
-            kvs = [kv for kv in (self.before[request.key],) if kv is not None]
+        # The previous value would be a correct answer while the write that replaced it is unacknowledged.
+        versions = [] if request.range_end else [kv for kv in self.puts if kv.key == request.key]
+        if len(versions) > STALE_VERSIONS and self.should_fail("reads old values"):
+            kvs = versions[:1]
         header = self.header()
         if self.should_fail("answers from a fork"):
             header = rpc.ResponseHeader(revision=self.revision - 20)

@@ -26,7 +26,7 @@ _PART = re.compile(r"(.*?)(?:\.part(\d+))?")
 _DATA_FILE = re.compile(rb"\xfa(?:[\x40-\x7f]|\x83name)\x57(__[A-Za-z0-9_-]{22})")
 """A file in a shard's snapshot, in SMILE: the start of an object, the key `name`, and a string of 24 characters.
 
-Only the first byte cannot occur inside a name, so the string alone is no evidence.
+The string's type byte is also the letter `W`, which can occur in a random name. The object's start byte cannot.
 """
 _DEFLATED = b"DFL\0"
 
@@ -107,7 +107,7 @@ class RepositoryFiles:
         if any(len(base) != 24 for base in data_files.values()):
             yield Check(name, "Skipped", "An old version wrote it, so missing data files are not detected")
         elif data_files and not problems and needed.isdisjoint(data_files):
-            yield Check(name, "Skipped", "No snapshot is seen to use its data files, so missing ones are not detected")
+            yield Check(name, "Skipped", "Its file lists could not be parsed, so missing data files are not detected")
 
     def _missing_indices(self, files: Iterable[str]) -> list[str]:
         present = {name.removeprefix(self._indices).split("/")[0] for name in files if name.startswith(self._indices)}

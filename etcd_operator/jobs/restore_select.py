@@ -62,8 +62,8 @@ def verify_snapshot(bucket: Storage, key: str, manifest: Manifest | None, versio
     checked = VerifiedStream(bucket.contents(key))
     for _ in checked:
         pass
-    stored = bucket.size(key)  # the manifest has the size after encryption, and the checksum before it
-    if manifest is not None and (checked.sha256, stored) != (manifest.sha256, manifest.size):
+    # The manifest has the size after encryption, and the checksum before it.
+    if manifest is not None and (checked.sha256, stored := bucket.size(key)) != (manifest.sha256, manifest.size):
         sizes = f"{stored} bytes, {manifest.size} in {key}{MANIFEST_SUFFIX}"
         message = f"{bucket.name}/{key} does not match its manifest ({sizes}); select another snapshot by its key"
         raise Failure(failure.CHECKSUM_MISMATCH, message)

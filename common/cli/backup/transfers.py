@@ -140,7 +140,7 @@ def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
         os.fsync(partial)
         if not publish_new(Path(partial.name), file):
             raise exists
-        Path(partial.name).touch()  # which the context manager deletes
+        Path(partial.name).touch()  # in case it was renamed, because the context manager deletes it
     summary = f"Wrote {file} ({units.size(report.size)})."
     return transfer.finish(place, report, summary, file=str(file), size=report.size, sha256=digest)
 

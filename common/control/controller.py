@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import AsyncExitStack
 
 from common.control import metrics
-from common.control.bookkeeping import Bookkeeper
+from common.control.bookkeeping import Bookkeeper, same_input
 from common.control.events import EventRecorder, record_plan_events, record_steps
 from common.control.executor import Executor, needed_steps, step_batches
 from common.control.failure_log import RECONCILE, RECORD, STEP, FailureLog, Subject, subject_of
@@ -229,6 +229,8 @@ class Controller:
         now = live.metadata
         if (now.uid, now.generation, now.deletion_timestamp) != (meta.uid, meta.generation, meta.deletion_timestamp):
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
+        if kind.operations == "annotations" and not same_input(resource, live):  # those can stop pods, too
+            raise Conflict(409, "Changed", f"The metadata of {kind.resource.kind} {meta.name} has changed")
         if why := self._operator.why_unmanaged(live, self._world):
             raise Conflict(409, "Changed", why)
 

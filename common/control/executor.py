@@ -130,12 +130,14 @@ class Executor:
         """
         meta = manifest["metadata"]
         live = await self._client.get_as(STATEFUL_SET, meta["namespace"], meta["name"], StatefulSet)
-        if live is None or live.replicas == observed:
+        if live is None or live.resumed_replicas == observed:
             return
         owners = {owner["uid"] for owner in meta["ownerReferences"]}
         if owners & {owner.uid for owner in live.metadata.owner_references}:  # the apply reports other owners
             self._world.store(STATEFUL_SET).put(live)
-            raise Conflict(409, "Changed", f"StatefulSet {meta['name']} has {live.replicas} replicas, not {observed}")
+            raise Conflict(
+                409, "Changed", f"StatefulSet {meta['name']} has {live.resumed_replicas} replicas, not {observed}"
+            )
 
     async def _execute_step(self, key: Key, step: Step) -> bool:
         match step.action:

@@ -55,6 +55,8 @@ class World:
         """Rejected edits, which the status reports only after the reconcile."""
         self.inaccessible: set[str] = set()
         """The watched namespaces that RBAC hides. Their caches are stale or incomplete."""
+        self.ignores_windows = False
+        """True while `triad plan` predicts what happens once a maintenance window opens."""
         self._clock = clock
 
     @property

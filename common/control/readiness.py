@@ -15,6 +15,7 @@ from common.control.condition import merge_conditions
 from common.control.failures import FAILED
 from common.control.outcome import format_names
 from common.control.plan import Condition, Plan
+from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.resources.kind import CustomResource, Readiness
 
 READY, RECONCILING, STALLED = "Ready", "Reconciling", "Stalled"
@@ -70,11 +71,19 @@ def _of_cluster(
         return _not_ready(fault) if fault else [Condition(READY, "True", "Paused", "spec.paused is set")]
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)
+    if (hibernation := conditions.get(HIBERNATED)) is not None:
+        if hibernation["status"] == "True" and FAILED not in conditions:
+            return [Condition(READY, "True", hibernation["reason"], hibernation["message"])]
+        refused = hibernation["reason"] == HIBERNATION_REFUSED
+        return _not_ready(conditions.get(FAILED, hibernation), STALLED if refused else RECONCILING)
     applying = unfinished or resource.status.get("observedGeneration") != resource.metadata.generation
     busy = progress.get("status") == "True" and (applying or progress["reason"] not in rules.routine)
     cause = (progress if busy else fault) or conditions.get(FAILED)
     if cause is None and applying and unready_pods:
         cause = {"reason": "PodsNotReady", "message": f"Waiting for {format_names(unready_pods)} to become ready"}
+    if cause is None and (pending := _find(conditions, MAINTENANCE_PENDING, "True")) is not None:
+        # Otherwise Flux and Helm would time out and roll the edit back before the window opens.
+        return [Condition(READY, "True", pending["reason"], pending["message"])]
     if cause is None:
         return [Condition(READY, "True", "Settled", "The cluster matches its spec")]
     return _not_ready(cause, RECONCILING) if applying else _not_ready(cause)

@@ -10,13 +10,14 @@ from collections.abc import Iterator, Sequence
 from common.control.plan import Condition, Plan, SpecFinding
 
 MAX_MESSAGE_LENGTH = 1500
+MAINTENANCE_PENDING, HIBERNATED, HIBERNATION_REFUSED = "MaintenancePending", "Hibernated", "HibernationRefused"
 _STATE_TYPES = frozenset({
     "Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
 })  # fmt: skip
 """These describe how far the work has come."""
 _BAD_WHEN_TRUE = frozenset({
     "AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored",
-    "RecordsIncomplete", "ReconcileFailed",
+    "RecordsIncomplete", "ReconcileFailed", MAINTENANCE_PENDING,
 })  # fmt: skip
 INFORMATIONAL = frozenset({"MemoryMapped"})
 """These describe a default."""

@@ -13,6 +13,7 @@ from common.kube.objects import Object
 from common.kube.resource import Resource
 
 CACHE_TTL_SECONDS = 15.0
+LIST_TTL_SECONDS = 60.0
 MAX_CACHED_OBJECTS = 1024
 
 X = TypeVar("X")
@@ -49,6 +50,15 @@ class Lookup:
         response: tuple[str, ...] = await self._cached((resource, namespace, label_selector), fetch)
         return response
 
+    async def all(self, resource: Resource, type_: type[T]) -> list[T]:
+        """Return all objects of a cluster-scoped resource, cached for LIST_TTL_SECONDS. Raises LookupForbidden."""
+
+        async def fetch() -> list[T]:
+            return (await self._client.list_(resource, None, type_))[0]
+
+        response: list[T] = await self._cached((resource, None, "*"), fetch, LIST_TTL_SECONDS)
+        return response
+
     async def get(self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
         """Return the object, or None if it does not exist. Raises LookupForbidden."""
         response: X | None = await self._cached(
@@ -64,9 +74,9 @@ class Lookup:
         """Return the objects without the cache. Raises Forbidden."""
         return (await self._client.list_(resource, namespace, type_, label_selector))[0]
 
-    async def _cached(self, key: _CacheKey, fetch: Callable[[], Awaitable[Any]]) -> Any:
+    async def _cached(self, key: _CacheKey, fetch: Callable[[], Awaitable[Any]], ttl: float = CACHE_TTL_SECONDS) -> Any:
         since, found = self._known.get(key, (float("-inf"), None))
-        if self._clock() - since > CACHE_TTL_SECONDS:
+        if self._clock() - since > ttl:
             try:
                 found = await fetch()
             except Forbidden:

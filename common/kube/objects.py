@@ -21,6 +21,7 @@ ANNOTATION_CACHE_SIZE = 256  # small, because many sets are unique and the other
 MAX_SHARED_ANNOTATION_LENGTH = 1024  # of all values; larger sets are rarely equal
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """Client-side `kubectl apply` copies the whole object into this annotation, which no operator reads."""
+HIBERNATED_REPLICAS = "triad.dev/hibernated-replicas"
 _POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"
 """This label is unique to each pod, so a label set that contains it cannot be shared."""
 
@@ -144,6 +145,12 @@ class StatefulSet(RawObject, kw_only=True):
     def replicas(self) -> int:
         """The desired number of pods."""
         return int(_payload(self.spec).get("replicas", 1))
+
+    @property
+    def resumed_replicas(self) -> int:
+        """The desired number of pods, or that from before hibernation stopped them."""
+        recorded = self.metadata.annotations.get(HIBERNATED_REPLICAS, "")
+        return int(recorded) if recorded.isascii() and recorded.isdecimal() and len(recorded) < 10 else self.replicas
 
 
 class DeploymentCondition(Struct, frozen=True):

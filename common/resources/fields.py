@@ -111,6 +111,14 @@ Image = Annotated[str, Meta(pattern=IMAGE_PATTERN, max_length=512)]
 Timestamp = Annotated[str, matching(TIME_PATTERN, "an RFC 3339 time such as 2026-01-31T12:00:00Z"), Meta(max_length=35)]
 Text = Annotated[str, Meta(max_length=4096)]
 """Free text. It is bounded because it is copied into objects, messages and logs."""
+CronSchedule = Annotated[str, Meta(min_length=1, max_length=128)]
+ZoneName = Annotated[
+    str, matching(r"[A-Za-z][A-Za-z0-9_+/-]{0,63}", "a time zone such as Europe/Berlin"), Meta(max_length=64)
+]
+TimeZone = Annotated[
+    ZoneName | None,
+    doc("IANA time zone of the schedule, such as Europe/Berlin. Defaults to UTC."),
+]
 
 
 class Resources(Struct, frozen=True, omit_defaults=True):

@@ -18,6 +18,9 @@ from common.resources.fields import (
     go_duration,
     matching,
 )
+from common.resources.fields import CronSchedule as CronSchedule
+from common.resources.fields import TimeZone as TimeZone
+from common.resources.fields import ZoneName as ZoneName
 
 Provider = Literal["s3", "azure", "gcs", "volume"]
 BUCKET_PATTERN = r"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"
@@ -27,7 +30,6 @@ URL_SCHEMES = {"s3": "s3", "azure": "azure", "gcs": "gs", "volume": "pvc"}
 _ONLY_S3 = ("region", "path_style", "web_identity", "encryption")
 _NOT_FOR = {"azure": _ONLY_S3, "gcs": _ONLY_S3, "volume": (*_ONLY_S3, "endpoint", "secret_name")}
 _ALWAYS_IN_DIGEST = frozenset({"prefix", "endpoint", "region", "secretName"})
-CronSchedule = Annotated[str, Meta(min_length=1, max_length=128)]
 BucketName = Annotated[
     str, matching(BUCKET_PATTERN, "a bucket name such as my-backups, without s3:// or a path"), Meta(max_length=63)
 ]
@@ -53,13 +55,6 @@ Audience = Annotated[
     str, matching(r"[A-Za-z0-9._:/@-]{1,256}", "an audience such as sts.amazonaws.com"), Meta(max_length=256)
 ]
 KmsKey = Annotated[str, matching(r"[A-Za-z0-9._:/-]+", "a key ID, an ARN or an alias such as alias/backups")]
-ZoneName = Annotated[
-    str, matching(r"[A-Za-z][A-Za-z0-9_+/-]{0,63}", "a time zone such as Europe/Berlin"), Meta(max_length=64)
-]
-TimeZone = Annotated[
-    ZoneName | None,
-    doc("IANA time zone of the schedule, such as Europe/Berlin. Defaults to UTC."),
-]
 StatusBucket = Annotated[str, doc("Name of the bucket, container or PVC that is used.")]
 SnapshotTime = Annotated[str, doc("Time when the snapshot was taken (RFC 3339).")]
 LastSnapshotTime = Annotated[str, doc("Time of the last successful snapshot (RFC 3339).")]

@@ -8,8 +8,9 @@ Sunday, which `cron_job_schedule` therefore rewrites.
 from __future__ import annotations
 
 import re
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, timedelta, tzinfo
 from functools import lru_cache
+from itertools import product
 from typing import NamedTuple
 from zoneinfo import ZoneInfo, available_timezones
 
@@ -184,30 +185,61 @@ def is_due(schedule: str, now: float, last: float, within: float, time_zone: str
     period = every_seconds(schedule)
     if period is not None:
         return now - last >= period
-    fields = cron_job_schedule(_DESCRIPTORS.get(schedule, schedule)).split()
-    sets = [_expand_field(text, field) for text, field in zip(fields, CRON_FIELDS, strict=True)]
-    either_day = not (_is_any(fields[2]) or _is_any(fields[4]))
+    cron, zone = _parse(schedule), _zone(time_zone)
     minute = now // MINUTE_SECONDS * MINUTE_SECONDS
-    zone = ZoneInfo(time_zone) if time_zone and _in_database(time_zone) else UTC
     while minute > max(last, now - within):
-        if _matches(sets, datetime.fromtimestamp(minute, zone), either_day=either_day):
+        when = datetime.fromtimestamp(minute, zone)
+        if when.minute in cron.minutes and when.hour in cron.hours and cron.includes(when):
             return True
         minute -= MINUTE_SECONDS
     return False
 
 
+def next_due(schedule: str, after: float, time_zone: str | None = None) -> float:
+    """Return the first time after `after` of a valid cron expression or macro that is not `is_never_due`.
+
+    A time that a change of the clocks skips is due that much later, and a repeated one only once.
+    """
+    cron, zone = _parse(schedule), _zone(time_zone)
+    day = datetime.fromtimestamp(after, zone).date()
+    while True:
+        times = product(cron.hours, cron.minutes) if cron.includes(day) else ()
+        starts = (
+            datetime(day.year, day.month, day.day, hour, minute, tzinfo=zone).timestamp() for hour, minute in times
+        )
+        if (first := min((start for start in starts if start > after), default=None)) is not None:
+            return first
+        day += timedelta(days=1)
+
+
+class _Cron(NamedTuple):
+    minutes: frozenset[int]
+    hours: frozenset[int]
+    days: frozenset[int]
+    months: frozenset[int]
+    weekdays: frozenset[int]
+    either_day: bool
+    """As in cron, either day field may match if both are restricted."""
+
+    def includes(self, day: date) -> bool:
+        of_month, of_week = day.day in self.days, day.isoweekday() % 7 in self.weekdays
+        return day.month in self.months and (of_month or of_week if self.either_day else of_month and of_week)
+
+
+@lru_cache(maxsize=256)
+def _parse(schedule: str) -> _Cron:
+    fields = cron_job_schedule(_DESCRIPTORS.get(schedule, schedule)).split()
+    minutes, hours, days, months, weekdays = map(_expand_field, fields, CRON_FIELDS)
+    return _Cron(minutes, hours, days, months, weekdays, not (_is_any(fields[2]) or _is_any(fields[4])))
+
+
+def _zone(name: str | None) -> tzinfo:
+    return ZoneInfo(name) if name and _in_database(name) else UTC
+
+
 def _is_any(days: str) -> bool:
     """Whether a day field is unrestricted. Unlike cron, robfig/cron v3 treats `*/2` as a restriction."""
     return any(part in ("*", "?", "*/1", "?/1") for part in days.split(","))
-
-
-def _matches(sets: list[frozenset[int]], when: datetime, *, either_day: bool) -> bool:
-    """As in cron, either day field may match if both are restricted."""
-    minutes, hours, days, months, weekdays = sets
-    if when.minute not in minutes or when.hour not in hours or when.month not in months:
-        return False
-    of_month, of_week = when.day in days, when.isoweekday() % 7 in weekdays
-    return of_month or of_week if either_day else of_month and of_week
 
 
 def _expand_field(text: str, field: CronField) -> frozenset[int]:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import copy
 import dataclasses
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import partial
 from itertools import takewhile
+from operator import attrgetter
 from typing import Any
 
 from msgspec.structs import replace
@@ -15,14 +17,16 @@ from common.cli.applications import Application
 from common.cli.preview.forecast import Edit, Forecast, unknown_effect
 from common.control import accepted_spec, one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
+from common.control.condition import timestamp
 from common.control.failures import INVALID
 from common.control.key import Key
 from common.control.operator import Operator, World
-from common.control.plan import Apply, Call, Delete, Plan, Refused, SpecFinding, Step
+from common.control.plan import Apply, Call, Delete, Plan, Reason, Refused, SpecFinding, Step
 from common.control.planner import compute_plan
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
+from common.operations.settings import read_operations
 from common.resources.kind import CustomResource
 
 _REPEATED_RESTORE = ("AlreadyRestored", "Imported")
@@ -53,7 +57,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
     notes = () if client is None else await _validate_objects(client, plan, edit, resource)
     module = application.feature("forecast")
-    forecast: Forecast = await module.forecast(dataclasses.replace(edit, plan=plan))
+    forecast = await _across_windows(module.forecast, dataclasses.replace(edit, plan=plan))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
     return replace(
         forecast,
@@ -61,6 +65,27 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
         findings=(*plan_findings(resource, plan), *forecast.findings),
     )
+
+
+async def _across_windows(forecast: Callable[[Edit], Awaitable[Forecast]], edit: Edit) -> Forecast:
+    """Predict all effects, including those that wait for a maintenance window. A gate must not miss those."""
+    resource = edit.after.resource(edit.key)
+    immediate = await forecast(edit)
+    if resource is None or resource.spec is None:
+        return immediate
+    window = read_operations(resource, (), edit.after.now).window
+    if not window.is_closed:
+        return immediate
+    before, after = copy.copy(edit.before), copy.copy(edit.after)
+    before.ignores_windows = after.ignores_windows = True
+    plan = await compute_plan(edit.operator, edit.key, submitted(after, edit.key), after)
+    eventual = await forecast(dataclasses.replace(edit, before=before, after=after, plan=plan))
+    effects = attrgetter("restarts", "added", "removed", "data_loss")
+    if effects(eventual) == effects(immediate):
+        return eventual
+    if window.changes_at is None:
+        return replace(eventual, blocked=Reason(verdict.MAINTENANCE_PENDING, "No maintenance window is valid"))
+    return replace(eventual, deferred_until=timestamp(window.changes_at))
 
 
 def plan_findings(resource: CustomResource, plan: Plan) -> Iterator[SpecFinding]:

@@ -90,6 +90,8 @@ class Forecast(msgspec.Struct, frozen=True, rename="camel"):
     """What the operator reports about the spec, and about the resources that it selects."""
     selected: frozenset[tuple[str, str, str]] = frozenset()
     """The kind, namespace and name of those resources."""
+    deferred_until: str = ""
+    """When the maintenance window opens that some of these effects wait for."""
 
 
 def unknown_effect(step: Step) -> str:

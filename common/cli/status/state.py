@@ -11,16 +11,16 @@ from typing import Any, Literal, NamedTuple
 from common.cli.clusters import Cluster
 from common.cli.status.facts import status_module
 from common.cli.status.values import mappings, value
-from common.control.verdict import reports_problem
+from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, reports_problem
 
 StateName = Literal[
     "Ready", "Progressing", "Paused", "Degraded", "Unavailable", "Rejected", "Unknown", "Stale", "Deleting",
-    "Scheduled", "Succeeded", "Failed",
+    "Scheduled", "Succeeded", "Failed", "Hibernated",
 ]  # fmt: skip
 
 NOT_RECONCILED, EDIT_PENDING, PODS_DISAGREE = "NeverReconciled", "EditNotReconciled", "PodsContradictStatus"
-_AT_REST = frozenset({"Settled", "Running"})
-"""The reasons of Progressing=False with nothing left to do."""
+_AT_REST = frozenset({"Settled", "Running", MAINTENANCE_PENDING})
+"""The reasons of Progressing=False with nothing to do now."""
 _FAILED = "ReconcileFailed"
 
 
@@ -57,6 +57,8 @@ def cluster_state(cluster: Cluster, ready_pods: int | None = None) -> State:
     by_type = conditions(cluster)
     if (stale := _not_current(cluster, by_type)) is not None:
         return stale
+    if (hibernation := _hibernation(by_type)) is not None:
+        return hibernation
     found = list(_problems(cluster, by_type))
     desired = status_module(cluster).summary(cluster).desired
     pods_missing = ready_pods is not None and ready_pods < desired
@@ -67,6 +69,18 @@ def cluster_state(cluster: Cluster, ready_pods: int | None = None) -> State:
         message = f"{ready_pods} of {desired} pods are ready, but the status reports no problem"
         return State("Stale", (Finding(PODS_DISAGREE, message),))
     return State("Ready", settled=True)
+
+
+def _hibernation(by_type: dict[str, Finding]) -> State | None:
+    """Return the state of a cluster whose pods are stopped on purpose, unless something else is wrong."""
+    own = by_type.get(HIBERNATED)
+    if own is None or own.reason != by_type.get("Available", _TRUE).reason:
+        return None
+    if (accepted := by_type.get("Accepted", _TRUE)).status == "False":
+        return State("Rejected", (accepted, own))
+    if _FAILED in by_type:
+        return State("Degraded", (by_type[_FAILED], own))
+    return State("Hibernated" if own.status == "True" else "Progressing", (own,))
 
 
 def run_state(run: Cluster) -> State:

@@ -1,0 +1,107 @@
+"""Hibernation: stops a cluster's pods, keeps its volumes and suspends its schedules. Pure.
+
+A stopped StatefulSet records its replica count, which `StatefulSet.resumed_replicas` returns. The rules therefore see a
+resuming cluster as one whose pods were all deleted, and their ordinary Apply starts it again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
+from common.control.plan import Apply, Condition, Manifest, Plan, Reason, SpecFinding, Step
+from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, failing
+from common.kube.objects import HIBERNATED_REPLICAS
+from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, STATEFUL_SET
+from common.workload.pvc import ObservedPVC
+
+HIBERNATING = "Hibernating"
+REQUEUE_HIBERNATED_SECONDS = 3600.0
+"""Certificates are still renewed."""
+
+
+class Hibernation(Struct, frozen=True, kw_only=True):
+    """Whether a cluster should be stopped, and whether it is."""
+
+    requested: bool = False
+    stopped: bool = False
+    """True if hibernation has scaled one of its StatefulSets to zero. Pods may still be terminating."""
+
+
+def stop_blocker(pvcs: Iterable[ObservedPVC], *, persistent: bool, busy: str = "") -> Reason | None:
+    """Return why the pods must not stop yet. `busy` is a noun phrase for an operation that has to finish first."""
+    if not persistent:
+        message = "Not hibernating: the pods have no PVCs, so stopping them would delete the data. Run `triad resume`"
+        return Reason(HIBERNATION_REFUSED, message)
+    if terminating := [pvc.name for pvc in pvcs if pvc.terminating]:
+        busy = busy or f"PVC {format_names(terminating)}, which is being deleted; see the AtRisk condition"
+    return Reason(HIBERNATING, f"Waiting to hibernate for {busy}") if busy else None
+
+
+def with_stop_blocker(plan: Plan, blocker: Reason) -> Plan:
+    """Add the Hibernated condition to the plan of a cluster that keeps running although it should hibernate."""
+    refused = blocker.code == HIBERNATION_REFUSED
+    condition = failing(HIBERNATED, [SpecFinding(blocker.code, blocker.message, error=refused)])
+    delay = plan.requeue_after if refused else min(plan.requeue_after or REQUEUE_WAIT_SECONDS, REQUEUE_WAIT_SECONDS)
+    return replace(plan, conditions=(*plan.conditions, condition), requeue_after=delay)
+
+
+def stopped_steps(steps: Iterable[Step]) -> tuple[Step, ...]:
+    """Rewrite the steps that apply a cluster's objects, so that nothing runs. Other steps are kept."""
+    found = []
+    for step in steps:
+        if not isinstance(step.action, Apply):
+            found.append(step)
+        elif (manifest := step.action.object)["kind"] in (STATEFUL_SET.kind, DEPLOYMENT.kind, CRON_JOB.kind):
+            action = replace(step.action, object=_stopped(manifest))
+            found.append(replace(step, action=action, why="Hibernating: stopping the pods and the schedules"))
+        elif manifest["kind"] != JOB.kind:
+            found.append(step)
+    return tuple(found)
+
+
+def _stopped(manifest: Manifest) -> Manifest:
+    spec: dict[str, Any] = dict(manifest["spec"])
+    if manifest["kind"] == CRON_JOB.kind:
+        return {**manifest, "spec": {**spec, "suspend": True}}
+    if manifest["kind"] == DEPLOYMENT.kind:
+        return {**manifest, "spec": {**spec, "replicas": 0}}
+    # Explicit even if unset, so that the apply overrides a Delete from another field manager.
+    policy = spec.get("persistentVolumeClaimRetentionPolicy") or {}
+    spec["persistentVolumeClaimRetentionPolicy"] = {**policy, "whenScaled": "Retain"}
+    annotations = {**manifest["metadata"].get("annotations", {}), HIBERNATED_REPLICAS: str(spec.get("replicas", 1))}
+    metadata = {**manifest["metadata"], "annotations": annotations}
+    return {**manifest, "metadata": metadata, "spec": {**spec, "replicas": 0}}
+
+
+def with_hibernation(plan: Plan, hibernation: Hibernation, pods: Sequence[str]) -> Plan:
+    """Replace the health in the plan of a stopped cluster, whose remaining pods are `pods`.
+
+    Its metrics are dropped, so that no alert fires for old snapshots.
+    """
+    settled = hibernation.requested and hibernation.stopped and not pods
+    if settled:
+        code, message = HIBERNATED, "All pods are stopped, and the volumes are kept. To start them, run `triad resume`"
+    elif hibernation.requested:
+        code, message = HIBERNATING, f"Stopping {format_names(pods) or 'the pods'}"
+    else:
+        code, message = "Resuming", "Preparing to start the pods"
+    health = {
+        "Available": Condition("Available", "False", code, message),
+        "Progressing": Condition("Progressing", "False" if settled else "True", code, message),
+        "Degraded": Condition("Degraded", "False", code, message),
+    }
+    finding = () if settled else (SpecFinding(code, message, error=False),)
+    own = Condition(HIBERNATED, "True" if settled else "False", code, message, finding)
+    return replace(
+        plan,
+        conditions=(*(health.get(condition.type, condition) for condition in plan.conditions), own),
+        reasons=() if settled else (Reason(code, message),),
+        requeue_after=REQUEUE_HIBERNATED_SECONDS if settled else REQUEUE_WAIT_SECONDS,
+        metrics={"cluster_hibernated": 1.0},
+        unready_pods=(),
+    )

@@ -43,7 +43,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     With SHORT=1, tests that take minutes are reported as deselected.
     """
     for item in items:
-        item.add_marker(pytest.mark.timeout(TEST_SECONDS))
+        if item.get_closest_marker("timeout") is None:
+            item.add_marker(pytest.mark.timeout(TEST_SECONDS))
         shares = item.path.parent.name == "etcd" and item.path.stem != "test_figures"
         if not shares or (isinstance(item, pytest.Function) and "operator" in signature(item.function).parameters):
             item.add_marker("alone")

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import msgspec
 
 from common.control.plan import (
@@ -17,16 +19,26 @@ from common.control.plan import (
     remediation_steps,
     with_rejection,
 )
+from common.operations.balance import with_balance
+from common.operations.growth import usage_metrics
+from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
+from common.operations.moves import moves_annotation
+from common.operations.settings import with_operations
+from common.operations.window import select_rule
 from common.snapshot.rules import snapshot_events, snapshot_metrics
+from etcd_operator.api import v1
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.calls import ConfirmNothingLeft, PromoteMember, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
+from etcd_operator.observation.volume_move import desired_move
 from etcd_operator.rules import (
     auth,
     backup,
     health,
+    hibernation,
     maintenance,
+    move_checks,
     recovery,
     remediation,
     restore_progress,
@@ -41,6 +53,8 @@ from etcd_operator.rules import (
     tls_switch,
     upgrade,
     validation,
+    volume_growth,
+    volume_move,
     volume_space,
 )
 from etcd_operator.rules.backup_search import with_backup_search
@@ -48,14 +62,22 @@ from etcd_operator.rules.bootstrap import await_garbage_collection, bootstrap, d
 from etcd_operator.rules.import_checks import validate_import
 from etcd_operator.rules.import_status import import_annotations
 from etcd_operator.rules.live_import import plan_import
+from etcd_operator.rules.rebalancing import rebalance
 from etcd_operator.rules.restore import clean_up_old_data, restore
 from etcd_operator.rules.stream_status import with_stream_status
+
+
+def expand_or_grow_volumes(observed: Observation) -> Plan | None:
+    """Expand the PVCs to the size in the spec first, and beyond it only when they are nearly full."""
+    return storage.expand_pvcs(observed) or volume_growth.grow_full_volume(observed)
+
 
 WARNING_RULES = (
     auth.warn_operator_denied,
     maintenance.warn_no_space,
     volume_space.warn_volume_full,
     storage.warn_expansion_unsupported,
+    move_checks.warn_data_does_not_fit,
     remediation.warn_unmanaged_members,
     tls.warn_certificates_pending,
 )
@@ -65,7 +87,7 @@ CONCURRENT_RULES = (
     auth.sync_auth,
     secrets.set_secret_owners,
     tls_switch.record_peer_tls,
-    storage.expand_pvcs,
+    expand_or_grow_volumes,
 )
 """Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement
 of a member. PVC expansion is the very last: a storage quota can block it for months.
@@ -82,6 +104,8 @@ RULES = (
     remediation.replace_lost_member,
     remediation.remove_unstarted_unmanaged_member,
     rollout.replace_stuck_pods,
+    volume_move.update_pvc_template,
+    volume_move.remove_learner_on_old_volume,
     scaling.start_joining_member,
     scaling.promote_learner,
     scaling.add_member,
@@ -89,6 +113,7 @@ RULES = (
     scaling.delete_unused_pvcs,
     storage.recreate_stateful_set,
     upgrade.cancel_downgrade,
+    volume_move.replace_volume,
     rollout.rolling_restart,
     tls_switch.enable_tls,
     tls.await_ca_rotation,
@@ -96,6 +121,7 @@ RULES = (
     maintenance.defragment,
     health.await_members,
     clean_up_old_data,
+    rebalance,
     health.steady_state,
 )
 
@@ -123,9 +149,25 @@ def _plan_cluster(observed: Observation) -> Plan:
         return _with_status(observed, plan_import(observed))
     if (recreation := storage.recreate_unbound_pvcs(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
-    release = upgrade.target_release(observed)
+    if hibernation.keeps_stopped(observed):
+        return _plan_hibernation(observed)
     concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]
-    outcome = next(plan for rule in RULES if (plan := rule(observed)) is not None)
+    _, outcome, deferred = select_rule(RULES, observed)
+    return _with_status(observed, _with_objects(observed, concurrent, outcome), deferred)
+
+
+def _plan_hibernation(observed: Observation) -> Plan:
+    """Keep the objects and certificates up to date, with nothing running."""
+    plan = _with_objects(observed, list(filter(None, [secrets.set_secret_owners(observed)])), Plan())
+    suspended = [msgspec.structs.replace(schedule, suspend=True) for schedule in observed.spec.snapshots]
+    resting = msgspec.structs.replace(observed, spec=msgspec.structs.replace(observed.spec, snapshots=suspended))
+    plan = _with_status(resting, Plan(stopped_steps(plan.steps)))
+    return with_hibernation(plan, observed.operations.hibernation, [pod.name for pod in observed.pods])
+
+
+def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Plan) -> Plan:
+    """Return the plans of the rules, with the steps that apply the desired objects and with the warnings."""
+    release = upgrade.target_release(observed)
     record = state.next_record(observed)
     if record.existing:
         history = restore_progress.without_retained_restore(observed, record.recovery, release.version)
@@ -157,8 +199,7 @@ def _plan_cluster(observed: Observation) -> Plan:
     plan = msgspec.structs.replace(merge_plans([*concurrent, outcome]), steps=steps)
     warnings = (release.blocked_by, *(rule(observed) for rule in WARNING_RULES))
     more = tuple(r for r in warnings if r is not None and r not in plan.reasons)
-    plan = msgspec.structs.replace(plan, reasons=(*plan.reasons, *more))
-    return _with_status(observed, plan)
+    return msgspec.structs.replace(plan, reasons=(*plan.reasons, *more))
 
 
 def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
@@ -208,7 +249,7 @@ NO_PODS_REQUEUE_SECONDS = CONTAINER_CREATION_TIMEOUT_SECONDS + 5.0
 """The requeue delay while no pod runs: whatever blocks the pods may not cause a watch event."""
 
 
-def _with_status(observed: Observation, plan: Plan) -> Plan:
+def _with_status(observed: Observation, plan: Plan, deferred: Sequence[str] = ()) -> Plan:
     """Add conditions, status, events and metrics, and requeue less often while no pod runs."""
     has_activity = (
         observed.importing or observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
@@ -217,10 +258,28 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         plan,
         conditions=status.build_conditions(observed, plan),
         status=status.build_status(observed, plan),
-        annotations={**import_annotations(observed), **upgrade.release_annotation(observed)},
+        annotations={**plan.annotations, **import_annotations(observed), **upgrade.release_annotation(observed)},
         unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
         events=plan.events + snapshot_events(observed.snapshots, backup.describe_snapshot),
         metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},
         requeue_after=plan.requeue_after if has_activity or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
     )
-    return with_stream_status(observed, plan)
+    return with_stream_status(observed, _with_operations(observed, plan, deferred))
+
+
+def _with_operations(observed: Observation, plan: Plan, deferred: Sequence[str]) -> Plan:
+    """Add what routine operations report and record."""
+    metrics = {**plan.metrics, **usage_metrics(volume_growth.volume_usages(observed) if observed.has_quorum else ())}
+    plan = msgspec.structs.replace(plan, metrics=metrics)
+    if observed.key.kind != v1.KIND.key or observed.spec.paused:
+        return plan
+    move = desired_move(observed)
+    moves = moves_annotation({} if move is None else {observed.key.name: move})
+    plan = msgspec.structs.replace(plan, annotations={**plan.annotations, **moves})
+    if (blocker := hibernation.hibernation_blocker(observed)) is not None:
+        plan = with_stop_blocker(plan, blocker)
+    settled = len(observed.pods) == len(observed.voters) == observed.spec.size and not plan.unready_pods
+    plan = with_balance(
+        plan, observed.imbalance, settled=settled, moves=observed.operations.rebalances, setting="spec.rebalancing"
+    )
+    return with_operations(plan, observed.operations, observed.now, deferred)

@@ -85,6 +85,8 @@ class RotationContext(Struct, frozen=True, kw_only=True):
     """Whether the cluster has no operation in progress that a CA rotation could disrupt."""
     trust_before: str = ""
     """The last known trust revision, from which counting continues if the CA Secret was deleted."""
+    defers_restarts: bool = False
+    """Whether adding or removing a CA, which restarts the pods, waits for a maintenance window."""
 
 
 class CertificateInfo(Struct, frozen=True, kw_only=True):

@@ -25,7 +25,15 @@ def certificate_steps(
     desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext
 ) -> tuple[Step, ...]:
     """Return the steps for the CA, followed by those for the leaf certificates."""
-    return (*_ca_steps(desired, observed, context), *_leaf_steps(desired, observed, context))
+    waits = deferred_ca_change(desired, observed, context)
+    return (*(() if waits else _ca_steps(desired, observed, context)), *_leaf_steps(desired, observed, context))
+
+
+def deferred_ca_change(desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext) -> str:
+    """Return the part of a CA rotation that is due and waits for the maintenance window, or an empty string."""
+    if not context.defers_restarts or observed.authority is None or not _ca_steps(desired, observed, context):
+        return ""
+    return "removing the previous CA" if observed.rotating else "rotating the CA"
 
 
 def may_remove_previous_ca(

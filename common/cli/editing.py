@@ -1,18 +1,21 @@
-"""Edits of a cluster's spec: pausing, resuming and restarting."""
+"""Edits of a cluster: pausing, hibernating, resuming and restarting."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Protocol
 
 from common.cli.clusters import Cluster, is_ready, member_pods
 from common.cli.errors import CommandError
-from common.cli.status.state import cluster_state
+from common.cli.status.state import State, cluster_state, conditions
+from common.cli.status.values import value
 from common.cli.terminal import note
+from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.kube.errors import Conflict
+from common.operations.api import HIBERNATED_ANNOTATION, WINDOWS_ANNOTATION
 
 if TYPE_CHECKING:
     from common.cli.api import Api
@@ -31,16 +34,20 @@ class Restart(Protocol):
         """Return a merge patch of the spec that changes all pod templates, and that a later apply leaves in place."""
 
 
-def edit_spec(api: Api, cluster: Cluster, spec: Mapping[str, Any], *, dry_run: bool = False) -> Cluster:
-    """Merge-patch the spec, unless another resource has replaced this one, and return the result."""
-    patch = {"metadata": {"uid": cluster.object["metadata"]["uid"]}, "spec": spec}
+def edit(api: Api, cluster: Cluster, changes: Mapping[str, Any], *, dry_run: bool = False) -> Cluster:
+    """Merge-patch the resource, unless another one has replaced it, and return the result."""
+    patch = _with_metadata(changes, uid=cluster.object["metadata"]["uid"])
     return replace(
         cluster, object=api.patch(cluster.kind.resource, cluster.namespace, cluster.name, patch, dry_run=dry_run)
     )
 
 
-def edit_previewed_spec(api: Api, cluster: Cluster, spec: Mapping[str, Any]) -> Cluster:
-    """Merge-patch the spec if it is still the one that was previewed, and return the result. Raises CommandError.
+def _with_metadata(changes: Mapping[str, Any], **precondition: str) -> dict[str, Any]:
+    return {**changes, "metadata": {**changes.get("metadata", {}), **precondition}}
+
+
+def edit_previewed(api: Api, cluster: Cluster, changes: Mapping[str, Any]) -> Cluster:
+    """Merge-patch the resource if its spec is still the one that was previewed. Raises CommandError.
 
     A precondition can name only the resource version, which a status update changes too.
     """
@@ -49,7 +56,7 @@ def edit_previewed_spec(api: Api, cluster: Cluster, spec: Mapping[str, Any]) -> 
         live = _reread(api, cluster)["metadata"]
         if live["generation"] != previewed["generation"]:
             raise CommandError(f"{cluster} was edited after the preview. Nothing was changed; run the command again.")
-        patch = {"metadata": {"resourceVersion": live["resourceVersion"]}, "spec": spec}
+        patch = _with_metadata(changes, resourceVersion=live["resourceVersion"])
         with suppress(Conflict):
             return replace(cluster, object=api.patch(cluster.kind.resource, cluster.namespace, cluster.name, patch))
     raise CommandError(f"{cluster} keeps being updated. Nothing was changed; run the command again.")
@@ -71,32 +78,105 @@ def pause_patch(cluster: Cluster, *, paused: bool) -> dict[str, Any]:
     """Resuming removes the field, so that no ownership is left to conflict with a later server-side apply."""
     if not cluster.kind.pausable:
         raise CommandError(f"{cluster} cannot be paused, because {cluster.kind.key} has no spec.paused.")
-    return {"paused": paused or None}
+    return {"spec": {"paused": paused or None}}
 
 
-def applies_paused(cluster: Cluster) -> str:
-    """Return the tool whose manifest sets spec.paused, or an empty string."""
+def _operations(cluster: Cluster) -> str | None:
+    """Return `Kind.operations`. This imports the whole operator."""
+    return next(kind.operations for kind in cluster.application.operator().kinds if kind.key == cluster.kind.key)
+
+
+def is_hibernated(cluster: Cluster) -> bool:
+    """Whether the resource asks for hibernation."""
+    if cluster.spec.get("hibernated") is True:
+        return _operations(cluster) == "spec"
+    return (
+        _annotations(cluster).get(HIBERNATED_ANNOTATION, "false") != "false" and _operations(cluster) == "annotations"
+    )
+
+
+def hibernation_patch(cluster: Cluster, *, hibernated: bool) -> dict[str, Any]:
+    """Return the merge patch that sets or removes the field, or the annotation that stands in for it."""
+    if _operations(cluster) is None:
+        raise CommandError(f"{cluster} cannot hibernate, because {cluster.kind.key} is a legacy kind.")
+    if _operations(cluster) == "spec":
+        return {"spec": {"hibernated": hibernated or None}}
+    return {"metadata": {"annotations": {HIBERNATED_ANNOTATION: "true" if hibernated else None}}}
+
+
+def has_windows(cluster: Cluster) -> bool:
+    """Whether the resource has maintenance windows."""
+    if _operations(cluster) == "annotations":
+        return WINDOWS_ANNOTATION in _annotations(cluster)
+    return _operations(cluster) is not None and bool(cluster.spec.get("maintenanceWindows"))
+
+
+def _annotations(cluster: Cluster) -> Mapping[str, str]:
+    return cluster.object["metadata"].get("annotations") or {}
+
+
+def require_active(cluster: Cluster, *, may_be_hibernated: bool = False) -> None:
+    """Raise CommandError if the cluster is paused or hibernated."""
+    if is_paused(cluster) or (is_hibernated(cluster) and not may_be_hibernated):
+        state = "paused" if is_paused(cluster) else "hibernated"
+        raise CommandError(f"{cluster} is {state}. Run `triad resume {cluster.argument}` first.")
+
+
+def _field_path(cluster: Cluster, field: str) -> tuple[str, ...]:
+    annotated = field == "hibernated" and _operations(cluster) == "annotations"
+    return ("metadata", "annotations", HIBERNATED_ANNOTATION) if annotated else ("spec", field)
+
+
+def field_name(cluster: Cluster, field: str) -> str:
+    """Return where `paused` or `hibernated` is set."""
+    return ".".join(_field_path(cluster, field))
+
+
+def applying_tool(cluster: Cluster, field: str) -> str:
+    """Return the tool whose manifest sets `paused` or `hibernated`, or an empty string."""
+    *parents, last = (f"f:{part}" for part in _field_path(cluster, field))
     for entry in cluster.object["metadata"].get("managedFields", ()):
         applies = entry["operation"] == "Apply" or entry["manager"].startswith(_APPLYING_MANAGERS)
-        if applies and "f:paused" in entry.get("fieldsV1", {}).get("f:spec", {}):
+        if applies and last in value(entry, dict, "fieldsV1", *parents):
             return str(entry["manager"])
     return ""
 
 
 def wait_for_rollout(api: Api, cluster: Cluster, old_pods: set[str], timeout: float) -> None:
     """Report progress until the pods with these UIDs are gone and the cluster has settled. Raises CommandError."""
-    deadline, reported = time.monotonic() + timeout, ""
-    while True:
-        live = _reread(api, cluster)
-        pods = member_pods(api, cluster)
-        state = cluster_state(replace(cluster, object=live), sum(map(is_ready, pods)))
+    reported = ""
+    for live, pods, state in _poll(api, cluster, timeout):
         left = old_pods.intersection(pod["metadata"]["uid"] for pod in pods)
         if state.settled and not left:
             return
-        if state.name in ("Rejected", "Paused"):
+        pending = conditions(live).get(MAINTENANCE_PENDING)
+        if state.name in ("Rejected", "Paused", "Hibernated"):
             raise CommandError(f"The restart has stopped. {state}")
+        if state.settled and pending is not None and pending.status == "True":
+            raise CommandError(f"The restart waits for a maintenance window. {pending.message}.")
         if (progress := f"{len(old_pods) - len(left)}/{len(old_pods)} replaced") != reported:
             note(reported := progress)
+
+
+def wait_for_state(api: Api, cluster: Cluster, reached: Callable[[State], bool], timeout: float) -> None:
+    """Wait until the cluster's state is the expected one. Raises CommandError."""
+    for live, _, state in _poll(api, cluster, timeout):
+        if reached(state):
+            return
+        hibernation = conditions(live).get(HIBERNATED)
+        if is_hibernated(live) and hibernation is not None and hibernation.reason == HIBERNATION_REFUSED:
+            raise CommandError(hibernation.message)
+        if state.name == "Rejected":
+            raise CommandError(f"The operator does not carry out the edit. {state}")
+
+
+def _poll(api: Api, cluster: Cluster, timeout: float) -> Iterator[tuple[Cluster, Sequence[Any], State]]:
+    """Yield the live resource with its pods and state, until the timeout raises CommandError."""
+    deadline = time.monotonic() + timeout
+    while True:
+        live, pods = replace(cluster, object=_reread(api, cluster)), member_pods(api, cluster)
+        state = cluster_state(live, sum(map(is_ready, pods)))
+        yield live, pods, state
         if timeout and time.monotonic() >= deadline:
-            raise CommandError(f"Timed out; the restart continues. {state}. See `triad why {cluster.argument}`.")
+            raise CommandError(f"Timed out; the operator continues. {state}. See `triad why {cluster.argument}`.")
         time.sleep(POLL_SECONDS)

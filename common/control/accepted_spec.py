@@ -129,6 +129,12 @@ def spec_to_store(resource: CustomResource) -> str | None:
     return encoded
 
 
+def spec_before_edit(resource: CustomResource) -> Any:
+    """Return the last accepted spec if the one in effect is about to replace it, or else None."""
+    before = fallback(resource) if resource.submitted is None else None
+    return None if before is None else before.spec
+
+
 def status_with_spec(resource: CustomResource, status: dict[str, Any], encoded: str, now: float) -> dict[str, Any]:
     """Return the status with the encoded spec, or with the digest of the annotation that stores it."""
     if resource.kind.accepted_spec == "status":

@@ -31,7 +31,7 @@ class VolumeUsage(Struct, frozen=True, kw_only=True):
     @property
     def next_size(self) -> int:
         """The size to expand it to, or 0 if it cannot grow now."""
-        size = min(int(self.pvc.capacity * GROWTH_FACTOR), self.max_size) // MEBIBYTE * MEBIBYTE
+        size = min(int(max(self.pvc.capacity, self.used) * GROWTH_FACTOR), self.max_size) // MEBIBYTE * MEBIBYTE
         possible = self.expandable and size > self.pvc.capacity and self.pvc.may_grow(size) and not self.pvc.growing
         return size if possible else 0
 

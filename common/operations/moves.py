@@ -81,7 +81,7 @@ def next_move(
     """
     pvcs = list(pvcs)
     if recorded is None:
-        if template is None or not _needs_new_volumes(template, desired):
+        if template is None or not needs_new_volumes(template, desired):
             return None
         origin = VolumeSpec(next((pvc.storage_class for pvc in pvcs), template.storage_class), template.size)
         move = Move(origin=origin, target=desired, pvcs=())
@@ -92,7 +92,8 @@ def next_move(
     return replace(move, pvcs=left) if left or edited or template is None else None
 
 
-def _needs_new_volumes(template: VolumeSpec, desired: VolumeSpec) -> bool:
+def needs_new_volumes(template: VolumeSpec, desired: VolumeSpec) -> bool:
+    """Whether the desired volumes have another class or are smaller."""
     return desired.storage_class not in ("", template.storage_class) or 0 < desired.size < template.size
 
 

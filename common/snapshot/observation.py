@@ -223,6 +223,7 @@ class OnDemandSnapshot(OnDemandObservation, Generic[T, C], frozen=True, kw_only=
     """The operator's own spec type, which has `cluster_name` and `destination`."""
     job_name: str
     cluster_invalid: bool = False
+    cluster_hibernated: bool = False
     source: C | None = None
     """How a Job reaches the cluster; None if the cluster is missing or invalid."""
     destination: Destination | None = None

@@ -15,8 +15,8 @@ from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
 from common.kube.lookup import LookupForbidden
-from common.kube.objects import Job, ObjectMeta, Pod
-from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET
+from common.kube.objects import HIBERNATED_REPLICAS, Job, ObjectMeta, Pod
+from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET, STATEFUL_SET
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
 from common.snapshot.backup_volumes import ClaimState
@@ -97,7 +97,8 @@ def observe_snapshot_run(
     run = next((run for run in observe_runs(cluster, world, job_format) if run.name == observed.job_name), None)
     secrets = observed.destination.secret_names if observed.destination is not None else ()
     missing = find_missing_secrets(observed.key, world, secrets)
-    return msgspec.structs.replace(observed, run=run, missing_secrets=missing)
+    stopped = any(HIBERNATED_REPLICAS in found.metadata.annotations for found in world.owned(cluster, STATEFUL_SET))
+    return msgspec.structs.replace(observed, run=run, missing_secrets=missing, cluster_hibernated=stopped)
 
 
 def observe_snapshot_jobs(

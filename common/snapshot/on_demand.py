@@ -73,6 +73,10 @@ def analyze_on_demand_snapshot(
         raise Refused(problem.code, problem.message)
     if observed.cluster_invalid:
         return pending_plan("ClusterInvalid", f"Cluster {cluster} has an invalid spec; see its conditions")
+    if observed.cluster_hibernated:
+        return pending_plan(
+            "ClusterHibernated", f"Cluster {cluster} is hibernated; the snapshot waits until it resumes"
+        )
     if observed.source is None:
         return pending_plan("ClusterMissing", f"There is no {product} cluster {cluster} in this namespace")
     if observed.destination is None:

@@ -1,12 +1,14 @@
-"""Executes maintenance calls: compaction, defragmentation, disarming alarms and PVC expansion."""
+"""Executes maintenance calls: compaction, defragmentation, disarming alarms, hash checks and PVC expansion."""
 
 from __future__ import annotations
 
+import asyncio
 import logging
 import time
 
 from common.control.storage import GrowClaim
 from common.kube.client import Client
+from common.kube.errors import Conflict
 from common.kube.objects import PersistentVolumeClaim
 from common.kube.store import Store
 from common.workload.pvc_expansion import expand_pvc
@@ -33,12 +35,31 @@ async def act_maintenance(
             return
         case GrowClaim(claim=name, uid=uid, size=size):
             await expand_pvc(client, pvcs, observed.key.namespace, name, uid, size)
+        case calls.VerifyCopies():
+            await _compare_hashes(observed)
         case calls.Defragment(pod=pod):
             began = time.monotonic()
             async with session(_pod_address(observed, pod), credentials=credentials) as member:
                 await member.defragment()
             seconds = round(time.monotonic() - began, 2)
             log.info("Defragmented a member", extra={"pod": pod, "seconds_without_service": seconds})
+
+
+async def _compare_hashes(observed: Observation) -> None:
+    """Raise EtcdError unless all voters have the same keys and history up to a common revision."""
+    revision = min(member.revision for member in observed.own_voters)
+
+    async def hash_of(pod: str) -> tuple[int, int]:
+        async with session(_pod_address(observed, pod), credentials=observed.credentials) as member:
+            return await member.hash_kv(revision)
+
+    pods = [member.pod for member in observed.own_voters]
+    hashes = await asyncio.gather(*map(hash_of, pods))
+    if len({compacted for _, compacted in hashes}) > 1:
+        raise Conflict(409, "Unmet", "the members are being compacted, so their hashes cannot be compared")
+    if len(set(hashes)) > 1:
+        found = ", ".join(f"{pod} has {hash_:x}" for pod, (hash_, _) in zip(pods, hashes, strict=True))
+        raise EtcdError(f"No volume is replaced, because the members' hashes differ at revision {revision}: {found}")
 
 
 def _leader_pod(observed: Observation) -> str:

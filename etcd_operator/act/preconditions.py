@@ -15,6 +15,7 @@ from etcd_operator.rules.remediation import corrupt_members, has_healthy_quorum_
 from etcd_operator.rules.restore_progress import members_stopped, rebuild_is_running
 from etcd_operator.rules.scaling import is_caught_up, may_hold_stale_data
 from etcd_operator.rules.upgrade_checks import health_blocker
+from etcd_operator.rules.volume_move import replacement_blocker
 
 
 def is_done(call: Call, observed: Observation) -> bool:
@@ -154,6 +155,9 @@ def _maintenance_blocker(call: calls.CareCall | GrowClaim, observed: Observation
         case calls.Defragment(pod=pod, id=id_):
             member = next((m for m in observed.members if m.id == id_), None)
             return f"member {id_:x} not found" if member is None else _defragment_blocker(pod, member, observed)
+        case calls.VerifyCopies(id=id_):
+            member = _member_by_id(observed, id_)
+            return f"member {id_:x} not found" if member is None else replacement_blocker(observed, member)
         case calls.Disarm():
             return ""
     raise TypeError(f"Unknown maintenance call {type(call).__name__}")

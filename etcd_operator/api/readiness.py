@@ -6,6 +6,7 @@ CLUSTER_READINESS = Readiness(
     stalled=frozenset(
         {
             "CorruptionUnclear",
+            "DataDoesNotFit",
             "DataLost",
             "ForeignData",
             "ImportAborted",
@@ -22,5 +23,5 @@ CLUSTER_READINESS = Readiness(
             "VolumesCannotGrow",
         }
     ),
-    routine=frozenset({"Authenticating", "Defragmenting", "RotatingAuthority", "TidyingUp"}),
+    routine=frozenset({"Authenticating", "Defragmenting", "Rebalancing", "RotatingAuthority", "TidyingUp"}),
 )

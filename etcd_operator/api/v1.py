@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
+from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
+from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
 from common.resources.fields import (
     SUBDOMAIN_PATTERN,
     CertificatesExpire,
@@ -62,9 +64,12 @@ COLUMNS = (
 class Storage(Struct, rename="camel", frozen=True):
     """Storage for each member's data."""
 
-    size: Annotated[Quantity, doc("Volume size per member. It can only be increased.", defaulted=True)] = "8Gi"
+    size: Annotated[Quantity, doc("Volume size per member. A smaller one replaces the volumes.", defaulted=True)] = (
+        "8Gi"
+    )
     storage_class_name: Annotated[
-        ObjectName | None, doc("StorageClass of the volumes. If unset, the default class.")
+        ObjectName | None,
+        doc("StorageClass of the volumes. If unset, the default class. A change replaces the volumes."),
     ] = None
     ephemeral: Annotated[
         bool, doc("Use an emptyDir instead of a PVC. Losing a majority of the pods at once then loses the data.")
@@ -78,9 +83,22 @@ class Storage(Struct, rename="camel", frozen=True):
             defaulted=True,
         ),
     ] = "Retain"
+    max_size: MaxSize = None
 
     def __post_init__(self) -> None:
         check_pvc_spec(self.claim_spec, "claimSpec")
+        if self.max_size is not None and (self.ephemeral or to_bytes(self.max_size) <= 0):
+            raise ValueError("maxSize must be a size such as 32Gi, and requires PVCs; correct or remove it")
+
+
+def pvc_spec(storage: Storage) -> dict[str, Any]:
+    """Return the PVC spec for one member."""
+    spec: dict[str, Any] = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": storage.size}}}
+    if storage.storage_class_name is not None:
+        spec["storageClassName"] = storage.storage_class_name
+    if storage.claim_spec is not None:
+        return {"accessModes": ["ReadWriteOnce"], **storage.claim_spec}
+    return spec
 
 
 class EtcdOptions(Struct, rename="camel", frozen=True):
@@ -88,7 +106,7 @@ class EtcdOptions(Struct, rename="camel", frozen=True):
 
     quota_backend: Annotated[
         Quantity | None,
-        doc("Maximum database size, such as 4Gi. Defaults to 2Gi, or to what fits the volumes of a new cluster."),
+        doc("Maximum database size, such as 4Gi. Defaults to 2Gi, or to what fits small or growing volumes."),
     ] = None
     auto_compaction_mode: Annotated[
         Literal["periodic", "revision"],
@@ -290,6 +308,9 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     jobs: JobSettings = JobSettings()
     service: ClientService = ClientService()
     import_from: ImportFrom | None = None
+    maintenance_windows: MaintenanceWindows = []
+    hibernated: Hibernated = False
+    rebalancing: Rebalancing = "Report"
 
 
 class EtcdMember(Struct, rename="camel", frozen=True):
@@ -306,7 +327,7 @@ class EtcdMember(Struct, rename="camel", frozen=True):
 class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     """Observed state of the etcd cluster."""
 
-    phase: Annotated[str, doc("Phase of the cluster: Creating, Running, Paused or Failed.")] = ""
+    phase: Annotated[str, doc("Phase of the cluster: Creating, Running, Paused, Hibernated or Failed.")] = ""
     size: Annotated[int, doc("Number of voting members.")] = 0
     ready_members: Annotated[int, doc("Number of responding members.")] = 0
     members: Annotated[list[EtcdMember], doc("Members of the cluster, including learners.")] = []
@@ -342,7 +363,8 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=8,
+    revision=9,
+    operations="spec",
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",
     live_status=("phase", "size", "readyMembers", "members", "alarms"),

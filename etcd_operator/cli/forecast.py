@@ -7,11 +7,12 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.preview.forecast import DataLoss, Edit, Forecast, Restart
+from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart
 from common.cli.preview.retention import newly_expired, retention_losses
 from common.control import accepted_spec
 from common.control.operator import World
 from common.control.plan import Reason
+from common.control.verdict import HIBERNATION_REFUSED
 from common.kube.resource import POD
 from common.resources.kind import CustomResource
 from common.snapshot.api import Retention
@@ -33,6 +34,7 @@ from etcd_operator.observe.resources import CLUSTER_KINDS, find_cluster
 from etcd_operator.observe.restore import RESTORE_KINDS, pending_requests, target_cluster_name
 from etcd_operator.observe.workload import pod_ordinal
 from etcd_operator.rules.bootstrap import await_garbage_collection
+from etcd_operator.rules.hibernation import hibernation_blocker
 from etcd_operator.rules.restore_progress import awaits_restore
 
 
@@ -61,6 +63,8 @@ async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
         return _paused(observed.spec, None if before is None else before.spec)
     if (interruption := _interruption(observed, report)) is not None:
         return interruption
+    if observed.operations.hibernation.requested and observed.bootstrapped:
+        return _hibernation(observed)
     if observed.importing:
         return forecast_import(observed, None if before is None else before.spec)
     if live is None and not awaits_restore(observed) and (created := edit.created_pods()):
@@ -108,6 +112,14 @@ def _paused(spec: EtcdClusterSpec, accepted: EtcdClusterSpec | None) -> Forecast
     if accepted is not None and replace(accepted, paused=True) == spec:
         return Forecast(notes=("While spec.paused is set, the operator neither changes nor repairs the cluster.",))
     return Forecast(blocked=Reason("Paused", "spec.paused is set; the edit takes effect when the cluster is resumed"))
+
+
+def _hibernation(observed: Observation) -> Forecast:
+    blocker = hibernation_blocker(observed)
+    if blocker is not None and blocker.code == HIBERNATION_REFUSED:
+        return Forecast(blocked=blocker)
+    pods = tuple(sorted((pod.name for pod in observed.pods), reverse=True))
+    return Forecast(removed=pods, notes=(HIBERNATION_NOTE,) if pods or blocker else (), blocked=blocker)
 
 
 def _interruption(observed: Observation, report: reported.Report) -> Forecast | None:

@@ -292,6 +292,8 @@ def _final_condition(status: Mapping[str, Any]) -> Condition:
 def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: ClusterRecord, world: World) -> str:
     if spec.paused:
         return f"Cluster {key.name} is paused; unset its spec.paused to start the restore"
+    if spec.hibernated:
+        return f"Cluster {key.name} is hibernated; unset its spec.hibernated to start the restore"
     if record.importing is not None and record.importing.active:
         return f"Cluster {key.name} is importing another; this restore would overwrite it once that has completed"
     accepted, progressing = cluster.condition("Accepted"), cluster.condition("Progressing")

@@ -14,7 +14,7 @@ from common.snapshot.job_pods import container_user, with_job_access
 from common.workload.manifests import container_security, disruption_budget, owner_reference, pod_security
 from common.workload.pod_template import merge_pod_template
 from etcd_operator.api.ports import METRICS_PORT
-from etcd_operator.api.v1 import Storage
+from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.api.versions import Version
 from etcd_operator.objects import flags, names, quota, restore_containers
@@ -31,16 +31,6 @@ from etcd_operator.observation.v2_log import with_frequent_snapshots
 
 """Without requests, members on a busy node miss heartbeats and are restarted by their probes."""
 _EMPTY_DIR = {"name": names.DATA_VOLUME, "emptyDir": {}}
-
-
-def pvc_spec(storage: Storage) -> dict[str, Any]:
-    """Return the PVC spec for one member."""
-    spec: dict[str, Any] = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": storage.size}}}
-    if storage.storage_class_name is not None:
-        spec["storageClassName"] = storage.storage_class_name
-    if storage.claim_spec is not None:
-        return {"accessModes": ["ReadWriteOnce"], **storage.claim_spec}
-    return spec
 
 
 def members_config_map(observed: Observation, record: ClusterRecord) -> names.Manifest:

@@ -21,7 +21,11 @@ from etcd_operator.objects.names import CONTAINER, DATA_VOLUME
 
 MEBIBYTE = 1 << 20
 ETCD_QUOTA_BYTES = 2 << 30
-"""etcd's own default. A derived quota never exceeds it, because a larger database also needs more memory."""
+"""etcd's own default. A larger database also needs more memory, so only `storage.maxSize` derives a higher quota."""
+MAX_QUOTA_BYTES = 8 << 30
+"""The largest size that etcd recommends."""
+MAX_QUOTA_USE = 0.8
+"""The share of the quota that restored, imported or moved data may take."""
 MIN_QUOTA_BYTES = 16 * MEBIBYTE
 WAL_FILE_BYTES = 64 * MEBIBYTE
 ETCD_MAX_WALS = 5
@@ -38,10 +42,21 @@ def usable_bytes(volume: int) -> int:
     return volume * USABLE_PERCENT // 100
 
 
-def quota_for_volume(volume: int) -> int:
+def quota_for_volume(volume: int, limit: int = ETCD_QUOTA_BYTES) -> int:
     """Return the default quota for a volume, in whole MiB."""
     share = (usable_bytes(volume) - MIN_WAL_BYTES) // 3 // MEBIBYTE * MEBIBYTE
-    return min(max(share, MIN_QUOTA_BYTES), ETCD_QUOTA_BYTES)
+    return min(max(share, MIN_QUOTA_BYTES), limit)
+
+
+def volume_for_database(size: int) -> int:
+    """Return the smallest volume whose default quota holds a database of this size."""
+    return (3 * size + MIN_WAL_BYTES) * 100 // USABLE_PERCENT
+
+
+def follows_volume(spec: EtcdClusterSpec) -> bool:
+    """Whether the user leaves the quota to the operator."""
+    given = spec.etcd.quota_backend is not None or "ETCD_QUOTA_BACKEND_BYTES" in etcd_env(spec.pod_template)
+    return not given and not _entry(spec, "containers", CONTAINER).get("envFrom")
 
 
 def volume_for_quota(spec: EtcdClusterSpec, derived: int, quota: int) -> int:
@@ -68,8 +83,10 @@ def is_derived(spec: EtcdClusterSpec, derived: int) -> bool:
 
 
 def with_derived_quota(spec: EtcdClusterSpec, derived: int) -> EtcdOptions:
-    """Return the user's options, with the defaults for a small volume where they are unset."""
+    """Return the user's options, with the defaults for a small or a grown volume where they are unset."""
     options = spec.etcd
+    if derived > ETCD_QUOTA_BYTES and follows_volume(spec):
+        return msgspec.structs.replace(options, quota_backend=str(derived))
     if not is_derived(spec, derived):
         return options
     return msgspec.structs.replace(

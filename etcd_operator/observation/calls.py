@@ -98,6 +98,12 @@ class Defragment(CareCall, frozen=True):
     id: int
 
 
+class VerifyCopies(CareCall, frozen=True):
+    """Confirm that enough other members are healthy and have the same data as this one, which is removed next."""
+
+    id: int
+
+
 class ConfirmNoVolume(CareCall, frozen=True):
     """Confirm by a live read that no member ever had a volume."""
 

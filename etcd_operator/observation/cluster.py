@@ -12,8 +12,10 @@ from common.control.condition import epoch
 from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
+from common.operations.balance import Imbalance
+from common.operations.settings import Operations
 from common.snapshot.search import BackupSearch
-from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.v1 import EtcdClusterSpec, Storage
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, MinorVersion, Version, parse_version
 from etcd_operator.observation.auth import NO_AUTH, AuthObservation
 from etcd_operator.observation.backup import BackupObservation
@@ -99,6 +101,12 @@ class Observation(Struct, frozen=True, kw_only=True):
     """None unless the cluster began with a live import. While that is active, `members` has the source's too."""
     source: SourceObservation = SourceObservation()
     backup_search: BackupSearch = BackupSearch()
+    operations: Operations = Operations()
+    imbalance: Imbalance | None = None
+    storage_before_edit: Storage | None = None
+    """Set in the first reconcile of any edit. Only that starts a volume move, never an upgrade of the operator."""
+    shrinking_refused: bool = False
+    """True if the status has already rejected this generation for its smaller size."""
 
     @property
     def created_at(self) -> float:

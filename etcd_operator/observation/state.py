@@ -200,6 +200,13 @@ class Attempts(Struct, frozen=True):
         return self.last + min(MAX_BACKOFF_SECONDS, INITIAL_BACKOFF_SECONDS * 2.0 ** (paid - 1)) if paid > 0 else 0.0
 
 
+class Expansion(Struct, frozen=True):
+    """The capacity of a volume before it was expanded, and the Unix time of the request."""
+
+    size: int
+    time: float
+
+
 class MaintenanceState(Struct, frozen=True, kw_only=True, omit_defaults=True, rename="camel"):
     """The remediation and maintenance state of one cluster. Times are Unix times."""
 
@@ -211,6 +218,8 @@ class MaintenanceState(Struct, frozen=True, kw_only=True, omit_defaults=True, re
     """By the pod whose member was replaced, RECLAIM_ATTEMPT or DISARM_ATTEMPT."""
     unstarted: dict[str, float] = {}
     """When each unmanaged member was first observed as not started, by hexadecimal ID."""
+    expanded: dict[str, Expansion] = {}
+    """The last expansion of a nearly full volume, by pod name."""
 
     def with_attempt(self, what: str, now: float) -> MaintenanceState:
         """Return the state with one more attempt recorded."""

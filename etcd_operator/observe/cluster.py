@@ -10,6 +10,7 @@ from typing import Any
 import msgspec
 from msgspec import Struct, UnsetType
 
+from common.control import accepted_spec
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
@@ -19,6 +20,7 @@ from common.kube.client import Client
 from common.kube.lookup import Lookup
 from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP, CRD, POD, POD_MONITOR, PVC, SECRET, SERVICE, STATEFUL_SET
+from common.operations.observe import observe_imbalance, observe_operations
 from common.resources.kind import CustomResource
 from common.snapshot.observe import observe_snapshot_jobs, with_destinations
 from common.workload.manifests import has_previous_owner
@@ -74,7 +76,12 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
         world.owned(key, POD),
         [c for c in pvcs if c is not None],
     )
-    return await _build_observation(key, resource, world, objects, world.lookup)
+    observed = await _build_observation(key, resource, world, objects, world.lookup)
+    voters = [pod for pod in objects.pods if any(m.pod == pod.metadata.name for m in observed.voters)]
+    if resource.kind.operations is None or len(voters) != observed.spec.size:
+        return observed
+    imbalance = await observe_imbalance(voters, len(voters) - len(voters) // 2, world, world.lookup)
+    return msgspec.structs.replace(observed, imbalance=imbalance)
 
 
 async def observe_live(key: Key, resource: CustomResource, world: World, client: Client) -> Observation:
@@ -166,6 +173,9 @@ async def _build_observation(
         tls=await with_stale_members(tls.certificates, running),
         credentials=credentials,
         handshake_errors=report.handshake_errors,
+        operations=observe_operations(resource, filter(None, [objects.stateful_set]), world),
+        storage_before_edit=_storage_before_edit(resource),
+        shrinking_refused=_is_refused_for(resource, "StorageShrinks"),
     )
     growth = await allows_expansion(pvcs, hub.spec.storage, lookup)
     before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
@@ -215,6 +225,17 @@ def _unsettled_since(status: dict[str, Any]) -> float:
     """Return when Progressing or Degraded became True in the previous status, or 0 if neither is."""
     busy = [c for c in status.get("conditions") or () if c.get("type") in ("Progressing", "Degraded")]
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
+
+
+def _storage_before_edit(resource: CustomResource) -> v1.Storage | None:
+    before: EtcdClusterSpec | None = accepted_spec.spec_before_edit(resource) if resource.kind is v1.KIND else None
+    return None if before is None else before.storage
+
+
+def _is_refused_for(resource: CustomResource, reason: str) -> bool:
+    accepted = resource.condition("Accepted")
+    current = resource.submitted is None and accepted.get("observedGeneration") == resource.metadata.generation
+    return current and accepted.get("reason") == reason
 
 
 def _is_pre_restore_cluster(restoring: ActiveRestore | None, cluster_id: int) -> bool:

@@ -9,15 +9,14 @@ import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
-from msgspec import Struct, field
-
 from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.objects import Object, PersistentVolumeClaim, Pod
-from common.kube.quantity import QuantityError
+from common.kube.objects import PersistentVolumeClaim, Pod
+from common.kube.quantity import QuantityError, to_bytes
 from common.kube.resource import NODE, PERSISTENT_VOLUME
+from common.operations.placement import PersistentVolume
 from common.workload.pvc_expansion import can_expand_to
-from etcd_operator.api.v1 import Storage
-from etcd_operator.objects.cluster import pvc_size, pvc_spec
+from etcd_operator.api.v1 import Storage, pvc_spec
+from etcd_operator.objects.cluster import pvc_size
 from etcd_operator.observation.members import ObservedPvc
 
 UNSCHEDULABLE_TIMEOUT_SECONDS = 600.0
@@ -26,44 +25,6 @@ _SINGLE_NODE_LABEL = re.compile(r"(?:^|[./])(?:hostname|node)$")
 """Labels that identify one node, such as kubernetes.io/hostname. Zone labels do not count: an empty zone keeps its
 volumes.
 """
-
-
-class NodeSelectorRequirement(Struct, frozen=True):
-    """A requirement on a node label."""
-
-    key: str
-    operator: str = "In"
-    values: tuple[str, ...] = ()
-
-
-class NodeSelectorTerm(Struct, rename="camel", frozen=True):
-    """Requirements that must all match."""
-
-    match_expressions: tuple[NodeSelectorRequirement, ...] = ()
-
-
-class NodeSelector(Struct, rename="camel", frozen=True):
-    """Terms of which one must match."""
-
-    node_selector_terms: tuple[NodeSelectorTerm, ...] = ()
-
-
-class VolumeNodeAffinity(Struct, frozen=True):
-    """The nodes that can access a volume."""
-
-    required: NodeSelector = NodeSelector()
-
-
-class PersistentVolumeSpec(Struct, rename="camel", frozen=True):
-    """The fields of a PersistentVolume's spec that the operator reads."""
-
-    node_affinity: VolumeNodeAffinity = VolumeNodeAffinity()
-
-
-class PersistentVolume(Object, kw_only=True):
-    """A PersistentVolume."""
-
-    spec: PersistentVolumeSpec = field(default_factory=PersistentVolumeSpec)
 
 
 async def find_stranded_pods(
@@ -105,9 +66,9 @@ async def _volume_node_is_gone(name: str, lookup: Lookup) -> bool:
 
 
 async def allows_expansion(pvcs: Sequence[ObservedPvc], storage: Storage, lookup: Lookup | None) -> bool | None:
-    """Whether the PVCs can be expanded to the size in the spec; None if that is unknown or not needed."""
+    """Whether the PVCs can be expanded to the largest size in the spec; None if that is unknown or not needed."""
     try:
-        desired = pvc_size(pvc_spec(storage))
+        desired = max(pvc_size(pvc_spec(storage)) or 0, to_bytes(storage.max_size or 0))
     except QuantityError:
         return None  # a rule rejects the size
     return await can_expand_to(desired, pvcs, lookup)

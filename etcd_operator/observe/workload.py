@@ -9,7 +9,7 @@ import msgspec
 from msgspec import UnsetType
 
 from common.control.pvc_protection import template_annotations
-from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
+from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod, StatefulSet
 from common.workload.full_volumes import exited_on_full_volume
 from common.workload.pvc import observe_pvc as volume_claim
 from etcd_operator.api.versions import parse_version
@@ -44,7 +44,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
     annotations = found.metadata.annotations
     return ObservedStatefulSet(
         uid=found.metadata.uid,
-        replicas=spec.get("replicas", 1),
+        replicas=found.resumed_replicas if HIBERNATED_REPLICAS in annotations else spec.get("replicas", 1),
         version=parse_version(annotations.get(VERSION_ANNOTATION, "")),
         image=annotations.get(IMAGE_ANNOTATION, ""),
         restore_image=restore_image(spec.get("template", {})),

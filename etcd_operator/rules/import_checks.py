@@ -7,12 +7,12 @@ from common.control.plan import Refused
 from etcd_operator.api.versions import LEARNERS_SINCE, parse_version, safe_release
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.live_import import snapshot_destination
-from etcd_operator.objects.quota import ETCD_QUOTA_BYTES
+from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MAX_QUOTA_USE
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
 from etcd_operator.rules.restore_progress import WAL_RESERVE_BYTES
 from etcd_operator.rules.validation import requested_bytes
-from etcd_operator.rules.volume_space import MAX_QUOTA_USE, quota_in_effect
+from etcd_operator.rules.volume_space import quota_in_effect
 
 _AUTO_TLS_VARIABLE = "ETCD_PEER_AUTO_TLS"
 _TOKEN_VARIABLE = "ETCD_AUTH_TOKEN"  # noqa: S105 - a name, not a token

@@ -5,10 +5,11 @@ from __future__ import annotations
 import msgspec
 
 from common.control.condition import timestamp
-from common.control.outcome import proceed
+from common.control.outcome import join_names, proceed
 from common.control.plan import Plan, Reason
 from common.kube.quantity import to_bytes
-from common.workload.schedule import is_due, schedule_error
+from common.operations.window import defer
+from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES
 from etcd_operator.observation.calls import Compact, Defragment, Disarm
@@ -151,6 +152,8 @@ def defragment(observed: Observation) -> Plan | None:
         return None
     roomy = [m for m in observed.members if has_room_to_defragment(observed, m)]
     due = [m for m in roomy if _is_fragmented(observed, m) or _is_scheduled(observed, m)]
+    if due and observed.operations.window.is_closed:
+        return defer(f"defragmenting {join_names(m.pod for m in due)}")
     return _defragment_next(observed, due, "Defragmenting", "") if due else None
 
 
@@ -169,11 +172,13 @@ def _is_fragmented(observed: Observation, member: Member) -> bool:
 
 
 def _is_scheduled(observed: Observation, member: Member) -> bool:
-    """Whether a scheduled defragmentation is due. One that was missed by more than an hour is skipped."""
+    """Whether a scheduled defragmentation is due. Without maintenance windows, one that is an hour late is skipped."""
     policy = observed.spec.maintenance.defragmentation
     last = observed.notes.defragmented.get(member.pod, observed.created_at)
     if policy.mode != "Schedule" or policy.schedule is None or schedule_error(policy.schedule):
         return False
+    if observed.spec.maintenance_windows and every_seconds(policy.schedule) is None:
+        return not is_never_due(policy.schedule) and next_due(policy.schedule, last) <= observed.now
     return is_due(policy.schedule, observed.now, last, DEFRAGMENT_INTERVAL_SECONDS)
 
 

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
 from common.control.plan import Action, Plan
+from common.operations.window import defer
 from etcd_operator.observation.calls import RemoveMember, RestartMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
-from etcd_operator.observation.members import Member, ObservedPod
+from etcd_operator.observation.members import NOSPACE, Member, ObservedPod
 from etcd_operator.rules.bootstrap import delete_pod
 from etcd_operator.rules.scaling import is_caught_up, transfer_leadership, was_added
 from etcd_operator.rules.tls_switch import ENABLING_TLS, describe_stage
 from etcd_operator.rules.upgrade import target_release
 from etcd_operator.rules.upgrade_checks import changes_tls
+from etcd_operator.rules.volume_growth import needs_raised_quota
 
 FAILING_POD_TIMEOUT_SECONDS = 15.0
 """The pod age from which a reported problem no longer counts as a transient startup error."""
@@ -79,6 +81,8 @@ def rolling_restart(observed: Observation) -> Plan | None:
     if unhealthy or unready or observed.leader is None:
         who = join_names(unhealthy or unready) or "the leader"
         return wait(code, f"Waiting for {who} to become healthy{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+    if outdated and observed.operations.window.is_closed and not _is_urgent(observed):
+        return defer(f"a restart of {join_names(p.name for p in outdated)}")
     if pinned:
         return wait(
             "RestartWouldLoseData",
@@ -91,6 +95,12 @@ def rolling_restart(observed: Observation) -> Plan | None:
     if observed.must_transfer_leadership(member):
         return transfer_leadership(observed, member, code)
     return _restart(observed, pod, member)
+
+
+def _is_urgent(observed: Observation) -> bool:
+    """Whether the restarts cannot wait for the maintenance window: they load other CAs, or raise a reached quota."""
+    distrusting = any(pod.trust not in ("", observed.tls.trust) for pod in observed.pods)
+    return distrusting or needs_raised_quota(observed) or any(alarm.name == NOSPACE for alarm in observed.alarms)
 
 
 def _is_pinned(observed: Observation, pod: ObservedPod) -> bool:

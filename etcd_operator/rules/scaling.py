@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.control.condition import timestamp
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
 from common.control.plan import Action, Delete, Plan
+from common.operations.moves import MOVING_VOLUMES
 from etcd_operator.api.versions import LEARNERS_SINCE, can_add_member_while_degraded
 from etcd_operator.objects.names import peer_url
 from etcd_operator.observation.calls import AddLearner, MoveLeader, PromoteMember, RemoveMember
@@ -12,6 +13,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import voters_at_risk
 from etcd_operator.observation.members import Member
 from etcd_operator.rules.bootstrap import delete_pod
+from etcd_operator.rules.move_checks import desired_size
 from etcd_operator.rules.state import holds_removed_member_data, save_state_after
 from etcd_operator.rules.volume_space import is_out_of_space
 
@@ -59,7 +61,7 @@ def promote_learner(observed: Observation) -> Plan | None:
     learner = observed.learner
     if learner is None or not learner.pod:
         return None
-    if learner.ordinal >= observed.spec.size:
+    if learner.ordinal >= desired_size(observed):
         return proceed("Resizing", f"Removing surplus learner {learner.pod}", RemoveMember(learner.pod, learner.id))
     if is_out_of_space(observed, learner):  # an empty volume of the same size would fill up again
         return wait("Joining", f"Waiting for space on the volume of {learner.pod}")
@@ -125,13 +127,16 @@ def add_member(observed: Observation) -> Plan | None:
         if any(p.outdated for p in observed.pods if p.name in down):
             return None  # the new template may fix it
         return wait("Joining", f"Cannot add {pod} until {join_names(down)} responds{observed.pod_problems}")
+    if ordinal >= observed.spec.size:
+        why = f"Adding {pod} for the duration of the volume move, so that there are never fewer copies of the data"
+        return proceed(MOVING_VOLUMES, why, AddLearner(pod, peer_url(observed, ordinal)))
     replaced = ordinal < _replicas(observed)
-    why = f"Adding {pod} to replace a lost member" if replaced else f"Scaling up to {observed.spec.size} members"
+    why = f"Adding {pod} to replace a removed member" if replaced else f"Scaling up to {observed.spec.size} members"
     return proceed("Replacing" if replaced else "Resizing", why, AddLearner(pod, peer_url(observed, ordinal)))
 
 
 def _first_vacant_ordinal(observed: Observation) -> int | None:
-    return next((i for i in range(observed.spec.size) if observed.member_of(observed.pod_name(i)) is None), None)
+    return next((i for i in range(desired_size(observed)) if observed.member_of(observed.pod_name(i)) is None), None)
 
 
 def members_blocking_join(observed: Observation) -> list[str]:
@@ -156,7 +161,7 @@ def scale_down(observed: Observation) -> Plan | None:
 
     If a downgrade keeps a desired member from joining, it must finish first, and it needs the existing members.
     """
-    surplus = [m for m in observed.voters if m.ordinal >= observed.spec.size]
+    surplus = [m for m in observed.voters if m.ordinal >= desired_size(observed)]
     if not surplus or (observed.protocol.downgrade_to is not None and _first_vacant_ordinal(observed) is not None):
         return None
     member = max(surplus, key=lambda m: m.ordinal)
@@ -186,14 +191,14 @@ def delete_unused_pvcs(observed: Observation) -> Plan | None:
     if observed.stateful_set is None:
         return None
     terminating = [
-        p.name for p in observed.pods if p.ordinal >= observed.spec.size and observed.member_of(p.name) is None
+        p.name for p in observed.pods if p.ordinal >= desired_size(observed) and observed.member_of(p.name) is None
     ]
     if terminating:
         return wait("Resizing", f"Waiting for {join_names(terminating)} to terminate")
     left = [
         c
         for c in observed.claims
-        if c.ordinal >= max(observed.spec.size, observed.stateful_set.replicas)
+        if c.ordinal >= max(desired_size(observed), observed.stateful_set.replicas)
         and not c.terminating
         and observed.member_of(c.pod) is None
     ]

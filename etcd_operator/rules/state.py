@@ -20,6 +20,7 @@ from etcd_operator.observation.state import (
     pod_of_url,
 )
 from etcd_operator.observation.v2_log import last_v2_entry
+from etcd_operator.rules.move_checks import desired_size
 from etcd_operator.rules.quorum import quorum_is_lost
 from etcd_operator.rules.restore_progress import next_recovery_state, recovery_replicas
 from etcd_operator.rules.volume_space import default_quota
@@ -100,7 +101,7 @@ def desired_replicas(observed: Observation) -> int:
         needed = max((m.ordinal for m in observed.members), default=-1) + 1
         if observed.importing:  # a pod exists only for a member that the source has accepted
             return needed
-        return max(needed, min(needed if live is None else live, observed.spec.size), 1)
+        return max(needed, min(needed if live is None else live, desired_size(observed)), 1)
     if live is not None:
         return max(live, *_recorded_replicas(observed), 0)  # a stale cache may not show the last scale-up yet
     return _previous_replicas(observed) if observed.bootstrapped else len(next_record(observed).initial_cluster)

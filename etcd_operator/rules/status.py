@@ -9,11 +9,15 @@ from common.certificates.handshake_error import HANDSHAKE_FAILED
 from common.control.condition import timestamp
 from common.control.plan import Condition, Plan, SpecFinding
 from common.control.pvc_protection import terminating_pvcs_condition
+from common.kube.quantity import QuantityError
+from common.operations.growth import growth_condition
+from common.operations.moves import DATA_DOES_NOT_FIT, VolumeSpec, needs_new_volumes
 from common.snapshot.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
 from common.snapshot.search import SEARCH_FAILED
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT
+from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.versions import may_lose_data, parse_version, safe_release
 from etcd_operator.objects.flags import etcd_env, unsupported_settings
 from etcd_operator.objects.names import pod_selector
@@ -22,12 +26,14 @@ from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.members import Member, ObservedStatefulSet, VolumeState
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
+from etcd_operator.observation.volume_move import can_move, deployed_volume, desired_move
 from etcd_operator.rules.auth import auth_blocker
 from etcd_operator.rules.backup import volume_sharers
 from etcd_operator.rules.import_status import ignored_import_fields, import_status
 from etcd_operator.rules.restore_report import recovery_status
 from etcd_operator.rules.tls import handshake_failure
 from etcd_operator.rules.tls_switch import ignored_tls_change, plaintext_risks
+from etcd_operator.rules.volume_growth import volume_usages
 from etcd_operator.rules.volume_space import warn_quota_exceeds_volume, warn_volume_full
 
 NEWEST_KNOWN_MINOR = (3, 7)
@@ -46,6 +52,7 @@ _BLOCKED_REASONS = frozenset(
         "VolumesCannotGrow",
         "CorruptionUnclear",
         "LearnerStuck",
+        DATA_DOES_NOT_FIT,
         "ForeignMember",
         "OperatorDenied",
         "ImportBlocked",
@@ -62,7 +69,8 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
         observed.snapshots, observed.spec.snapshots, observed.now, sharers=partial(volume_sharers, observed)
     )
     drills = drill_condition(observed.restores.drills, observed.spec.snapshots)
-    optional = tuple(c for c in (snapshots, drills) if c is not None)
+    room = growth_condition(volume_usages(observed), "spec.storage.maxSize")
+    optional = tuple(c for c in (snapshots, drills, room) if c is not None)
     return (
         _available(observed, plan),
         _progressing(plan),
@@ -237,12 +245,19 @@ def _immutable_storage_changes(observed: Observation, deployed: ObservedStateful
     desired = observed.spec.storage
     if desired.ephemeral != (deployed.claim_spec is None):
         return ["spec.storage (cannot switch between emptyDir and persistent volumes)"]
-    if deployed.claim_spec is None:
+    if deployed.claim_spec is None or desired_move(observed) is not None:
         return []
-    changed = []
-    if desired.storage_class_name not in (None, deployed.claim_spec.get("storageClassName")):
-        changed.append("spec.storage.storageClassName (the existing PVCs use another StorageClass)")
-    return changed
+    try:
+        volume = VolumeSpec.of(pvc_spec(desired))
+    except QuantityError:
+        return []
+    present = deployed_volume(observed, volume)
+    if present is None or not needs_new_volumes(present, volume):
+        return []
+    if can_move(observed):
+        return [f"spec.storage (existing volumes are of {present}; any edit of the spec starts the move)"]
+    same_class = desired.storage_class_name in (None, present.storage_class)
+    return [] if same_class else ["spec.storage.storageClassName (the existing PVCs use another StorageClass)"]
 
 
 def _unsupported_settings(observed: Observation) -> list[str]:
@@ -283,6 +298,8 @@ def _phase(observed: Observation, plan: Plan) -> str:
     codes = {r.code for r in plan.reasons}
     if observed.spec.paused:
         return "Paused"
+    if observed.operations.hibernation.stopped:
+        return "Hibernated"
     if codes & _FAILED_REASONS:
         return "Failed"
     return "Running" if observed.bootstrapped and not observed.importing else "Creating"

@@ -12,10 +12,12 @@ from common.control.storage import (
     orphan_stateful_set,
     start_expansion,
 )
-from etcd_operator.objects.cluster import ClusterObjects, is_superset, pvc_size, pvc_spec
+from etcd_operator.api.v1 import pvc_spec
+from etcd_operator.objects.cluster import ClusterObjects, is_superset, pvc_size
 from etcd_operator.observation.calls import ConfirmNoVolume
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedStatefulSet
+from etcd_operator.observation.volume_move import desired_move, pvcs_to_replace
 from etcd_operator.rules.bootstrap import delete_pod
 from etcd_operator.rules.state import desired_replicas, next_record
 from etcd_operator.rules.upgrade import UPGRADE_REFUSED, target_release
@@ -31,8 +33,8 @@ def expand_pvcs(observed: Observation) -> Plan | None:
         return None
     if growing := [c for c in observed.claims if c.is_expanding_within(desired)]:
         return await_expansion(growing, REQUEUE_WAIT_SECONDS)
-    full = {pod.name for pod in observed.pods if pod.volume_is_full}
-    candidates = (c for c in observed.claims if c.may_grow(desired))
+    full, leaving = {pod.name for pod in observed.pods if pod.volume_is_full}, pvcs_to_replace(observed)
+    candidates = (c for c in observed.claims if c.may_grow(desired) and (c.pod in full or c not in leaving))
     small = min(candidates, key=lambda c: (c.pod not in full, c.ordinal), default=None)
     if small is None or observed.expandable is False:
         return None
@@ -43,7 +45,8 @@ def expand_pvcs(observed: Observation) -> Plan | None:
 def warn_expansion_unsupported(observed: Observation) -> Reason | None:
     """Report PVCs that are too small and whose StorageClass does not allow expansion."""
     desired = requested_bytes(observed)
-    small = [c for c in observed.claims if desired is not None and c.requested < desired]
+    staying = (c for c in observed.claims if c not in pvcs_to_replace(observed))
+    small = [c for c in staying if desired is not None and c.requested < desired]
     return expansion_unsupported("spec.storage.size", small[0]) if small and observed.expandable is False else None
 
 
@@ -87,6 +90,8 @@ def _pvc_template_is_smaller(observed: Observation) -> bool:
     stateful_set, desired = observed.stateful_set, requested_bytes(observed)
     if stateful_set is None or stateful_set.claim_spec is None or desired is None or observed.spec.storage.ephemeral:
         return False
+    if desired_move(observed) is not None:
+        return False  # the move recreates it
     before = pvc_size(stateful_set.claim_spec)
     return before is not None and before < desired and all(c.requested >= desired for c in observed.claims)
 

@@ -14,6 +14,7 @@ from common.certificates.observation import RotationContext
 from common.certificates.spec import is_ip_address, matches_hostname
 from common.control.outcome import join_names, wait
 from common.control.plan import Plan, Reason, Refused, Step
+from common.operations.window import defer
 from common.resources.fields import SUBDOMAIN_PATTERN
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.api.versions import parse_version
@@ -203,6 +204,10 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the members to follow a CA rotation."""
+    if observed.tls.config.target.mode == "Own" and observed.operations.window.is_closed:
+        desired = tls_objects.desired_certificates(observed.key, observed.spec)
+        if work := rules.deferred_ca_change(desired, observed.tls, _rotation_state(observed)):
+            return defer(work)
     if not observed.tls.rotating:
         return None
     if not all_members_trust_ca(observed):
@@ -233,13 +238,15 @@ def can_drop_previous_ca(observed: Observation) -> bool:
 
 
 def _rotation_state(observed: Observation) -> RotationContext:
-    trusted = all_members_trust_ca(observed)
+    stopped = observed.operations.hibernation.stopped and not observed.pods  # then even an expired CA can be replaced
+    trusted, ca = stopped or all_members_trust_ca(observed), observed.tls.authority
     restarting = observed.tls.config.switch is not None or any(p.outdated for p in observed.pods)
     return RotationContext(
         now=observed.now,
         notes=observed.meta.annotations,
         all_trust=trusted,
         # a rotation restarts every member, twice
-        at_rest=observed.leader is not None and trusted and not restarting,
+        at_rest=stopped or (observed.leader is not None and trusted and not restarting),
         trust_before=observed.tls.deployed_trust,
+        defers_restarts=not stopped and ca is not None and observed.operations.window.defers(ca.not_after),
     )

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from common.control.outcome import proceed, wait
 from common.control.plan import Apply, Plan, Step
+from common.operations.window import defer
 from etcd_operator.api import v1
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url
@@ -42,6 +43,8 @@ def enable_tls(observed: Observation) -> Plan | None:
         return proceed(ENABLING_TLS, f"Setting the peer URLs of {update.pod} to {', '.join(update.urls)}", update)
     if config.switch is None or observed.record is None or observed.tls.pending or _blocker(observed):
         return None
+    if observed.operations.window.is_closed and any(pod.outdated for pod in observed.pods):
+        return defer("enabling TLS")
     if not _is_at_rest(observed):
         return wait(ENABLING_TLS, f"{describe_stage(config)}; waiting for healthy members{observed.pod_problems}")
     following = next_stage(config)

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Apply, Plan, Reason
+from common.operations.window import defer
 from etcd_operator.api.versions import MinorVersion, Version, known_release, parse_version, version_change_blocker
 from etcd_operator.objects.names import RELEASE_ANNOTATION, image_for_version
 from etcd_operator.observation.calls import CancelDowngrade, EnableDowngrade, TurnLog
@@ -36,14 +37,35 @@ class TargetRelease(Struct, frozen=True, kw_only=True):
     """Whether only the snapshot before the upgrade is missing."""
     imminent: bool = False
     """True if only a short step precedes the version change, whose rollout then also applies any other edit."""
+    deferred: bool = False
+    """True if the change to the desired version waits for the maintenance window."""
 
 
 def target_release(observed: Observation) -> TargetRelease:
     """Return the desired version, or the current one while the change is blocked.
 
-    A patch release applies at once, because it may fix the cluster. A new minor version requires a healthy cluster and
-    a supported path. Remediation and scaling continue while it is blocked.
+    A patch release needs no healthy cluster, because it may be the fix. A new minor version requires one, and a
+    supported path. Remediation and scaling continue while it is blocked.
     """
+    release = _release_at_any_time(observed)
+    if release.blocked_by is not None and release.blocked_by.code == UPGRADE_REFUSED:
+        return release
+    deployed = observed.template_release
+    if deployed is None or not _waits_for_window(observed, deployed[0]):
+        return release
+    return TargetRelease(version=deployed[0], image=deployed[1], deferred=True)
+
+
+def _waits_for_window(observed: Observation, deployed: Version) -> bool:
+    """Whether a version change has not begun and is no repair. Once in the template, any new pod would run it."""
+    if not observed.operations.window.is_closed or parse_version(observed.spec.version) == deployed:
+        return False
+    begun = observed.protocol.downgrade_to is not None or any(version != deployed for version in observed.versions())
+    broken = observed.template_too_old or (not observed.has_quorum and any(pod.complaint for pod in observed.pods))
+    return observed.bootstrapped and not (begun or broken or observed.recovery_state.in_progress)
+
+
+def _release_at_any_time(observed: Observation) -> TargetRelease:
     desired = parse_version(observed.spec.version)
     assert desired is not None  # noqa: S101 - checked by validate_version
     target = TargetRelease(version=desired, image=image_for_version(observed.spec, desired))
@@ -229,6 +251,8 @@ def cancel_downgrade(observed: Observation) -> Plan | None:
 def change_minor_version(observed: Observation) -> Plan | None:
     """Run the prerequisite of a minor version change, or wait until the change can start or has finished."""
     release = target_release(observed)
+    if release.deferred:
+        return defer(f"the change from etcd {release.version} to {observed.spec.version}")
     if release.blocked_by is None:
         return _await_cluster_version(observed, release.version)
     if release.blocked_by.code == UPGRADE_REFUSED:

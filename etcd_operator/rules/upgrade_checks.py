@@ -17,6 +17,7 @@ from etcd_operator.objects.backup import snapshot_job
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.v2_log import v2_free_index
+from etcd_operator.rules.move_checks import desired_size
 from etcd_operator.rules.scaling import is_caught_up
 
 _V2_API_VARIABLES = ("ETCD_ENABLE_V2", "ETCD_EXPERIMENTAL_ENABLE_V2V3")
@@ -32,7 +33,7 @@ def health_blocker(observed: Observation, *, allow_outdated: bool = False) -> st
     if down or observed.leader is None:
         return f"{join_names(down) or 'the leader'} is not responding{observed.pod_problems}"
     joining = [m.pod for m in observed.members if m.learner]
-    if joining or len(observed.members) != observed.spec.size:
+    if joining or len(observed.members) != desired_size(observed):
         return f"{join_names(joining)} is still joining" if joining else "scaling is in progress"
     behind = [m.pod for m in observed.members if not is_caught_up(observed, m)]
     if behind:

@@ -7,10 +7,12 @@ from common.kube.quantity import QuantityError
 from common.resources.kind import InvalidResource
 from common.workload.names import check_name
 from common.workload.schedule import schedule_error
+from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.versions import OLDEST_SUPPORTED, parse_version
-from etcd_operator.objects.cluster import pvc_size, pvc_spec
+from etcd_operator.objects.cluster import pvc_size
 from etcd_operator.objects.environment import variable_conflict
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.volume_move import can_move, template_volume
 
 
 def validate_name(observed: Observation) -> None:
@@ -60,19 +62,23 @@ def validate_environment(observed: Observation) -> None:
 
 
 def validate_storage_size(observed: Observation) -> None:
-    """Reject a smaller size, because volumes cannot shrink. PVCs that were never bound are recreated instead.
+    """Reject a smaller size where the volumes cannot be replaced. PVCs that were never bound are recreated instead.
 
     A missing StatefulSet is recreated first: the volumes may have been bound just after it was deleted.
     """
     if observed.ephemeral or not observed.claims or observed.stateful_set is None or observed.never_had_volumes:
         return
     desired = requested_bytes(observed)
+    if can_move(observed) and not observed.shrinking_refused:
+        return
     least = min(observed.claims, key=lambda c: c.least)  # PVCs that were expanded manually may stay larger
-    if desired is not None and desired < least.least:
+    template = template_volume(observed)
+    grown = observed.spec.storage.max_size is not None and template is not None and template.size == desired
+    if desired is not None and desired < least.least and not grown:
         raise Refused(
             "StorageShrinks",
             f"spec.storage.size: volumes cannot shrink to {desired} bytes; request at least the {least.least} "
-            f"bytes of PVC {least.name}",
+            f"bytes of PVC {least.name}" + ", or edit the spec again to move to new volumes" * can_move(observed),
         )
 
 

@@ -8,38 +8,52 @@ from __future__ import annotations
 
 from common.control.outcome import join_names
 from common.control.plan import Reason
-from common.kube.quantity import QuantityError
+from common.kube.quantity import QuantityError, to_bytes
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from etcd_operator.api import v1
+from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.objects import quota
-from etcd_operator.objects.cluster import pvc_size, pvc_spec
+from etcd_operator.objects.cluster import pvc_size
+from etcd_operator.objects.quota import MAX_QUOTA_USE
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
+from etcd_operator.observation.volume_move import active_move, pvcs_to_replace
+from etcd_operator.rules.move_checks import warn_data_does_not_fit
 from etcd_operator.rules.restore_progress import restored_size
-
-MAX_QUOTA_USE = 0.8
-"""The share of the quota that restored or imported data may take."""
 
 
 def default_quota(observed: Observation) -> int:
     """Return the quota in bytes that applies unless the user sets one, or 0 for etcd's default.
 
-    Only a cluster that was created on small volumes has one. It never shrinks, and it covers restored data, which would
-    otherwise be read-only. An imported cluster has none: a new member with a lower quota than the source's would raise
-    NOSPACE for all of them.
+    Only a cluster on small volumes or with `maxSize` has one. It shrinks only for a move to smaller volumes, and it
+    covers restored data, which would otherwise be read-only. An imported cluster has no small one: a new member with a
+    lower quota than the source's would raise NOSPACE for all of them.
     """
+    limit = quota.MAX_QUOTA_BYTES if max_volume_bytes(observed) else quota.ETCD_QUOTA_BYTES
     if observed.stateful_set is None and _holds_no_data(observed):
         size = _desired_bytes(observed)
-        derived = quota.quota_for_volume(size) if size and observed.spec.import_from is None else 0
-        return derived if derived < quota.ETCD_QUOTA_BYTES else 0
-    holders = (observed.record, observed.stateful_set, *observed.claims)
+        derived = quota.quota_for_volume(size, limit) if size and observed.spec.import_from is None else 0
+        return 0 if derived == quota.ETCD_QUOTA_BYTES else derived
+    move, leaving = active_move(observed), pvcs_to_replace(observed)
+    shrinks = move is not None and any(pvc.least > move.target.size for pvc in leaving)
+    recreating = observed.stateful_set is None and observed.has_quorum
+    if move is not None and shrinks and recreating and warn_data_does_not_fit(observed) is None:
+        return quota.quota_for_volume(move.target.size, limit)
+    holders = (observed.record, observed.stateful_set, *(pvc for pvc in observed.claims if pvc not in leaving))
     before = max((holder.default_quota for holder in holders if holder is not None), default=0)
-    if not before:
-        return 0
     size, restoring = volume_bytes(observed), observed.recovery_state.restoring
+    if move is not None and shrinks:
+        size = min(size, move.target.size)
+    fitting = quota.quota_for_volume(size, limit) if size else quota.ETCD_QUOTA_BYTES
+    if not before:
+        return fitting if fitting > quota.ETCD_QUOTA_BYTES else 0
     restored = 0 if restoring is None else int(restored_size(restoring.chosen) / MAX_QUOTA_USE)
-    fitting = quota.quota_for_volume(size) if size else quota.ETCD_QUOTA_BYTES
-    return min(max(before, fitting, restored), quota.ETCD_QUOTA_BYTES)
+    return max(min(before, quota.MAX_QUOTA_BYTES), min(max(fitting, restored), limit))
+
+
+def max_volume_bytes(observed: Observation) -> int:
+    """Return the size up to which volumes grow, or 0 if they do not."""
+    return 0 if observed.ephemeral else to_bytes(observed.spec.storage.max_size or 0)
 
 
 def _holds_no_data(observed: Observation) -> bool:

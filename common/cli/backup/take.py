@@ -11,6 +11,8 @@ from common.cli.backup.model import Place, Subject
 from common.cli.backup.places import choose_place, destination_fields, find_places, require_references
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import live_subject, require_elasticsearch
+from common.cli.editing import is_hibernated
+from common.cli.errors import CommandError
 from common.snapshot.arguments import without_empty
 
 
@@ -19,6 +21,8 @@ def take_snapshot(
 ) -> None:
     """Create the snapshot resource and report its result."""
     subject = live_subject(api, namespace, reference)
+    if subject.live is not None and is_hibernated(subject.live):
+        raise CommandError(f"{subject} is hibernated. Run `triad resume {subject.argument}` first.")
     own = require_elasticsearch(subject, without_empty({"indices": list(indices)}))
     places = [place for place in find_places(api, subject) if place.writable]
     place = choose_place(subject, places, flags)

@@ -9,6 +9,8 @@ import msgspec
 from common.cli.api import Api, Object
 from common.cli.backup.model import Subject
 from common.cli.backup.subject import manifest_of
+from common.cli.clusters import Cluster
+from common.cli.editing import require_active
 from common.cli.errors import USAGE, CommandError
 from common.control.accepted_spec import json_in_effect
 from common.control.outcome import format_names
@@ -18,7 +20,8 @@ from common.snapshot.on_demand import FINAL_PHASES
 from common.snapshot.restore import without_nulls
 from common.workload import names
 from common.workload.manifests import to_unstructured
-from common.workload.pod_template import as_mapping
+
+_NOT_INHERITED = ("restoreFrom", "paused", "hibernated")
 
 
 @dataclass(frozen=True)
@@ -46,7 +49,7 @@ def choose_target(subject: Subject, into: str | None) -> Target:
     source = own or original or subject.resource
     if source is None:
         raise CommandError(f"{subject} no longer exists. Give its manifest with -f, to create the cluster from.")
-    spec = {field: value for field, value in _spec(subject, source).items() if field not in ("restoreFrom", "paused")}
+    spec = {field: value for field, value in _spec(subject, source).items() if field not in _NOT_INHERITED}
     origin = f"the manifest of {source.metadata.name}" if own or original else f"the spec of {subject}"
     omitted = [] if own else [field for field in subject.feature.NOT_COPIED if spec.pop(field, None)]
     return Target(name, spec, origin + f", without {', '.join(omitted)}" * bool(omitted))
@@ -78,8 +81,7 @@ def check_target(api: Api, subject: Subject, target: Target) -> None:
         current = api.get(subject.kind.resource, subject.namespace, subject.name)
         if current is None or current["metadata"]["uid"] != subject.uid or "deletionTimestamp" in current["metadata"]:
             raise CommandError(f"{subject} was deleted or replaced in the meantime. Nothing was changed.")
-        if as_mapping(current.get("spec")).get("paused") is True:
-            raise CommandError(f"{subject} is paused. Run `triad resume {subject.argument}` first.")
+        require_active(Cluster(subject.application, subject.kind, current))
         return
     if any(api.get(known.resource, subject.namespace, target.name) for known in subject.feature.CLUSTER_KINDS):
         raise CommandError(f"{subject.application.title} {target.name} already exists. Give --into a new name.")

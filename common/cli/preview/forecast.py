@@ -23,6 +23,8 @@ from common.control.operator import Operator, World
 from common.control.plan import Apply, Plan, Reason, SpecFinding, Step
 from common.kube.resource import DEPLOYMENT, POD, PVC, STATEFUL_SET
 
+HIBERNATION_NOTE = "The cluster is unavailable until it is resumed. Its PVCs are kept, and its schedules are suspended."
+
 
 @dataclass(frozen=True)
 class Edit:

@@ -32,7 +32,8 @@ OPAQUE_FIELDS = _names("endpointParams headers httpHeaders options params volume
 ANNOTATIONS = re.compile(
     r"triad\.dev/(assigned-uids|default-memory|drained|es-tls|inherited|inventory"
     r"|etcd-(default-quota|image|release|tls|trust|version)"
-    r"|disruption-budget|hibernated(-replicas)?|maintenance-(until|windows)|rebalancing|storage-max-size|volume-moves"
+    r"|disruption-budget|hibernated(-replicas)?|maintenance-(until|windows)|rebalancing|storage-max-size"
+    r"|es-volume-move|moved-from|move|rebalanced|volume-moves"
     r"|not-(after|before)|original-image|partition-before-pause|pod-defaults|restart[a-z-]*|retained|rotation|run"
     r"|running-versions|skip-rules|trust-revision|version|when-scaled-down)"
     r"|kubectl\.kubernetes\.io/(default-container|restartedAt)|(pv|volume|volume\.beta)\.kubernetes\.io/[a-z-]+"

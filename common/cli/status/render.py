@@ -15,7 +15,7 @@ from common.cli.units import duration, size
 
 CERTIFICATE_WARNING_SECONDS = 14 * 86400
 _GOOD = ("Ready", "Succeeded", "Scheduled")
-_TRANSIENT = ("Progressing", "Paused", "Stale", "Unknown", "Deleting", "Deleted")
+_TRANSIENT = ("Progressing", "Paused", "Hibernated", "Stale", "Unknown", "Deleting", "Deleted")
 _MEMBER_COLUMNS: dict[str, tuple[str, Callable[[Any], Part]]] = {
     "name": ("MEMBER", str),
     "role": ("ROLE", str),

@@ -191,7 +191,7 @@ def _server_problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[
         yield "Unavailable", available
     if reconciled.status == "False" and reconciled.reason != "SpecRejected":
         yield "Rejected", reconciled
-    elif reconciled.status == "Unknown":
+    elif reconciled.status == "Unknown" and reconciled.reason != MAINTENANCE_PENDING:
         yield "Paused" if reconciled.reason == "Paused" else "Progressing", reconciled
     elif updated < pods:
         yield "Progressing", Finding("UpdatingPods", f"{updated} of {pods} pods are up to date")

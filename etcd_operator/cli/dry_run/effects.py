@@ -32,7 +32,8 @@ class Effects:
         self._expanded: dict[str, str] = {}
         self._expandable = observed.expandable
         self._former_leader = ""
-        replicas = observed.stateful_set.replicas if observed.stateful_set is not None else 0
+        running = observed.stateful_set is not None and not observed.operations.hibernation.stopped
+        replicas = observed.stateful_set.replicas if running and observed.stateful_set is not None else 0
         self._known = {*(pod.name for pod in observed.pods), *map(observed.pod_name, range(replicas))}
 
     def __len__(self) -> int:

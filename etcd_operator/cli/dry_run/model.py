@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from itertools import count
 from typing import Any, assert_never
 
@@ -13,15 +13,15 @@ from common.certificates.calls import TlsCall
 from common.cli.revisions import is_equivalent
 from common.control.plan import Apply, Delete, Manifest
 from common.control.storage import GrowClaim
-from common.kube.objects import StatefulSet
+from common.kube.objects import HIBERNATED_REPLICAS, StatefulSet
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
+from common.operations.moves import VolumeSpec
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, Version
 from etcd_operator.cli.dry_run import certificates
 from etcd_operator.cli.dry_run.known_calls import InertCall, KnownCall, MembershipCall
 from etcd_operator.cli.dry_run.reported import recorded_members
 from etcd_operator.cli.dry_run.templates import Templates
-from etcd_operator.objects.cluster import pvc_size
 from etcd_operator.objects.names import DATA_VOLUME
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import MIN_CONNECTED_SECONDS, Observation
@@ -59,6 +59,8 @@ class Model:
                 self._set(stateful_set=None)
             case Delete(kind=POD.kind, name=name) | calls.RestartMember(pod=name):
                 self._set(pods=tuple(replace(p, terminating=True) if p.name == name else p for p in observed.pods))
+                if observed.imbalance is not None and name in observed.imbalance.movable:
+                    self._set(imbalance=None)
             case Delete(kind=PVC.kind, name=name):
                 self._change_pvc(name, terminating=True)
             case GrowClaim(claim=name, size=size):
@@ -71,6 +73,12 @@ class Model:
                 self._set(tls=certificates.after_call(observed.tls, action, observed.now))
             case _ if not isinstance(action, Apply | Delete | InertCall):
                 self._call_etcd(action)
+
+    def annotate(self, changes: Mapping[str, str | None]) -> None:
+        """Record the annotations of a plan, and with them its spec as the accepted one."""
+        merged = {**self.observed.meta.annotations, **changes}
+        meta = replace(self.observed.meta, annotations={k: v for k, v in merged.items() if v is not None})
+        self._set(meta=meta, storage_before_edit=None)
 
     def _call_etcd(self, action: MembershipCall) -> None:
         observed = self.observed
@@ -135,7 +143,9 @@ class Model:
         assert applied is not None  # noqa: S101 - only a missing StatefulSet gives None
         self._template = template = manifest["spec"]["template"]
         pods = tuple(replace(p, outdated=not self._is_current(p.name, template)) for p in self.observed.pods)
-        self._set(stateful_set=replace(applied, settled=True), pods=pods)
+        operations, stopped = self.observed.operations, HIBERNATED_REPLICAS in manifest["metadata"]["annotations"]
+        operations = replace(operations, hibernation=replace(operations.hibernation, stopped=stopped))
+        self._set(stateful_set=replace(applied, settled=True), pods=pods, operations=operations)
 
     def _is_current(self, pod: str, template: Manifest) -> bool:
         own = self.pod_templates[pod]
@@ -162,7 +172,7 @@ class Model:
 
     def _create_objects(self) -> None:
         stateful_set = self.observed.stateful_set
-        if stateful_set is None:
+        if stateful_set is None or self.observed.operations.hibernation.stopped:
             return
         for ordinal, name in self._missing_pods(stateful_set.replicas):
             pod = ObservedPod(name=name, ordinal=ordinal, uid=str(next(self._ids)), trust=stateful_set.trust)
@@ -170,10 +180,11 @@ class Model:
             self.pod_templates[name], self.versions[name] = self._template, stateful_set.version
             self._starting.add(name)
             if stateful_set.claim_spec is not None and self.observed.pvc_of(name) is None:
-                size = pvc_size(stateful_set.claim_spec) or 0
+                volume = VolumeSpec.of(stateful_set.claim_spec)
                 pvc = ObservedPvc(
-                    name=f"{DATA_VOLUME}-{name}", uid=pod.uid, pod=name, ordinal=ordinal, requested=size, capacity=size
-                )
+                    name=f"{DATA_VOLUME}-{name}", uid=pod.uid, pod=name, ordinal=ordinal, requested=volume.size,
+                    capacity=volume.size, storage_class=volume.storage_class,
+                )  # fmt: skip
                 self._set(claims=(*self.observed.claims, pvc))
 
     def _missing_pods(self, replicas: int) -> Iterator[tuple[int, str]]:

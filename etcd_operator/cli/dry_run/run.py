@@ -64,6 +64,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
         if model.observed == previous or plan.rejects_spec:
             return plan
         previous = model.observed
+        model.annotate(plan.annotations)
         for step in plan.steps:
             if not isinstance(step.action, Apply | Delete | KnownCall):
                 effects.unknown.append(unknown_effect(step))

@@ -139,7 +139,7 @@ class Kubernetes:
         size, given = template["spec"]["resources"]["requests"]["storage"], template["metadata"]
         created = PersistentVolumeClaim(
             metadata=self._metadata(name, self.api.uid(PVC), given["labels"], given.get("annotations")),
-            spec=PVCSpec(resources=Requests({"storage": size})),
+            spec=PVCSpec(template["spec"].get("storageClassName", "standard"), resources=Requests({"storage": size})),
             status=PVCStatus("Bound", {"storage": size}),
         )
         self.bind(created)

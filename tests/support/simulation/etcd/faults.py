@@ -8,7 +8,7 @@ from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, POD, PVC, SERVIC
 from etcd_operator.api.v1 import DEFAULT_REPOSITORY
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.etcd.raft import Process, majority, voters
-from tests.support.simulation.etcd.world import VERSIONS, EtcdWorld
+from tests.support.simulation.etcd.world import VERSIONS, WINDOW, EtcdWorld
 from tests.support.simulation.faults import (
     cordon,
     destroy,
@@ -144,7 +144,30 @@ def expand_storage(world: EtcdWorld) -> None:
     if not world.ephemeral:
         size = f"{int(world.storage.removesuffix('Gi')) + 8}Gi"
         world.trace.log("** spec.storage.size: {}", size)
-        world.edit_spec(storage={"size": size})
+        world.edit_spec(storage={**world.spec.get("storage", {}), "size": size})
+
+
+def move_volumes(world):
+    """Ask for another class or size, or revert the last such edit."""
+    if not world.ephemeral and world.formed and not world.checker.destroyed:
+        other = {"size": world.rng.choice(("4Gi", "8Gi")), "storageClassName": world.rng.choice(("standard", "fast"))}
+        storage = world.rng.choice((other, other, world.previous_storage))
+        world.previous_storage = {"storageClassName": "standard", **world.spec.get("storage", {})}
+        world.trace.log("** spec.storage: {}", storage)
+        world.edit_spec(storage=storage)
+
+
+def toggle_window(world):
+    windows = [] if world.spec.get("maintenanceWindows") else [WINDOW]
+    world.trace.log("** spec.maintenanceWindows: {}", windows)
+    world.edit_spec(maintenanceWindows=windows)
+
+
+def toggle_hibernation(world):
+    hibernated = not world.spec.get("hibernated")
+    world.trace.log("** spec.hibernated: {}", hibernated)
+    world.checker.may_hibernate = not world.ephemeral
+    world.edit_spec(hibernated=hibernated)
 
 
 def edit_template(world: EtcdWorld) -> None:
@@ -215,6 +238,7 @@ FAULTS: dict[Fault, int] = {
     break_image: 2, kill_operator: 8, failing_api: 4, delete_managed_object: 3, orphan_set: 1, delete_all_but_pvcs: 1,
     resize: 6, expand_storage: 3, edit_template: 4, change_version: 4, pause: 1,
     invalid_edit: 4, prune_pvcs: 3, orphan_and_recreate: 1, delete_crd: 1, back_up_and_restore: 2,
+    move_volumes: 6, toggle_window: 3, toggle_hibernation: 2,
 }  # fmt: skip
 """The faults with their weights."""
 MID_RECONCILE_FAULTS = (kill_pod, crash_member, lose_volume, node_down, partition_network, write_burst)
@@ -222,9 +246,19 @@ MID_RECONCILE_FAULTS = (kill_pod, crash_member, lose_volume, node_down, partitio
 
 
 def clear_faults(world: EtcdWorld) -> None:
-    """Reconnect all members and restore their replication speed."""
+    """Reconnect all members, restore their replication speed, and resume from hibernation."""
+    if world.spec.get("hibernated"):
+        world.edit_spec(hibernated=False)
     for process in world.etcd.ensemble:
         process.since, process.slow = world.api.now, False
+
+
+def follow_status(world):
+    release_pvcs(world)
+    resource = world.api.get(world.definition.kind.resource, NAME)
+    current = resource.status.get("observedGeneration") == resource.metadata.generation
+    if current and "starts the move" in world.conditions.get("FieldsNotActedOn", {}).get("message", ""):
+        world.edit_spec(service={"annotations": {"edit": str(world.edits)}})
 
 
 def release_pvcs(world):

@@ -8,9 +8,10 @@ from typing import Any
 import msgspec
 
 from common.control.plan import Plan
-from common.kube.objects import PersistentVolumeClaim, Pod
+from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, Resource
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, Version
+from etcd_operator.observation import calls
 from etcd_operator.observation.state import ClusterRecord, decode_record
 from etcd_operator.rules.scaling import MAX_LAG_ENTRIES
 from tests.support.simulation import invariants
@@ -39,6 +40,8 @@ class EtcdChecker(invariants.InvariantChecker):
         """The member that the operator disrupted last, until it is back."""
         self.noticed: set[int] = set()
         """The members that the operator observed as reachable in a completed reconcile."""
+        self.may_hibernate = False
+        self.known_spec = lambda: None
         self._newest: tuple[tuple[int, int], Config] = ((0, 0), {})
         self._cluster = 0
         self._had_data: set[int] = set()
@@ -281,7 +284,8 @@ class EtcdChecker(invariants.InvariantChecker):
     def applies(self, manifest: Mapping[str, Any]) -> None:
         """Check the replica count of an applied StatefulSet."""
         if manifest["kind"] == "StatefulSet":
-            self.scales(manifest["spec"]["replicas"])
+            resumed = manifest["metadata"]["annotations"].get(HIBERNATED_REPLICAS) if self.may_hibernate else None
+            self.scales(manifest["spec"]["replicas"] if resumed is None else int(resumed))
 
     def reports(self, plan):
         """Check that the status overstates neither health nor data loss."""
@@ -298,6 +302,22 @@ class EtcdChecker(invariants.InvariantChecker):
             raise InvariantViolation(f"the cluster is reported as healthy, but {down} is down")
         if {"QuorumLost", "DataLost"} & conditions.keys() and not self.ever_destroyed:
             raise InvariantViolation("data is reported as lost, but a majority has always had it")
+        if (spec := self.known_spec()) is not None and (leader := self.leader()) is not None:
+            for step in plan.steps:
+                self._plans(step.action, spec, leader)
+
+    def _plans(self, action, spec, leader):
+        """Check that routine work neither reduces the number of copies nor starts outside the window."""
+        peers = voters(leader.data.config)
+        removal = isinstance(action, calls.RemoveMember) and not (action.lost or action.spoiled or action.unstarted)
+        if removal and not self._ephemeral and action.id in {p.id for p in peers} and len(peers) <= spec["size"]:
+            raise InvariantViolation(f"{action.pod} is removed, which leaves fewer than {spec['size']} copies")
+        closed = spec.get("maintenanceWindows") and self._api.now % 600 >= 120
+        if not closed or self._etcd.alarms.raised or not isinstance(action, calls.RestartMember | calls.VerifyCopies):
+            return
+        member = self.alive(leader).get(action.id)
+        if member is not None and self._api.get(POD, member.pod).ready and member.since < self._api.now - 60:
+            raise InvariantViolation(f"{member.pod} is disrupted outside the maintenance window")
 
     def reconciled(self, plan: Plan) -> None:
         """Record which members a completed reconcile observed."""

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+from common.kube.quantity import to_bytes
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.objects.names import VERSION_ANNOTATION
 from tests.support.simulation.cluster import NAME
-from tests.support.simulation.etcd.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults, release_pvcs
+from tests.support.simulation.etcd.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults, follow_status
 from tests.support.simulation.etcd.invariants import is_sound
 from tests.support.simulation.etcd.raft import voters
 from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.scenario import Scenario
-from tests.support.simulation.volumes import too_small
+from tests.support.simulation.volumes import requested_bytes, too_small
 
 
 def divergence(world: EtcdWorld) -> str:
@@ -73,6 +74,14 @@ def _volume_divergence(world: EtcdWorld, names: set[str]) -> str:
         return f"the PVCs are {sorted(world.api.of(PVC))}"
     if any(pvc.metadata.deletion_timestamp for pvc in world.api.of(PVC).values()):
         return "a PVC is terminating"
+    desired = world.spec.get("storage", {}).get("storageClassName")
+    if others := [
+        name for name, pvc in world.api.of(PVC).items() if desired not in (None, pvc.spec.storage_class_name)
+    ]:
+        return f"{others} are not of class {desired}"
+    recreated = world.api.get(world.definition.kind.resource, NAME).metadata.uid != "uid-of-db"
+    if recreated and all(requested_bytes(pvc) >= to_bytes(world.storage) for pvc in world.api.of(PVC).values()):
+        return ""  # the record of a move to smaller volumes is lost with the resource (docs/volume-moves.md)
     return too_small(world.api, NAME, world.storage)
 
 
@@ -94,4 +103,4 @@ def _version(world: EtcdWorld) -> Version:
     return present
 
 
-ETCD = Scenario("etcd", EtcdWorld, divergence, clear_faults, FAULTS, MID_RECONCILE_FAULTS, release_pvcs)
+ETCD = Scenario("etcd", EtcdWorld, divergence, clear_faults, FAULTS, MID_RECONCILE_FAULTS, follow_status)

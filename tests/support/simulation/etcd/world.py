@@ -26,6 +26,7 @@ from tests.support.simulation.world import World
 
 WATCHED = (POD, STATEFUL_SET, PVC, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, JOB, v1.KIND.resource)
 VERSIONS = ("3.5.26", "3.5.35", "3.6.11", "3.6.16", "3.6.16", "3.7.3")
+WINDOW = {"schedule": "*/10 * * * *", "duration": "2m"}
 
 
 class EtcdWorld(World[EtcdChecker]):
@@ -50,6 +51,8 @@ class EtcdWorld(World[EtcdChecker]):
             local_volumes=self.rng.random() < 0.2,
         )  # fmt: skip
         self.checker = EtcdChecker(self.api, self.kubernetes, self.etcd, self.ephemeral, self.trace)
+        self.checker.known_spec = self._known_spec
+        self.previous_storage = {"storageClassName": "standard"}
         self.jobs = Jobs(self.api, self.kubernetes, self.etcd, self.checker, self.trace)
         self.network = Network(self.api, self.kubernetes, self.etcd, self.checker, self.gate)
         spec: dict[str, Any] = {"size": self.rng.choice((1, 3, 3, 3, 5)), "version": self.rng.choice(VERSIONS)}
@@ -91,6 +94,11 @@ class EtcdWorld(World[EtcdChecker]):
     def storage(self) -> str:
         """The volume size in the spec."""
         return str(self.spec.get("storage", {}).get("size", "8Gi"))
+
+    def _known_spec(self):
+        """Return the spec if it is valid and the operator's cache has it, or else None."""
+        cached = self.operator.world.custom[v1.KIND.key].get(NAMESPACE, NAME)
+        return self.spec if cached.metadata.generation == self.edits and not self.invalid else None
 
     # Members.
 

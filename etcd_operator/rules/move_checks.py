@@ -1,0 +1,46 @@
+"""Whether a volume move may go on, and how many members it needs."""
+
+from __future__ import annotations
+
+from common.control.plan import Reason
+from common.operations.moves import fit_problem
+from etcd_operator.objects import quota
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import ObservedPvc
+from etcd_operator.observation.volume_move import active_move, desired_move, pvcs_to_replace, template_volume
+
+
+def remaining_pvcs(observed: Observation) -> list[ObservedPvc]:
+    """Return the PVCs that are still to be replaced, apart from those of surplus members."""
+    return [pvc for pvc in pvcs_to_replace(observed) if pvc.ordinal < observed.spec.size]
+
+
+def warn_data_does_not_fit(observed: Observation) -> Reason | None:
+    """Report new volumes that are smaller than the old ones, and too small for the database."""
+    move = desired_move(observed)
+    if move is None or all(pvc.least <= move.target.size for pvc in remaining_pvcs(observed)):
+        return None
+    database = max((member.db_size for member in observed.members), default=0)
+    field = "spec.storage.size" if observed.spec.storage.claim_spec is None else "spec.storage.claimSpec"
+    return fit_problem(quota.volume_for_database(int(database / quota.MAX_QUOTA_USE)), move.target, field)
+
+
+def may_replace_volumes(observed: Observation) -> bool:
+    """Whether the move has volumes left, they fit, and new PVCs get the desired class and size."""
+    move = active_move(observed)
+    if move is None or template_volume(observed) != move.target:
+        return False
+    return bool(remaining_pvcs(observed)) and warn_data_does_not_fit(observed) is None
+
+
+def desired_size(observed: Observation) -> int:
+    """Return the number of members that the cluster should have now.
+
+    A move adds one first, so that there are never fewer copies of the data. It stays between maintenance windows.
+    """
+    size = observed.spec.size
+    if not remaining_pvcs(observed):
+        return size
+    if observed.member_of(observed.pod_name(size)) is not None:
+        return size + 1
+    return size + 1 if may_replace_volumes(observed) and not observed.operations.window.is_closed else size

@@ -11,6 +11,9 @@ PROGRAMS = (
         "stream every revision to the destination (run by a Deployment)",
         "etcd_operator.jobs.streamer.program",
     ),
+    JobCommand(
+        "standby", "follow a continuous backup (run by the pods of a standby)", "etcd_operator.jobs.standby.program"
+    ),
     JobCommand("restore", "run a step of a restore (run by Jobs and init containers)", "etcd_operator.jobs.restore"),
     JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "etcd_operator.jobs.listing"),
     JobCommand("backups", "verify, copy or download backups (run by Jobs)", "etcd_operator.jobs.backups"),

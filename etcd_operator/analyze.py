@@ -45,6 +45,7 @@ from etcd_operator.rules import (
     rollout,
     scaling,
     secrets,
+    standby,
     state,
     status,
     storage,
@@ -64,6 +65,7 @@ from etcd_operator.rules.import_status import import_annotations
 from etcd_operator.rules.live_import import plan_import
 from etcd_operator.rules.rebalancing import rebalance
 from etcd_operator.rules.restore import clean_up_old_data, restore
+from etcd_operator.rules.standby_status import with_promotion_status, with_standby_status
 from etcd_operator.rules.stream_status import with_stream_status
 
 
@@ -93,6 +95,7 @@ CONCURRENT_RULES = (
 of a member. PVC expansion is the very last: a storage quota can block it for months.
 """
 RULES = (
+    standby.replace_followers,
     delete_stuck_pods,
     tls.await_certificates,
     restore,
@@ -141,6 +144,7 @@ def _plan_cluster(observed: Observation) -> Plan:
         for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth, stream.validate_streams):
             check(observed)
         validate_import(observed)
+        standby.validate_standby(observed)
     except Refused as refused:
         return _plan_for_rejected_spec(observed, refused)
     if (blocked := await_garbage_collection(observed)) is not None:
@@ -151,6 +155,8 @@ def _plan_cluster(observed: Observation) -> Plan:
         return msgspec.structs.replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
     if hibernation.keeps_stopped(observed):
         return _plan_hibernation(observed)
+    if observed.is_standby:
+        return _plan_standby(observed)
     concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]
     _, outcome, deferred = select_rule(RULES, observed)
     return _with_status(observed, _with_objects(observed, concurrent, outcome), deferred)
@@ -159,10 +165,21 @@ def _plan_cluster(observed: Observation) -> Plan:
 def _plan_hibernation(observed: Observation) -> Plan:
     """Keep the objects and certificates up to date, with nothing running."""
     plan = _with_objects(observed, list(filter(None, [secrets.set_secret_owners(observed)])), Plan())
-    suspended = [msgspec.structs.replace(schedule, suspend=True) for schedule in observed.spec.snapshots]
-    resting = msgspec.structs.replace(observed, spec=msgspec.structs.replace(observed.spec, snapshots=suspended))
-    plan = _with_status(resting, Plan(stopped_steps(plan.steps)))
+    plan = _with_status(_with_suspended_schedules(observed), Plan(stopped_steps(plan.steps)))
     return with_hibernation(plan, observed.operations.hibernation, [pod.name for pod in observed.pods])
+
+
+def _plan_standby(observed: Observation) -> Plan:
+    """Keep the followers running. The cluster's own schedules start after the promotion."""
+    resting = _with_suspended_schedules(observed)
+    concurrent = [plan for rule in (secrets.set_secret_owners, expand_or_grow_volumes) if (plan := rule(observed))]
+    plan = _with_objects(resting, concurrent, standby.plan_standby(observed))
+    return with_standby_status(observed, _with_status(resting, plan))
+
+
+def _with_suspended_schedules(observed: Observation) -> Observation:
+    suspended = [msgspec.structs.replace(schedule, suspend=True) for schedule in observed.spec.snapshots]
+    return msgspec.structs.replace(observed, spec=msgspec.structs.replace(observed.spec, snapshots=suspended))
 
 
 def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Plan) -> Plan:
@@ -194,6 +211,7 @@ def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Pl
         *backup.snapshot_steps(observed),
         *backup.drill_steps(observed),
         *stream.stream_steps(observed),
+        *standby.notification_steps(observed),
         *late_steps,
     )
     plan = msgspec.structs.replace(merge_plans([*concurrent, outcome]), steps=steps)
@@ -264,12 +282,15 @@ def _with_status(observed: Observation, plan: Plan, deferred: Sequence[str] = ()
         metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},
         requeue_after=plan.requeue_after if has_activity or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
     )
-    return with_stream_status(observed, _with_operations(observed, plan, deferred))
+    return with_promotion_status(observed, with_stream_status(observed, _with_operations(observed, plan, deferred)))
 
 
 def _with_operations(observed: Observation, plan: Plan, deferred: Sequence[str]) -> Plan:
     """Add what routine operations report and record."""
-    metrics = {**plan.metrics, **usage_metrics(volume_growth.volume_usages(observed) if observed.has_quorum else ())}
+    metrics = {
+        **plan.metrics,
+        **usage_metrics(volume_growth.volume_usages(observed) if observed.database_bytes else ()),
+    }
     plan = msgspec.structs.replace(plan, metrics=metrics)
     if observed.key.kind != v1.KIND.key or observed.spec.paused:
         return plan

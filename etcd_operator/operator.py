@@ -30,9 +30,10 @@ from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
 from etcd_operator.rules.maintenance import SPACE_METRIC_HELP
+from etcd_operator.rules.standby_status import STANDBY_METRIC_HELP
 from etcd_operator.watches import affected
 
-CLUSTER_METRICS.add_gauges(SPACE_METRIC_HELP)
+CLUSTER_METRICS.add_gauges(SPACE_METRIC_HELP | STANDBY_METRIC_HELP)
 
 MANAGED_SELECTOR = f"{MANAGED_BY}={NAME}"
 _OPTIONAL_KINDS = (kinds.POD_MONITOR, kinds.CERTIFICATE)

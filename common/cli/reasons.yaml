@@ -24,6 +24,16 @@
       it.
     EarlierBackupsIgnored: Set to `True` when a new cluster started empty although the data of an earlier one exists. It
       is `Unknown` until the destinations of its schedules have been read.
+    MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
+      lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`
+      meanwhile. | To start the work now, run `triad maintain`.
+    Hibernated: Set to `True` while all pods are stopped by [hibernation](../hibernation.md), and to `False` on the way
+      there or back. | To start the pods, run `triad resume`.
+    Balanced: Set to `False` when losing one node would be an outage, although another node could take a pod. See
+      [Rebalancing](../rebalancing.md).
+    VolumesHaveRoom: Set to `False` when a nearly full volume cannot [grow](../volume-growth.md) any further.
+    AnnotationsValid: Set to `False` when an annotation for routine operations has an invalid value.
+    Standby: Set to `True` while all members of a [standby cluster](../etcd/standby.md) are current. Only standbys have it.
     Succeeded: The result of a snapshot or restore resource. It is `Unknown` until the run has ended.
 - title: Reasons of all operators
   entries:
@@ -45,8 +55,8 @@
     NameNotUsable: The name is not valid as part of a Service or pod name. | Recreate the resource with lower-case
       letters, digits and `-`, starting with a letter.
     SecretMissing: A Secret that the spec refers to does not exist. | Create it in the namespace of the resource.
-    StorageShrinks: The requested volume size is smaller than the current one. | Restore the previous size. Volumes
-      cannot shrink.
+    StorageShrinks: The requested volume size is smaller than the current one, and these volumes cannot be
+      [moved](../volume-moves.md). | Restore the previous size, or follow the message.
     GrowClaim: The step that expands a PVC.
     GrowingVolumes: PVCs are being expanded.
     VolumesCannotGrow: The StorageClass does not allow volume expansion. | Set its `allowVolumeExpansion` if the driver
@@ -72,6 +82,24 @@
       The operator retries.
     StepFailed: A step keeps failing, or its precondition stays unmet. | Check the pods and their logs.
     ReconcileError: Reconciliation keeps failing before or after its steps. | Read the operator's log.
+- title: Routine operations
+  entries:
+    NothingPending: No work waits for the next maintenance window.
+    WindowOpen: A maintenance window is open.
+    Hibernating: The pods are being stopped, or hibernation waits for an operation to finish. | If it lasts, read the
+      message.
+    HibernationRefused: The pods have no PVCs, so stopping them would delete the data. | Run `triad resume`.
+    Resuming: The certificates are renewed before the pods of a hibernated cluster start.
+    ClusterHibernated: The snapshot or restore waits, because its cluster is hibernated. | Run `triad resume`.
+    MaxSizeReached: A nearly full volume has its maximum size, or its StorageClass does not allow expansion. | Raise the
+      maximum, delete data, or move to another class.
+    MovingVolumes: The data is being moved to volumes of another StorageClass or a smaller size.
+    DataDoesNotFit: The data needs more than the new volume size, so it is not moved. | Raise the size, delete data, or
+      revert the edit.
+    NodeCrowded: One node runs so many of the pods that losing it is an outage. | Follow the message.
+    Rebalancing: A pod is restarted so that it can leave a crowded node.
+    InvalidAnnotation: An annotation has an invalid value, which starts and stops nothing. | Correct the annotation that
+      the message names.
 - title: Earlier backups
   text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../gitops.md#recover-a-lost-cluster).
   entries:

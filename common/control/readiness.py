@@ -15,7 +15,7 @@ from common.control.condition import merge_conditions
 from common.control.failures import FAILED
 from common.control.outcome import format_names
 from common.control.plan import Condition, Plan
-from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING
+from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING, STANDBY
 from common.resources.kind import CustomResource, Readiness
 
 READY, RECONCILING, STALLED = "Ready", "Reconciling", "Stalled"
@@ -76,6 +76,8 @@ def _of_cluster(
             return [Condition(READY, "True", hibernation["reason"], hibernation["message"])]
         refused = hibernation["reason"] == HIBERNATION_REFUSED
         return _not_ready(conditions.get(FAILED, hibernation), STALLED if refused else RECONCILING)
+    if (standby := _find(conditions, STANDBY, "True")) is not None and FAILED not in conditions:
+        return [Condition(READY, "True", standby["reason"], standby["message"])]
     applying = unfinished or resource.status.get("observedGeneration") != resource.metadata.generation
     busy = progress.get("status") == "True" and (applying or progress["reason"] not in rules.routine)
     cause = (progress if busy else fault) or conditions.get(FAILED)

@@ -11,13 +11,15 @@ from common.control.plan import Condition, Plan, SpecFinding
 
 MAX_MESSAGE_LENGTH = 1500
 MAINTENANCE_PENDING, HIBERNATED, HIBERNATION_REFUSED = "MaintenancePending", "Hibernated", "HibernationRefused"
+STANDBY = "Standby"
 _STATE_TYPES = frozenset({
     "Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
+    STANDBY,
 })  # fmt: skip
 """These describe how far the work has come."""
 _BAD_WHEN_TRUE = frozenset({
     "AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored",
-    "RecordsIncomplete", "ReconcileFailed", MAINTENANCE_PENDING,
+    "RecordsIncomplete", "ReconcileFailed", "Superseded", MAINTENANCE_PENDING,
 })  # fmt: skip
 INFORMATIONAL = frozenset({"MemoryMapped"})
 """These describe a default."""

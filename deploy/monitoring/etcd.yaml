@@ -106,6 +106,21 @@ spec:
           annotations:
             summary: "Continuous backup {{ $labels.schedule }} of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} behind"
             description: Newer writes cannot be restored. Check the streamer's log, the bucket and the cluster.
+        - alert: etcdStandbyBehind
+          expr: triad_etcd_standby_healthy == 0
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "A member of etcd standby {{ $labels.namespace }}/{{ $labels.name }} does not follow its primary"
+            description: A promotion may lose writes. The condition Standby of the resource gives the cause.
+        - alert: etcdSuperseded
+          expr: triad_etcd_superseded == 1
+          labels:
+            severity: critical
+          annotations:
+            summary: "A standby of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} was promoted, and both accept writes"
+            description: Move the clients to the promoted cluster, and hibernate this one.
         - alert: etcdContinuousBackupGap
           expr: time() - max by (namespace, name, schedule) (triad_etcd_stream_last_gap_timestamp_seconds > 0) < 3600
           labels:

@@ -84,6 +84,17 @@ spec:
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.name }} started empty, but the data of an earlier cluster exists"
             description: Its conditions say how to restore that data or to keep the empty cluster.
+        # The value is the time until the volume is full. One that can still be expanded counts with its maximum size.
+        - alert: VolumeFillingUp
+          expr: |
+            clamp_min(1 - max by (kind, namespace, name) (triad_volume_usage_ratio > 0.6), 0)
+            / max by (kind, namespace, name) (deriv(triad_volume_usage_ratio[6h]) > 0) < 4 * 86400
+          for: 30m
+          labels:
+            severity: warning
+          annotations:
+            summary: "A volume of {{ $labels.namespace }}/{{ $labels.name }} will be full in {{ $value | humanizeDuration }} at the current rate"
+            description: Raise its size or its maximum size, or delete data.
         - alert: SnapshotOld
           expr: triad_snapshot_age_seconds > 2 * 86400
           for: 10m

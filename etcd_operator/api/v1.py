@@ -43,6 +43,7 @@ from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1_import import ImportFrom, ImportStatus
 from etcd_operator.api.v1_security import TLS, Auth
+from etcd_operator.api.v1_standby import Standby, StandbyStatus
 from etcd_operator.api.v1_stream import ContinuousBackupStatus, EtcdSchedule
 
 DEFAULT_REPOSITORY = "quay.io/coreos/etcd"
@@ -311,6 +312,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     maintenance_windows: MaintenanceWindows = []
     hibernated: Hibernated = False
     rebalancing: Rebalancing = "Report"
+    standby: Standby | None = None
 
 
 class EtcdMember(Struct, rename="camel", frozen=True):
@@ -327,7 +329,7 @@ class EtcdMember(Struct, rename="camel", frozen=True):
 class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     """Observed state of the etcd cluster."""
 
-    phase: Annotated[str, doc("Phase of the cluster: Creating, Running, Paused, Hibernated or Failed.")] = ""
+    phase: Annotated[str, doc("Phase of the cluster: Creating, Running, Paused, Hibernated, Standby or Failed.")] = ""
     size: Annotated[int, doc("Number of voting members.")] = 0
     ready_members: Annotated[int, doc("Number of responding members.")] = 0
     members: Annotated[list[EtcdMember], doc("Members of the cluster, including learners.")] = []
@@ -351,6 +353,7 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     continuous_backup: Annotated[
         list[ContinuousBackupStatus], doc("Recoverable window and lag of each schedule with continuous backup.")
     ] = []
+    standby: StandbyStatus | None = None
 
 
 KIND = Kind(
@@ -363,7 +366,7 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=9,
+    revision=10,
     operations="spec",
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",

@@ -65,6 +65,8 @@ async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
         return interruption
     if observed.operations.hibernation.requested and observed.bootstrapped:
         return _hibernation(observed)
+    if observed.is_standby:
+        return _standby(observed, None if before is None else before.spec)
     if observed.importing:
         return forecast_import(observed, None if before is None else before.spec)
     if live is None and not awaits_restore(observed) and (created := edit.created_pods()):
@@ -120,6 +122,24 @@ def _hibernation(observed: Observation) -> Forecast:
         return Forecast(blocked=blocker)
     pods = tuple(sorted((pod.name for pod in observed.pods), reverse=True))
     return Forecast(removed=pods, notes=(HIBERNATION_NOTE,) if pods or blocker else (), blocked=blocker)
+
+
+def _standby(observed: Observation, accepted: EtcdClusterSpec | None) -> Forecast:
+    """No etcd runs, so only a promotion is more than a change of the followers."""
+    names, running = [observed.pod_name(i) for i in range(observed.spec.size)], [pod.name for pod in observed.pods]
+    changes = Forecast(
+        added=tuple(name for name in names if name not in running),
+        removed=tuple(name for name in reversed(running) if name not in names),
+    )
+    if observed.spec.standby is None or not observed.spec.standby.promote:
+        note = "The pods follow the primary's backup, and serve no clients until spec.standby.promote is set."
+        return changes if observed.spec == accepted else replace(changes, notes=(note,))
+    waves = ("etcd starts on the standby's copy", "The restore containers are removed, one member at a time")
+    return replace(
+        changes,
+        restarts=tuple(Restart(pod, why, wave) for wave, why in enumerate(waves, 1) for pod in names),
+        notes=("The promotion cannot be undone. Writes that are not in the primary's backup by then are missing.",),
+    )
 
 
 def _interruption(observed: Observation, report: reported.Report) -> Forecast | None:

@@ -5,6 +5,8 @@
     QuorumLost: So many members have lost their data that the rest cannot form a quorum. | Restore a snapshot, or allow
       a rebuild from a survivor. See [Failure modes](../etcd/failure-modes.md).
     DataLost: The data of all members is gone. | [Restore a snapshot](../etcd/restore.md).
+    Superseded: Set to `True` when a [standby](../etcd/standby.md) of the cluster was promoted.
+    PrimaryNotified: Set to `False` until a promoted standby has recorded the promotion in its former primary's backup.
 - title: etcd rejected specs
   text: These are reasons of `Accepted=False`.
   entries:
@@ -168,6 +170,20 @@
     RevisionSkipped: etcd's watch left out a revision. The streamer starts a new timeline with a full snapshot.
     PermissionMissing: The operator may not list Deployments, so it cannot run the streamer. | Apply the RBAC objects of
       this release, from its manifest or the Helm chart.
+- title: etcd standby clusters
+  entries:
+    Following: Every member has the end of the primary's continuous backup.
+    StandbyCatchingUp: A member is loading a snapshot, or the revisions after it.
+    StandbyBehind: A member has read nothing from the backup for 30 seconds. | Check that its pod can reach the bucket.
+    FollowerNotResponding: A pod of the standby does not report. | If it lasts, describe the pod, and let the operator
+      reach its port 2381.
+    VolumeHasData: A volume of the standby holds the data of an etcd member, which is left alone. | Delete the PVCs, or
+      recreate the resource without `spec.standby`.
+    Promoting: The standby waits for the end of the backup, or replaces its followers with etcd.
+    NotNotified: The promotion is not recorded in the former primary's backup yet, so that cluster raises no alert. |
+      Make sure that no client uses it. If its bucket is gone or read-only, set `spec.standby.notifyPrimary` to false.
+    StandbyPromoted: A standby of this cluster was promoted. | Move the clients there and hibernate this cluster, or set
+      the annotation that the message names.
 - title: etcd steps
   column: Step
   entries:
@@ -182,6 +198,7 @@
     CancelDowngrade: Cancels a downgrade.
     TurnLog: Advances the Raft log past v2 API entries before a version change.
     Compact: Discards the history before a revision.
+    VerifyCopies: Compares the hashes of all members before one is removed for a volume move.
     Defragment: Defragments one member, which serves no requests meanwhile.
     Disarm: Clears an alarm whose cause is fixed.
     MakeRootPassword: Generates the password of the root user.

@@ -54,7 +54,7 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
         "targetVersion": value(status, str, "targetVersion"),
         "continuousBackup": list(mappings(status, "continuousBackup")),
     }
-    return Facts({**_leader(members), **details}, members)
+    return Facts({**_leader(members), **details, **known({"standby": value(status, dict, "standby") or None})}, members)
 
 
 def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:

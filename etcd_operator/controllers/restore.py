@@ -294,6 +294,8 @@ def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: C
         return f"Cluster {key.name} is paused; unset its spec.paused to start the restore"
     if spec.hibernated:
         return f"Cluster {key.name} is hibernated; unset its spec.hibernated to start the restore"
+    if record.recovery.standby:
+        return f"Cluster {key.name} is a standby; this restore would overwrite it once it is promoted"
     if record.importing is not None and record.importing.active:
         return f"Cluster {key.name} is importing another; this restore would overwrite it once that has completed"
     accepted, progressing = cluster.condition("Accepted"), cluster.condition("Progressing")

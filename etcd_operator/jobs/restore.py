@@ -32,7 +32,7 @@ from etcd_operator.observation.restore_result import (
     Replay,
     RestoreResult,
 )
-from etcd_operator.observation.stream_report import CHAIN_BROKEN
+from etcd_operator.observation.stream_report import CHAIN_BROKEN, Promotion
 
 if TYPE_CHECKING:
     from etcd_operator.jobs.restore_select import SnapshotQuery
@@ -68,7 +68,15 @@ def parser() -> argparse.ArgumentParser:
     add("drill", _drill, "download the newest snapshot for a drill", _query_options, _folder_options)
     add("compare", _compare, "compare the pod's etcd with the drill's snapshot", _folder_options)
     add("check", _check, "wait until the pod's etcd is a single-member cluster", _member_options, _volume_options)
+    add("notify", _notify, "record a standby's promotion in the primary's backup", _promotion_options)
     return top
+
+
+def _promotion_options(command: argparse.ArgumentParser) -> None:
+    add_bucket_options(command)
+    command.add_argument("--prefix", required=True, help="key prefix of the primary's schedule")
+    command.add_argument("--primary", required=True, metavar="ID", help="hex cluster ID of the primary")
+    command.add_argument("--promotion", required=True, metavar="JSON", help="the record to store")
 
 
 def _query_options(command: argparse.ArgumentParser) -> None:
@@ -162,8 +170,20 @@ def _fetch(options: argparse.Namespace) -> RestoreResult:
 def _swap(options: argparse.Namespace) -> RestoreResult:
 
     volume = MemberDataDir(options.folder, options.id)
+    if volume.sealed.exists() and not volume.done:
+        from etcd_operator.jobs.standby.promotion import join
+
+        join(volume)
     volume.swap()
     volume.end()
+    return RestoreResult()
+
+
+def _notify(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.stream.store import StreamStore
+
+    store = StreamStore(open_storage(bucket_config_from(options)), options.prefix)
+    store.write_promotion(options.primary, msgspec.json.decode(options.promotion, type=Promotion))
     return RestoreResult()
 
 

@@ -12,16 +12,16 @@ import hashlib
 import logging
 import shutil
 import zlib
+from functools import partial
 from pathlib import Path
 
 from msgspec import Struct
 
-from common.snapshot import failure
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
-from common.snapshot.storage import BucketConfig, HashingStream
+from common.snapshot.storage import BucketConfig
 from common.snapshot.volume_errors import translate_volume_errors
-from etcd_operator.jobs.restore_volume import MemberDataDir, remove, write_file
+from etcd_operator.jobs.restore_volume import MemberDataDir, download_verified, remove
 from etcd_operator.observation.restore_result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL, Replay
 
 log = logging.getLogger(__name__)
@@ -73,30 +73,27 @@ def fetch_snapshot(volume: MemberDataDir, snapshot: SnapshotObject, *, needed: b
             log.info("Nothing to restore on this volume", extra={"done_before": volume.done})
             volume.snapshot.write_bytes(empty_snapshot())
             return
-        if not (volume.snapshot.exists() and _sha256(volume.snapshot) == snapshot.sha256):
-            _download_verified(volume, snapshot)
-        if snapshot.replay is not None:
-            from etcd_operator.jobs.replay.database import replay_stream  # only a replay needs to load gRPC
+        if snapshot.replay is not None and snapshot.replay.settings_digest:
+            from etcd_operator.jobs.standby.promotion import seal
 
-            log.info("Replaying", extra={"timeline": snapshot.replay.timeline, "revision": snapshot.replay.revision})
-            replay_stream(open_storage(snapshot.place), snapshot.key, snapshot.replay, volume.snapshot)
+            seal(volume, partial(open_storage, snapshot.place), snapshot.key, snapshot.replay)
+        else:
+            _download_and_replay(volume, snapshot)
         volume.real.touch()
 
 
-def _download_verified(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
-    remove(volume.snapshot)
-    part = volume.snapshot.with_suffix(".part")
-    remove(part)
-    ensure_free_space(volume, snapshot.size + (snapshot.replay.size if snapshot.replay else 0))
-    log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
-    stream = HashingStream(open_storage(snapshot.place).contents(snapshot.key))
-    write_file(part, stream)
-    digest, size = stream.sha256, stream.size
-    if (digest, size) != (snapshot.sha256, snapshot.size):
-        remove(part)
-        message = f"{snapshot.place.bucket}/{snapshot.key} has changed since it was selected"
-        raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {size} bytes, SHA-256 {digest}")
-    part.rename(volume.snapshot)
+def _download_and_replay(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
+    if not (volume.snapshot.exists() and _sha256(volume.snapshot) == snapshot.sha256):
+        remove(volume.snapshot)
+        remove(volume.snapshot.with_suffix(".part"))
+        ensure_free_space(volume, snapshot.size + (snapshot.replay.size if snapshot.replay else 0))
+        log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
+        download_verified(open_storage(snapshot.place), snapshot.key, (snapshot.sha256, snapshot.size), volume.snapshot)
+    if snapshot.replay is not None:
+        from etcd_operator.jobs.replay.database import replay_stream  # only a replay needs to load gRPC
+
+        log.info("Replaying", extra={"timeline": snapshot.replay.timeline, "revision": snapshot.replay.revision})
+        replay_stream(open_storage(snapshot.place), snapshot.key, snapshot.replay, volume.snapshot)
 
 
 def ensure_free_space(volume: MemberDataDir, size: int) -> None:

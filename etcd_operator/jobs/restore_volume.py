@@ -1,7 +1,9 @@
 """The layout of a member's volume during a restore. Every step can be interrupted and repeated.
 
     data               etcd's data directory
-    restore-<id>/      scratch space: snapshot.db, the restored data, and `real` unless it is the placeholder
+    restore-<id>/      scratch space: snapshot.db, the restored data, `real` unless it is the placeholder,
+                       and `sealed` if the keys are still in the standby's copy
+    standby/           that copy, until a standby is promoted
     before-<id>        the old data, deleted once the restored or rebuilt cluster is healthy
     restored-<id>      marks the volume as restored or rebuilt, so that a pod restart never repeats it
 
@@ -12,10 +14,15 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from common.snapshot import failure
+from common.snapshot.failure import Failure
+from common.snapshot.storage import HashingStream, Storage
+
+DATA_FOLDER, STANDBY_FOLDER = "data", "standby"
 SPARE_BYTES = 192 << 20
 """Headroom beyond the copy and the data's growth: 64 MB for each WAL file, and room for writes."""
 
@@ -25,11 +32,12 @@ class MemberDataDir:
 
     def __init__(self, folder: Path, id_: str) -> None:
         self.folder = folder
-        self.data = folder / "data"
+        self.data = folder / DATA_FOLDER
         self.scratch = folder / f"restore-{id_}"
         self.snapshot = self.scratch / "snapshot.db"
         self.restored = self.scratch / "data"
         self.real = self.scratch / "real"
+        self.sealed = self.scratch / "sealed"
         self.before = folder / f"before-{id_}"
         self.marker = folder / f"restored-{id_}"
 
@@ -44,6 +52,7 @@ class MemberDataDir:
             if left != self.scratch:
                 remove(left)
         remove(self.real)
+        remove(self.sealed)
         remove(self.restored)
         self.scratch.mkdir(exist_ok=True)
 
@@ -77,7 +86,9 @@ class MemberDataDir:
         fsync_path(self.folder)
 
     def end(self) -> None:
-        """Delete the scratch directory."""
+        """Delete the scratch directory, and a standby's copy once the volume is restored."""
+        if self.done:
+            remove(self.folder / STANDBY_FOLDER)
         remove(self.scratch)
 
 
@@ -138,7 +149,7 @@ def _copy_and_fsync(source: str, target: str) -> None:
 
 def remove_old_data(folder: Path) -> list[str]:
     """Delete the old data and scratch directories, and return their names. Markers are kept."""
-    left = [p for p in folder.iterdir() if p.name.startswith(("before-", "restore-"))]
+    left = [p for p in folder.iterdir() if p.name.startswith(("before-", "restore-", STANDBY_FOLDER))]
     for path in left:
         remove(path)
     return sorted(p.name for p in left)
@@ -150,6 +161,25 @@ def remove(path: Path) -> None:
         shutil.rmtree(path)
     else:
         path.unlink(missing_ok=True)
+
+
+def download_verified(
+    bucket: Storage, key: str, expected: tuple[str, int], file: Path, on_chunk: Callable[[], None] = lambda: None
+) -> None:
+    """Write an object to a file if it has the expected SHA-256 and size. Raises Failure."""
+    part, stream = file.with_suffix(".part"), HashingStream(bucket.contents(key))
+
+    def chunks() -> Iterator[bytes]:
+        for chunk in stream:
+            on_chunk()
+            yield chunk
+
+    write_file(part, chunks())
+    if (stream.sha256, stream.size) != expected:
+        remove(part)
+        message = f"{bucket.name}/{key} has changed since it was selected"
+        raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {stream.size} bytes, SHA-256 {stream.sha256}")
+    part.rename(file)
 
 
 def fsync_path(path: Path) -> None:

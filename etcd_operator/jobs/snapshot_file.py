@@ -143,7 +143,7 @@ class BoltReader:
             for index in range(count):
                 yield from self._elements(_child(page, index), depth + 1)
         elif flags & LEAF:
-            yield from (_leaf(page, index) for index in range(count))
+            yield from leaf_elements(page)
         else:
             raise ValueError(f"page {at!r} is neither branch nor leaf")
 
@@ -182,6 +182,11 @@ class BoltReader:
 
 def _child(page: bytes, index: int) -> int:
     return int(BRANCH_ELEMENT.unpack_from(page, PAGE.size + index * BRANCH_ELEMENT.size)[2])
+
+
+def leaf_elements(page: bytes) -> Iterator[Element]:
+    """Yield the keys and values of a leaf."""
+    return (_leaf(page, index) for index in range(PAGE.unpack_from(page)[2]))
 
 
 def _leaf(page: bytes, index: int) -> Element:

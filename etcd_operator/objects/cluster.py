@@ -22,6 +22,7 @@ from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.environment import with_metrics_listener
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.resources import restore_resources, spec_resources
+from etcd_operator.objects.standby import follower_pod
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
 from etcd_operator.observation.recovery import ActiveRestore
@@ -231,6 +232,10 @@ class ClusterObjects:
             pod_security=pod_security(names.RUN_AS_USER),
             container_security=container_security(),
         )
+        if self._record.recovery.standby and (standby := observed.spec.standby) is not None:
+            return follower_pod(
+                merge_pod_template(generated, user), observed, standby, self._version, self._member_user
+            )
         if (active := restore_containers.restore_in_template(self._record.recovery)) is not None:
             restoring = merge_pod_template(self._with_restore(generated, active), user)
             return with_job_access(

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+import msgspec
 from msgspec import Struct, field
 
 from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
-from common.snapshot.api import StorageLocation
+from common.snapshot.api import Destination, StorageLocation
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
 from common.snapshot.job_pods import fit_job_pod, with_container_user
 from common.snapshot.job_settings import JobSettings
@@ -35,6 +36,7 @@ from etcd_operator.objects.names import (
 from etcd_operator.objects.resources import HELPER_RESOURCES, job_etcd_resources
 from etcd_operator.objects.restore_args import (
     DATA_DIR,
+    bucket_args,
     check_args,
     choose_args,
     drill_args,
@@ -45,8 +47,9 @@ from etcd_operator.objects.restore_args import (
     subcommand_args,
 )
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.recovery import ActiveRebuild
+from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery
 from etcd_operator.observation.restore import ObservedRestoreJob, RestoreJobType, RestoreRequest, RestoreSource
+from etcd_operator.observation.stream_report import Promotion
 
 RESTORE_APPLICATION = "etcd-restore"
 """The application label, which keeps these pods out of the Services and the member count."""
@@ -111,6 +114,28 @@ def selection_job(context: JobContext, request: RestoreRequest, source: RestoreS
         resource_name=request.resource_name,
         location=source.destination,
         arguments=choose_args(source, version),
+        mounts=[_S3_MOUNT] if secret else [],
+        volumes=[_s3_volume(secret)] if secret else [],
+    )
+
+
+def notification_job(observed: Observation, destination: Destination, prefix: str, done: FinishedRecovery) -> Manifest:
+    """Return the Job that records a promotion in the former primary's backup."""
+    cluster, secret = f"{observed.key.namespace}/{observed.key.name}", destination.secret_name
+    record = msgspec.json.encode(
+        Promotion(cluster=cluster, timeline=done.timeline, revision=done.snapshot, time=done.time)
+    )
+    options = (
+        f"--prefix={prefix}",
+        f"--primary={observed.recovery_state.unnotified}",
+        f"--promotion={record.decode()}",
+    )
+    return _job(
+        job_context(observed),
+        done.id,
+        "notify",
+        location=destination,
+        arguments=subcommand_args("notify", *bucket_args(destination), *options),
         mounts=[_S3_MOUNT] if secret else [],
         volumes=[_s3_volume(secret)] if secret else [],
     )
@@ -244,7 +269,7 @@ def _job(
         labels=labels,
         owner=context.owner,
         deadline=context.deadline,
-        kept=_TTL_SECONDS if part == "choose" else _TTL_WITH_PVC_SECONDS,
+        kept=_TTL_SECONDS if part in ("choose", "notify") else _TTL_WITH_PVC_SECONDS,
         # The registry is applied here, because `ensure_job` compares the Job's hash.
         template=context.registry.pod_template(_pod_template(context, labels, **pod)),
     )

@@ -30,6 +30,7 @@ from etcd_operator.observation.members import (
 )
 from etcd_operator.observation.recovery import RecoveryState
 from etcd_operator.observation.restore import RestoreObservation
+from etcd_operator.observation.standby import FollowerReport
 from etcd_operator.observation.state import ClusterRecord, MaintenanceState
 from etcd_operator.observation.stream import ObservedStreams
 from etcd_operator.observation.tls import NO_CERTIFICATES, Credentials, TlsObservation
@@ -103,6 +104,8 @@ class Observation(Struct, frozen=True, kw_only=True):
     backup_search: BackupSearch = BackupSearch()
     operations: Operations = Operations()
     imbalance: Imbalance | None = None
+    followers: Mapping[str, FollowerReport] = {}
+    """The reports of a standby's pods."""
     storage_before_edit: Storage | None = None
     """Set in the first reconcile of any edit. Only that starts a volume move, never an upgrade of the operator."""
     shrinking_refused: bool = False
@@ -131,6 +134,21 @@ class Observation(Struct, frozen=True, kw_only=True):
         return self.record.recovery if self.record is not None else RecoveryState()
 
     @property
+    def is_standby(self) -> bool:
+        """Whether the cluster follows a backup. One that runs or ran etcd never does, whatever its spec says."""
+        if self.record is not None:
+            return self.record.recovery.standby
+        if deployed := [found.follows for found in (self.stateful_set, *self.pods) if found is not None]:
+            return all(deployed)
+        return self.spec.standby is not None and not self.spec.standby.promote and not self.was_available
+
+    @property
+    def database_bytes(self) -> int:
+        """The size of the largest database, or of the largest copy of a standby."""
+        copies = (report.data.size for report in self.followers.values() if report.data is not None)
+        return max((*(member.db_size for member in self.members), *copies), default=0)
+
+    @property
     def has_quorum(self) -> bool:
         """Whether a quorum returned the member list."""
         return bool(self.members)
@@ -150,7 +168,8 @@ class Observation(Struct, frozen=True, kw_only=True):
         """Whether no cluster was ever formed and every PVC still waits for its first volume."""
         record = self.record
         formed = record is not None and (
-            bool(record.volumes) or (record.existing and not self.recovery_state.restored_but_not_serving)
+            bool(record.volumes)
+            or (record.existing and not (record.recovery.restored_but_not_serving or self.is_standby))
         )
         answers = self.has_quorum or self.cluster_id or self.foreign or self.denying
         return not (formed or answers or self.was_available) and all(pvc.waits for pvc in self.claims)

@@ -131,6 +131,8 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """The lowest minor that can read the member's data, if the member exited because it is older."""
     trust: str = ""
     """Identifies the CAs that the pod was started with."""
+    follows: bool = False
+    """True if it runs a standby's follower instead of etcd."""
 
     @property
     def volume_is_full(self) -> bool:
@@ -181,6 +183,8 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     """The securityContext of its restore init containers, if it has any."""
     default_quota: int = 0
     """The derived quota that it was deployed with, if any."""
+    follows: bool = False
+    """True if its pods are those of a standby."""
 
 
 class ClusterProtocol(Struct, frozen=True):

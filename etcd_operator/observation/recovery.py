@@ -106,6 +106,10 @@ class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
     """Oldest first."""
     last_id: str = ""
     """The ID of the last restore or rebuild that reached the pods."""
+    standby: bool = False
+    """True from the creation of a standby until its promotion. It is never set again."""
+    unnotified: str = ""
+    """The cluster ID of the former primary, until the promotion is recorded in its backup."""
 
     @property
     def in_progress(self) -> bool:

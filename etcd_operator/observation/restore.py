@@ -22,7 +22,7 @@ from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.observation.restore_result import RestoreResult
 
-RestoreJobType = Literal["choose", "rebuild", "tidy", "drill"]
+RestoreJobType = Literal["choose", "rebuild", "tidy", "drill", "notify"]
 SnapshotLocation = tuple[Destination, str]
 """The destination and key of an EtcdSnapshot."""
 ID_LENGTH = 12

@@ -35,6 +35,8 @@ class Replay(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=Tr
     """The etcd cluster that wrote the timeline, in hexadecimal."""
     highest_revision: int = 0
     """The highest revision in any timeline under the prefix. Clients may have seen it."""
+    settings_digest: str = ""
+    """Set for a promotion, whose members start from their own copies. It identifies the users and roles in those."""
 
 
 class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):

@@ -18,6 +18,16 @@ class StreamGap(Struct, frozen=True, rename="camel", kw_only=True):
     message: str
 
 
+class Promotion(Struct, frozen=True, rename="camel", kw_only=True):
+    """The record that a promoted standby leaves in its primary's backup."""
+
+    cluster: str
+    """The standby's namespace and name."""
+    timeline: str
+    revision: int
+    time: str
+
+
 class StreamReport(Struct, frozen=True, rename="camel", kw_only=True):
     """The state of one streamer."""
 
@@ -39,3 +49,4 @@ class StreamReport(Struct, frozen=True, rename="camel", kw_only=True):
     """Oldest first. While the cluster is idle, the last time of the current window advances."""
     last_gap: StreamGap | None = None
     """The newest gap among the retained timelines."""
+    promotion: Promotion | None = None

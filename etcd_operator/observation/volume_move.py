@@ -16,7 +16,8 @@ def can_move(observed: Observation) -> bool:
     """Whether an edit may replace the volumes. Without learners, an empty member would count toward the quorum."""
     release = observed.template_release
     supported = observed.key.kind == v1.KIND.key and (release is None or release[0] >= LEARNERS_SINCE)
-    return supported and not (observed.ephemeral or observed.spec.storage.ephemeral or observed.never_had_volumes)
+    ephemeral = observed.ephemeral or observed.spec.storage.ephemeral
+    return supported and not (ephemeral or observed.never_had_volumes or observed.is_standby)
 
 
 def template_volume(observed: Observation) -> VolumeSpec | None:

@@ -46,6 +46,7 @@ from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores, restore_destinations
+from etcd_operator.observe.standby import observe_followers
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
@@ -77,6 +78,14 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
         [c for c in pvcs if c is not None],
     )
     observed = await _build_observation(key, resource, world, objects, world.lookup)
+    if observed.is_standby:
+        # `triad plan` has a route, and predicts nothing from a report.
+        asked = [p for p in observed.pods if p.address and not (p.terminating or world.offline or world.route)]
+        fresh = observed.spec.standby is not None and observed.spec.standby.promote
+        followers = await observe_followers(
+            {p.name: p.address for p in asked if p.ordinal < observed.spec.size}, fresh=fresh
+        )
+        return msgspec.structs.replace(observed, followers=followers)
     voters = [pod for pod in objects.pods if any(m.pod == pod.metadata.name for m in observed.voters)]
     if resource.kind.operations is None or len(voters) != observed.spec.size:
         return observed
@@ -113,7 +122,7 @@ async def _build_observation(
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_pod(p, objects.stateful_set, world.now) for p in members)
     pvcs = tuple(observe_pvc(key.name, c) for c in objects.claims)
-    ours = {p.name for p in pods}
+    ours = {p.name for p in pods if not p.follows}
     running = {
         p.metadata.name: pod_address(world.route, key.namespace, p.metadata.name, p.status.pod_ip)
         for p in objects.pods

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from typing import Any
 
 import msgspec
@@ -14,6 +15,7 @@ from common.workload.full_volumes import exited_on_full_volume
 from common.workload.pvc import observe_pvc as volume_claim
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.names import (
+    CONTAINER,
     DATA_VOLUME,
     IMAGE_ANNOTATION,
     PVC_SPEC_ANNOTATION,
@@ -28,6 +30,7 @@ from etcd_operator.objects.restore_containers import (
 )
 from etcd_operator.objects.tls import TRUST_ANNOTATION
 from etcd_operator.observation.members import ObservedPod, ObservedPvc, ObservedStatefulSet
+from etcd_operator.observation.standby import FOLLOWER_CONTAINER
 from etcd_operator.observation.state import parse_count
 from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, decode_tls_config
 from etcd_operator.observe import pods
@@ -53,6 +56,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
         claim_spec=templates[0].get("spec") if templates else None,
         asked=_requested_pvc_spec(annotations.get(PVC_SPEC_ANNOTATION, "")),
         pvc_annotations=template_annotations(found),
+        follows=_runs_follower(c["name"] for c in spec.get("template", {}).get("spec", {}).get("containers") or ()),
         token=_cluster_token(spec.get("template", {})),
         settled=_has_observed_template(found),
         service_name=spec.get("serviceName", ""),
@@ -101,7 +105,14 @@ def observe_pod(pod: Pod, stateful_set: StatefulSet | None, now: float) -> Obser
         tidied=cleanup_succeeded(pod),
         needs=pods.required_minor(pod),
         trust=pod.metadata.annotations.get(TRUST_ANNOTATION, ""),
+        follows=_runs_follower(container.name for container in pod.spec.containers),
     )
+
+
+def _runs_follower(containers: Iterable[str]) -> bool:
+    """Whether these are the containers of a standby's pod. A webhook may have added some."""
+    names = set(containers)
+    return FOLLOWER_CONTAINER in names and CONTAINER not in names
 
 
 def _is_outdated(pod: Pod, stateful_set: StatefulSet) -> bool:

@@ -22,4 +22,4 @@ def _origin(observed: Observation) -> Origin:
     if requested is not None and awaits_restore(observed):
         return "optional" if requested.optional else "undecided"
     restored = state.restoring is not None or any(done.snapshot for done in state.finished)
-    return "data" if restored or observed.import_state is not None else "empty"
+    return "data" if restored or observed.is_standby or observed.import_state is not None else "empty"

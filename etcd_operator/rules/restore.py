@@ -42,6 +42,7 @@ from etcd_operator.observation.restore import (
     restore_volume_problem,
 )
 from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.backup import safety_snapshot
 from etcd_operator.rules.restore_progress import (
@@ -203,7 +204,12 @@ def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
     going = msgspec.structs.replace(active, stage="Restoring", pending=active.members)
     state = msgspec.structs.replace(observed.recovery_state, restoring=going, last_id=active.id)
     message = f"All members have stopped; starting them from {describe_selection(active.chosen)}"
-    return _save_state(observed, (state, message), ConfirmStopped(active.id), restarted=active)
+    return start_members(observed, state, message, ConfirmStopped(active.id))
+
+
+def start_members(observed: Observation, state: RecoveryState, message: str, confirmation: Action) -> Plan:
+    """Replace the record with that of the restored cluster, after which its members may start."""
+    return _save_state(observed, (state, message), confirmation, restarted=state.restoring)
 
 
 def _postpone(observed: Observation, active: ActiveRestore) -> Plan:
@@ -250,7 +256,7 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         finished=state.with_finished(done),
     )
     plan = _save_state(observed, (ended, describe_recovery(done)))
-    return with_loss_event(plan, done, overwritten=active.asked_by != RESTORE_FROM_FIELD)
+    return with_loss_event(plan, done, overwritten=active.asked_by not in (RESTORE_FROM_FIELD, STANDBY_FIELD))
 
 
 def _save_state(

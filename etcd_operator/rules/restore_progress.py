@@ -28,7 +28,7 @@ def awaits_restore(observed: Observation) -> bool:
     requested, not_started = observed.spec.restore_from, observed.is_new or observed.recovery_state.awaits
     if requested is None or (requested.optional and observed.backup_search.found_nothing):
         return False
-    return not observed.claims and not_started
+    return not observed.claims and not_started and not observed.is_standby
 
 
 def quorum_is_back(observed: Observation) -> bool:
@@ -49,6 +49,8 @@ def rebuild_is_running(observed: Observation) -> bool:
 def recovery_replicas(observed: Observation) -> int | None:
     """Return the replica count that a restore or rebuild requires, or None if none is in progress."""
     state = observed.recovery_state
+    if observed.is_standby:
+        return observed.spec.size
     if state.restoring is not None:
         return 0 if state.restoring.stage == "Stopping" else len(state.restoring.members)
     if state.rebuild is not None:
@@ -63,6 +65,8 @@ def recovery_replicas(observed: Observation) -> int | None:
 def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> RecoveryState:
     """Return the recovery state updated from this observation. Only rules start or finish a restore or rebuild."""
     state = observed.recovery_state
+    if observed.is_standby:
+        return RecoveryState(standby=True)
     if observed.is_new:
         return RecoveryState(awaits=awaits_restore(observed))
     return msgspec.structs.replace(
@@ -73,6 +77,9 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
         if state.lasting is not None and observed.spec.size <= len(state.lasting.members)
         else None,
         doubted_since=state.doubted_since if quorum_lost and not observed.has_quorum else 0.0,
+        unnotified=""
+        if any(run.part == "notify" and run.succeeded for run in observed.restores.runs)
+        else state.unnotified,
         leftovers=tuple(pod for pod in state.leftovers if not _is_cleaned_up(observed, state, pod)),
     )
 

@@ -71,6 +71,8 @@ def with_pending_removals(record: ClusterRecord, pods: Collection[str]) -> Clust
 
 
 def _membership_record(observed: Observation) -> ClusterRecord:
+    if observed.is_standby:
+        return ClusterRecord((), True)  # no member may start empty
     if observed.has_quorum:
         cluster_id = observed.cluster_id or (observed.record.cluster_id if observed.record else 0)
         return ClusterRecord(

@@ -225,6 +225,8 @@ def _immutable_field_changes(observed: Observation) -> list[str]:
     unauthenticated = auth_blocker(observed)
     message = [refused, f"spec.auth ({unauthenticated})" if unauthenticated else "", _ignored_restore_from(observed)]
     message.append(ignored_import_fields(observed))
+    if observed.spec.standby is not None and not observed.spec.standby.promote and not observed.is_standby:
+        message.append("spec.standby (only a new cluster can be a standby, and this one has its own data)")
     return [*filter(None, message), *_immutable_storage_changes(observed, deployed)]
 
 

@@ -238,7 +238,8 @@ def can_drop_previous_ca(observed: Observation) -> bool:
 
 
 def _rotation_state(observed: Observation) -> RotationContext:
-    stopped = observed.operations.hibernation.stopped and not observed.pods  # then even an expired CA can be replaced
+    # While no member runs, even an expired CA can be replaced.
+    stopped = observed.is_standby or (observed.operations.hibernation.stopped and not observed.pods)
     trusted, ca = stopped or all_members_trust_ca(observed), observed.tls.authority
     restarting = observed.tls.config.switch is not None or any(p.outdated for p in observed.pods)
     return RotationContext(

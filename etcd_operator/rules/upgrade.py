@@ -62,7 +62,7 @@ def _waits_for_window(observed: Observation, deployed: Version) -> bool:
         return False
     begun = observed.protocol.downgrade_to is not None or any(version != deployed for version in observed.versions())
     broken = observed.template_too_old or (not observed.has_quorum and any(pod.complaint for pod in observed.pods))
-    return observed.bootstrapped and not (begun or broken or observed.recovery_state.in_progress)
+    return observed.bootstrapped and not (begun or broken or observed.recovery_state.in_progress or observed.is_standby)
 
 
 def _release_at_any_time(observed: Observation) -> TargetRelease:
@@ -70,6 +70,8 @@ def _release_at_any_time(observed: Observation) -> TargetRelease:
     assert desired is not None  # noqa: S101 - checked by validate_version
     target = TargetRelease(version=desired, image=image_for_version(observed.spec, desired))
     current = _current_release(observed, target)
+    if observed.is_standby:
+        return target  # its followers check the version against the backup
     if current is None or not (observed.bootstrapped or _is_below_cluster_version(observed, desired)):
         return target
     running = (current.version, *observed.versions())

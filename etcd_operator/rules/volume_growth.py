@@ -22,7 +22,7 @@ RESTART_TIMEOUT_SECONDS = 600.0
 
 def volume_usages(observed: Observation) -> list[VolumeUsage]:
     """Return the usage of each PVC. Every member needs room for the largest database, a new one too."""
-    database = max((member.db_size for member in observed.members), default=0)
+    database = observed.database_bytes
     needed = quota.volume_for_database(int(database / GROWTH_THRESHOLD))
     limit = quota.MAX_QUOTA_BYTES if quota.follows_volume(observed.spec) else quota_in_effect(observed)
     enough = quota.volume_for_database(limit or quota.MAX_QUOTA_BYTES)

@@ -33,7 +33,7 @@ ANNOTATIONS = re.compile(
     r"triad\.dev/(assigned-uids|default-memory|drained|es-tls|inherited|inventory"
     r"|etcd-(default-quota|image|release|tls|trust|version)"
     r"|disruption-budget|hibernated(-replicas)?|maintenance-(until|windows)|rebalancing|storage-max-size"
-    r"|es-volume-move|moved-from|move|rebalanced|volume-moves"
+    r"|created-for-volume|es-volume-move|ignore-promotion|moved-from|move|rebalanced|volume-moves"
     r"|not-(after|before)|original-image|partition-before-pause|pod-defaults|restart[a-z-]*|retained|rotation|run"
     r"|running-versions|skip-rules|trust-revision|version|when-scaled-down)"
     r"|kubectl\.kubernetes\.io/(default-container|restartedAt)|(pv|volume|volume\.beta)\.kubernetes\.io/[a-z-]+"
@@ -57,7 +57,7 @@ HARMLESS_VALUE = re.compile(
 """Switches, small numbers, amounts, paths and the pod's own addresses, under any name but that of a credential."""
 
 COMMANDS = re.compile(
-    r"(etcd|es|prom)_operator|run|snapshot|stream|restore|sidecar|rule|sleep|(ba)?sh|python3?|-[a-z]{1,2}"
+    r"(etcd|es|prom)_operator|run|snapshot|standby|stream|restore|sidecar|rule|sleep|(ba)?sh|python3?|-[a-z]{1,2}"
     r"|--[a-z][a-z.-]*"
 )
 """Arguments without a value."""

@@ -15,7 +15,7 @@ from common.cli.units import duration, size
 
 CERTIFICATE_WARNING_SECONDS = 14 * 86400
 _GOOD = ("Ready", "Succeeded", "Scheduled")
-_TRANSIENT = ("Progressing", "Paused", "Hibernated", "Stale", "Unknown", "Deleting", "Deleted")
+_TRANSIENT = ("Progressing", "Paused", "Hibernated", "Standby", "Stale", "Unknown", "Deleting", "Deleted")
 _MEMBER_COLUMNS: dict[str, tuple[str, Callable[[Any], Part]]] = {
     "name": ("MEMBER", str),
     "role": ("ROLE", str),
@@ -171,6 +171,12 @@ def _backup_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
         yield "Recoverable:", _window(backup)
         if gap := value(backup, dict, "lastGap"):
             yield "Last gap:", f"{_when(value(gap, str, 'time'), now)}: {value(gap, str, 'message')}"
+    if standby := data.get("standby"):
+        lag = f", {value(standby, int, 'lagSeconds')} s behind the backup" if "lagSeconds" in standby else ""
+        yield (
+            "Standby:",
+            f"revision {value(standby, int, 'revision')} of {_when(value(standby, str, 'time'), now)}{lag}",
+        )
     if drill := data.get("lastDrill"):
         result = "passed" if drill.get("succeeded") else "failed"
         yield "Last drill:", f"{result} {_when(value(drill, str, 'time'), now)}"

@@ -11,11 +11,11 @@ from typing import Any, Literal, NamedTuple
 from common.cli.clusters import Cluster
 from common.cli.status.facts import status_module
 from common.cli.status.values import mappings, value
-from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, reports_problem
+from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, STANDBY, reports_problem
 
 StateName = Literal[
     "Ready", "Progressing", "Paused", "Degraded", "Unavailable", "Rejected", "Unknown", "Stale", "Deleting",
-    "Scheduled", "Succeeded", "Failed", "Hibernated",
+    "Scheduled", "Succeeded", "Failed", "Hibernated", "Standby",
 ]  # fmt: skip
 
 NOT_RECONCILED, EDIT_PENDING, PODS_DISAGREE = "NeverReconciled", "EditNotReconciled", "PodsContradictStatus"
@@ -59,6 +59,8 @@ def cluster_state(cluster: Cluster, ready_pods: int | None = None) -> State:
         return stale
     if (hibernation := _hibernation(by_type)) is not None:
         return hibernation
+    if by_type.get(STANDBY, Finding()).status == by_type.get("Ready", Finding()).status == "True":
+        return State("Standby", (by_type[STANDBY],), settled=True)
     found = list(_problems(cluster, by_type))
     desired = status_module(cluster).summary(cluster).desired
     pods_missing = ready_pods is not None and ready_pods < desired

@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 import os
 import struct
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from io import BufferedRandom
 from itertools import chain, islice
 from pathlib import Path
@@ -26,6 +26,8 @@ from etcd_operator.jobs.snapshot_file import (
 
 MAX_UNUSED_SHARE = 1 / 8
 """A node takes overflow pages until no more of it is unused. With one page each, values of 2 KB would leave half."""
+FIRST_PAGE = 2
+"""The two meta pages come first."""
 _FORMAT_VERSION = 2
 _META_PAGE = 0x04
 _BUCKET_ELEMENT = 0x01
@@ -37,38 +39,51 @@ _PAGE_NUMBER = struct.Struct("<Q")
 def write_snapshot(file: Path, buckets: Iterable[tuple[bytes, Iterable[Element]]], page_bytes: int) -> None:
     """Write and sync a snapshot. The buckets, and the elements of each, must be sorted by name and key."""
     with file.open("w+b") as out:
-        writer = _TreeWriter(out, page_bytes)
-        no_sequence = bytes(8)
-        roots = [(name, writer.tree(elements) + no_sequence) for name, elements in buckets]
-        writer.finish(writer.tree(roots, _BUCKET_ELEMENT))
+        writer = TreeWriter(out, page_bytes)
+        writer.finish([(name, writer.tree(elements)) for name, elements in buckets])
         out.seek(0)
         out.write(hashlib.file_digest(out, "sha256").digest())
         out.flush()
         os.fsync(out.fileno())
 
 
-class _TreeWriter:
+class TreeWriter:
     """Appends nodes as they fill up, so that it holds only two nodes of each level."""
 
-    def __init__(self, out: BufferedRandom, page_bytes: int) -> None:
+    def __init__(self, out: BufferedRandom, page_bytes: int, pages: int = FIRST_PAGE) -> None:
+        """Write after the first `pages` pages of the file."""
         self._out = out
         self._page_bytes = page_bytes
-        self._pages = 2
-        out.write(bytes(self._pages * page_bytes))
+        self.pages = pages
+        out.seek(pages * page_bytes)
 
     def tree(self, elements: Iterable[Element], element_flags: int = 0) -> bytes:
         """Write a tree and return the encoded number of its root page."""
-        level = self._level(elements, LEAF, element_flags)
+        return self._root(self._level(elements, LEAF, element_flags))
+
+    def leaves(self, elements: Iterable[Element], min_bytes: int = 0) -> list[tuple[bytes, int]]:
+        """Write only leaves, and return the first key and the page number of each."""
+        nodes = filter(None, self._nodes(elements, LEAF, min_bytes))
+        return [(node[0][0], *_PAGE_NUMBER.unpack(self._append(node, LEAF, 0))) for node in nodes]
+
+    def branches(self, leaves: Sequence[tuple[bytes, int]]) -> bytes:
+        """Write the tree above leaves that are in the file, and return the encoded number of its root page."""
+        return self._root((key, _PAGE_NUMBER.pack(page)) for key, page in leaves) if leaves else self.tree(())
+
+    def _root(self, level: Iterator[Element]) -> bytes:
         while len(first := list(islice(level, 2))) > 1:
             level = self._level(chain(first, level), BRANCH)
         return first[0][1]
 
-    def finish(self, root: bytes) -> None:
-        """Write the two meta pages."""
-        (root_page,) = _PAGE_NUMBER.unpack(root)
+    def finish(self, roots: Sequence[tuple[bytes, bytes]]) -> None:
+        """Write the list of the buckets, given the name and root page of each, and the two meta pages."""
+        no_sequence = bytes(8)
+        (root_page,) = _PAGE_NUMBER.unpack(
+            self.tree([(name, root + no_sequence) for name, root in roots], _BUCKET_ELEMENT)
+        )
         for number in (0, 1):
             header = (BBOLT_MAGIC, _FORMAT_VERSION, self._page_bytes, 0)
-            meta = META.pack(*header, root_page, 0, _NO_FREELIST, self._pages, number)
+            meta = META.pack(*header, root_page, 0, _NO_FREELIST, self.pages, number)
             self._out.seek(number * self._page_bytes)
             self._out.write(PAGE.pack(number, _META_PAGE, 0, 0) + meta + _fnv1a(meta).to_bytes(8, "little"))
 
@@ -77,14 +92,15 @@ class _TreeWriter:
         for node in self._nodes(elements, kind):
             yield node[0][0] if node else b"", self._append(node, kind, element_flags)
 
-    def _nodes(self, elements: Iterable[Element], kind: int) -> Iterator[list[Element]]:
+    def _nodes(self, elements: Iterable[Element], kind: int, min_bytes: int = 0) -> Iterator[list[Element]]:
         full: list[Element] = []
         node: list[Element] = []
         used = PAGE.size
         for element in elements:
             size = LEAF_ELEMENT.size + len(element[0]) + (len(element[1]) if kind == LEAF else 0)
             unused = -used % self._page_bytes
-            if size > unused and len(node) >= _MIN_ELEMENTS and unused <= (used + unused) * MAX_UNUSED_SHARE:
+            large = used >= min_bytes and len(node) >= _MIN_ELEMENTS
+            if size > unused and large and unused <= (used + unused) * MAX_UNUSED_SHARE:
                 if full:
                     yield full
                 full, node, used = node, [], PAGE.size
@@ -103,10 +119,10 @@ class _TreeWriter:
             else:
                 table += BRANCH_ELEMENT.pack(position, len(key), *_PAGE_NUMBER.unpack(value))
         used = PAGE.size + len(table) + len(data)
-        number, overflow = self._pages, (used - 1) // self._page_bytes
+        number, overflow = self.pages, (used - 1) // self._page_bytes
         self._out.writelines((PAGE.pack(number, kind, len(node), overflow), table, data))
         self._out.write(bytes(-used % self._page_bytes))
-        self._pages += 1 + overflow
+        self.pages += 1 + overflow
         return _PAGE_NUMBER.pack(number)
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 import hashlib
 import os
 import struct
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 
 from aetcd import rpc
@@ -111,8 +111,7 @@ def apply_revisions(file: Path, revisions: Callable[[], Iterable[Revision]], tar
 class _Database:
     def __init__(self, base: BoltReader, revisions: Callable[[], Iterable[Revision]], target: int) -> None:
         self._base, self._revisions, self._target = base, revisions, target
-        leases = (_Lease.FromString(encoded) for _, encoded in base.items(b"lease"))
-        self._ttls = {lease.ID: lease.remaining_TTL for lease in leases}
+        self._ttls = lease_ttls(base)
         self._attached: set[int] = set()
         self.digest = KeyspaceDigest()
 
@@ -125,48 +124,76 @@ class _Database:
     def _history(self) -> Iterator[Element]:
         """Yield the bucket `key` as it would be without any further compaction."""
         yield from self._base.items(b"key")
-        for revision in self._revisions():
-            for sub, event in enumerate(revision.events):
-                if event.lease_ttl:
-                    self._ttls[event.lease] = event.lease_ttl
-                yield _REVISION.pack(revision.number, b"_", sub) + (_TOMBSTONE if event.deleted else b""), event.kv
+        yield from history_of(self._revisions(), self._ttls)
 
     def _keys(self) -> Iterator[Element]:
-        kept = iter(self._last_changes())
-        wanted = next(kept, None)
-        for index, (revision, encoded) in enumerate(self._history()):
-            if index != wanted:
-                continue
-            wanted = next(kept, None)
+        for revision, encoded in last_changes(self._history, self._target):
             key_value = rpc.KeyValue.FromString(encoded)
-            if key_value.key and not _is_tombstone(revision):  # --bump-revision leaves an entry without a key
+            if key_value.key and not is_tombstone(revision):  # --bump-revision leaves an entry without a key
                 self._attached.add(key_value.lease)
                 self.digest.add(encoded)
             yield revision, encoded
 
-    def _last_changes(self) -> list[int]:
-        """Return the positions in the history of the entries that a compaction at the target keeps.
-
-        Like etcd's, it keeps the target's own tombstones. `--bump-revision` counts from the last entry of the bucket.
-        """
-        last: dict[bytes, int] = {}
-        for index, (revision, encoded) in enumerate(self._history()):
-            key = rpc.KeyValue.FromString(encoded).key
-            if _is_tombstone(revision) and _REVISION.unpack_from(revision)[0] < self._target:
-                last.pop(key, None)
-            else:
-                last[key] = index
-        return sorted(last.values())
-
     def _leases(self) -> list[Element]:
-        """Return the leases that have keys, each with its whole TTL. No watch reports what became of the others."""
-        ttls = ((id_, self._ttls.get(id_, DEFAULT_LEASE_TTL_SECONDS)) for id_ in self._attached if id_)
-        return sorted((_LEASE_ID.pack(id_), _Lease(ID=id_, remaining_TTL=ttl).SerializeToString()) for id_, ttl in ttls)
+        return lease_bucket(self._attached, self._ttls)
 
     def _meta(self) -> list[Element]:
-        compacted = dict.fromkeys(COMPACT_REVISION_KEYS, _REVISION.pack(self._target, b"_", 0))
+        compacted = dict.fromkeys(COMPACT_REVISION_KEYS, revision_key(self._target))
         return sorted((dict(self._base.items(b"meta")) | compacted).items())
 
 
-def _is_tombstone(revision: bytes) -> bool:
+def history_of(revisions: Iterable[Revision], ttls: dict[int, int]) -> Iterator[Element]:
+    """Yield the entries that these revisions add to the bucket `key`, and add the TTLs of their leases to `ttls`."""
+    for revision in revisions:
+        for sub, event in enumerate(revision.events):
+            if event.lease_ttl:
+                ttls[event.lease] = event.lease_ttl
+            yield revision_key(revision.number, sub) + (_TOMBSTONE if event.deleted else b""), event.kv
+
+
+def last_changes(history: Callable[[], Iterable[Element]], target: int) -> Iterator[Element]:
+    """Yield the entries that a compaction at the history's last revision keeps. The history is read twice.
+
+    Like etcd's, it keeps the target's own tombstones. `--bump-revision` counts from the last entry of the bucket.
+    """
+    last: dict[bytes, int] = {}
+    for index, (revision, encoded) in enumerate(history()):
+        key = rpc.KeyValue.FromString(encoded).key
+        if is_tombstone(revision) and main_revision(revision) < target:
+            last.pop(key, None)
+        else:
+            last[key] = index
+    kept = iter(sorted(last.values()))
+    last.clear()
+    wanted = next(kept, None)
+    for index, element in enumerate(history()):
+        if index == wanted:
+            wanted = next(kept, None)
+            yield element
+
+
+def lease_ttls(database: BoltReader) -> dict[int, int]:
+    """Return the granted TTL by lease ID."""
+    leases = (_Lease.FromString(encoded) for _, encoded in database.items(b"lease"))
+    return {lease.ID: lease.remaining_TTL for lease in leases}
+
+
+def lease_bucket(attached: Iterable[int], ttls: Mapping[int, int]) -> list[Element]:
+    """Return the leases that have keys, each with its whole TTL. No watch reports what became of the others."""
+    leases = (_Lease(ID=id_, remaining_TTL=ttls.get(id_, DEFAULT_LEASE_TTL_SECONDS)) for id_ in attached if id_)
+    return sorted((_LEASE_ID.pack(lease.ID), lease.SerializeToString()) for lease in leases)
+
+
+def revision_key(main: int, sub: int = 0) -> bytes:
+    """Encode a revision as a key of the bucket `key`."""
+    return _REVISION.pack(main, b"_", sub)
+
+
+def main_revision(revision: bytes) -> int:
+    """Return the revision of an entry of the bucket `key`."""
+    return int.from_bytes(revision[:8])
+
+
+def is_tombstone(revision: bytes) -> bool:
+    """Whether an entry of the bucket `key` is a deletion."""
     return len(revision) > _REVISION.size

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
+from typing import NamedTuple
 
 from common.snapshot.catalog import MAX_CONCURRENT_READS
 from common.snapshot.failure import OBJECT_MISSING, Failure
@@ -20,6 +21,14 @@ MAX_SKIPPED_SEGMENTS = 100
 """How far to look past a gap for a longer segment, from another streamer, that covers it."""
 
 
+class Start(NamedTuple):
+    """A revision of a timeline that the reader already has, with its digest."""
+
+    timeline: str
+    revision: int
+    digest: int
+
+
 class ChainBroken(Failure):
     """A segment is missing or corrupt."""
 
@@ -30,7 +39,7 @@ class ChainBroken(Failure):
 
 
 def read_revisions(
-    store: StreamStore, base: Base, until: int | None = None, *, with_events: bool = True
+    store: StreamStore, base: Base | Start, until: int | None = None, *, with_events: bool = True
 ) -> Iterator[Revision]:
     """Yield each revision after the base once and in order, up to `until` or else the end of the timeline.
 
@@ -59,7 +68,7 @@ def read_revisions(
 
 
 class _Chain:
-    def __init__(self, base: Base, with_events: bool) -> None:
+    def __init__(self, base: Base | Start, with_events: bool) -> None:
         self._with_events = with_events
         self.reached, self._digest = base.revision, base.digest
         self.problem = ""

@@ -21,6 +21,7 @@ from common.snapshot.listing import RecoverableWindow
 from common.snapshot.manifest import Manifest
 from common.snapshot.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
 from etcd_operator.jobs.stream.segment import CorruptSegment
+from etcd_operator.observation.stream_report import Promotion
 
 log = logging.getLogger(__name__)
 REVISIONS_PER_FOLDER = 100_000
@@ -88,6 +89,7 @@ class Segment(Struct, frozen=True):
 
 
 _TIMELINE_DECODER, _BASE_DECODER = msgspec.json.Decoder(Timeline), msgspec.json.Decoder(Base)
+_PROMOTION_DECODER = msgspec.json.Decoder(Promotion)
 
 
 def sequence_number(timeline: str) -> int:
@@ -122,6 +124,15 @@ class StreamStore:
     def write_timeline(self, timeline: Timeline) -> None:
         """Store a timeline's record."""
         self.bucket.write(self.timeline_key(timeline.id), msgspec.json.encode(timeline))
+
+    def promotion(self, cluster_id: str) -> Promotion | None:
+        """Return the last promotion of a standby of this etcd cluster, if any was recorded."""
+        return self._read(_PROMOTION_DECODER, f"{self._root}promotions/{cluster_id}")
+
+    def write_promotion(self, cluster_id: str, promotion: Promotion) -> None:
+        """Record the promotion of a standby of this etcd cluster."""
+        if self.promotion(cluster_id) != promotion:
+            self.bucket.write(f"{self._root}promotions/{cluster_id}", msgspec.json.encode(promotion))
 
     def snapshot_sizes(self) -> dict[str, int]:
         """Return the size of each object directly under the prefix."""

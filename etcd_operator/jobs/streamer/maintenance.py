@@ -67,6 +67,7 @@ class Maintenance:
         if timelines[-1:] != [timeline]:
             session.etcd.close(Failure(TIMELINE_CONFLICT, f"Timeline {timeline} is no longer the newest"))
             return float(self._options.survey_interval)
+        self._progress.promotion = self._store.promotion(session.timeline.cluster_id)
         auth = session.etcd.auth_state()
         self._keeper.note_auth(auth)
         self._keeper.find(snapshots, self._streamer.sessions[0].etcd.opened)

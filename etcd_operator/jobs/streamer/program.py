@@ -9,8 +9,11 @@ import logging
 import os
 import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
+
+import msgspec
+from prometheus_client import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
 
 from common.control.logs import configure_logging
 from common.snapshot.backends import open_storage
@@ -18,11 +21,11 @@ from common.snapshot.entrypoint import owner_from, request_from
 from common.snapshot.storage import Storage
 from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
 from etcd_operator.jobs.backup import SnapshotRequest
+from etcd_operator.jobs.status_server import create_server
 from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.jobs.streamer.maintenance import Maintenance
 from etcd_operator.jobs.streamer.options import parser
-from etcd_operator.jobs.streamer.progress import Progress
-from etcd_operator.jobs.streamer.server import create_server
+from etcd_operator.jobs.streamer.progress import REGISTRY, Progress
 from etcd_operator.jobs.streamer.transfer import MAX_RETRY_SECONDS, Streamer
 
 log = logging.getLogger(__name__)
@@ -37,12 +40,20 @@ def main(arguments: Sequence[str]) -> int:
     faulthandler.enable()
     _return_freed_memory()
     progress = Progress()
-    server = create_server(options.address, options.port, progress)
+    server = create_server(options.address, options.port, _pages(progress))
     threading.Thread(target=server.serve_forever, daemon=True).start()
     with ignore_sigterm():
         stored = _stream(options, progress)
     log.info("Stopped", extra={"revision": progress.stored_revision, "flushed": stored})
     os._exit(0 if stored else 1)  # the interpreter would wait for, or crash under, threads that are blocked in gRPC
+
+
+def _pages(progress: Progress) -> dict[str, Callable[[], tuple[str, bytes]]]:
+    def metrics() -> tuple[str, bytes]:
+        progress.report()
+        return CONTENT_TYPE_PLAIN_0_0_4, generate_latest(REGISTRY)
+
+    return {"/status": lambda: ("application/json", msgspec.json.encode(progress.report())), "/metrics": metrics}
 
 
 def _stream(options: argparse.Namespace, progress: Progress) -> bool:

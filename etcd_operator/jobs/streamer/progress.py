@@ -19,7 +19,7 @@ from common.snapshot.result import shorten
 from etcd_operator.jobs.stream.store import Segment, Timeline
 from etcd_operator.jobs.streamer.resume import GAP_REASONS, Position
 from etcd_operator.jobs.streamer.source import Connection
-from etcd_operator.observation.stream_report import StreamGap, StreamReport
+from etcd_operator.observation.stream_report import Promotion, StreamGap, StreamReport
 
 log = logging.getLogger(__name__)
 Activity = Literal["upload", "watch", "survey", "snapshot", "retention"]
@@ -77,6 +77,7 @@ class Progress:
         self._based = ""
         """The timeline whose last window grows with the stream."""
         self._gap: StreamGap | None = None
+        self.promotion: Promotion | None = None
 
     def fail(self, activity: Activity, error: Exception) -> None:
         """Report a failure until the activity succeeds. It is logged once while it repeats."""
@@ -145,6 +146,7 @@ class Progress:
                 lag_seconds=0.0 if idle else round(lag, 3),
                 windows=self._current_windows(),
                 last_gap=self._gap,
+                promotion=self.promotion,
             )
         for gauge, value in _GAUGES.items():
             gauge.set(value(report))

@@ -91,3 +91,11 @@ def kill_after_each_step(cluster, operators, kubeconfig, namespace, tmp_path):
             return stack.enter_context(killed_after_each_step(module, kubeconfig, namespace, tmp_path))
 
         yield start
+
+
+@pytest.fixture
+def other_class(cluster):
+    """The name of a second StorageClass of the local cluster's provisioner."""
+    standard = cluster.get("storage.k8s.io/v1", "StorageClass", None, "standard")
+    cluster.apply({**standard, "metadata": {"name": "other"}})
+    return "other"

@@ -42,16 +42,16 @@ def pod_uids(etcd):
     return {pod["metadata"]["uid"] for pod in etcd.pods().values()}
 
 
-def test_members_move_to_smaller_volumes_of_another_class(etcd, kill_after_each_step):
+def test_members_move_to_smaller_volumes_of_another_class(etcd, other_class, kill_after_each_step):
     etcd.create(size=3, version=VERSION, storage={"size": "2Gi"})
     kills, sizes = kill_after_each_step("etcd_operator"), set()
 
     def moved():
         sizes.add(etcd.read()["status"]["size"])
-        return State(volumes(etcd) == [("network", "600Mi")] * 3, f"{volumes(etcd)}; {etcd.condition('Progressing')}")
+        return State(volumes(etcd) == [(other_class, "600Mi")] * 3, f"{volumes(etcd)}; {etcd.condition('Progressing')}")
 
     with etcd.clients() as load:
-        etcd.edit(storage={"size": "600Mi", "storageClassName": "network"})
+        etcd.edit(storage={"size": "600Mi", "storageClassName": other_class})
         eventually(moved, 700, "the move")
         etcd.settle(3)
     print(f"killed {len(kills)} times; {load.figures.summary()}")

@@ -123,14 +123,18 @@ def test_a_missing_secret_is_waited_for_and_named(etcds: Etcds) -> None:
     etcds.complete("secretive")
 
 
-def test_volumes_never_shrink(etcds: Etcds) -> None:
+def test_volume_move_waits_for_a_quorum(etcds: Etcds) -> None:
     etcds.create("volumes", size=1, version="3.6.16", storage={"size": "2Gi", "storageClassName": MANUAL_CLASS})
     made = etcds.complete("volumes")["StatefulSet/volumes"]["metadata"]["uid"]
+
+    def recorded():
+        return etcds.read("volumes")["metadata"]["annotations"].get("triad.dev/volume-moves", "")
+
     with etcds.volume("volumes", "2Gi"):
         etcds.edit("volumes", storage={"size": "1Gi"})
-        eventually(lambda: etcds.condition("volumes", "Accepted").get("reason") == "StorageShrinks")
+        eventually(lambda: '"size":1073741824' in recorded())
         etcds.edit("volumes", storage={"size": "4Gi", "storageClassName": "another"})
-        eventually(lambda: etcds.condition("volumes", "Accepted").get("status") == "True")
+        eventually(lambda: '"storageClass":"another"' in recorded())
         found = etcds.owned("volumes")["StatefulSet/volumes"]
         assert found["metadata"]["uid"] == made
         assert found["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "2Gi"

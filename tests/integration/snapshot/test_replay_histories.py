@@ -110,10 +110,10 @@ class Restores:
 
     def __init__(self, folder: Path, s3: Store) -> None:
         self.volume, self._message = folder / "volume", folder / "message"
-        self._place = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys, "path-style": True}
+        self.place = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys, "path-style": True}
 
-    def run(self, step: str, options: dict[str, Any]) -> dict[str, Any]:
-        words = format_args(self._place | options | {"termination-log": self._message})
+    def run(self, step: str, options: dict[str, Any], *, bucket: bool = True) -> dict[str, Any]:
+        words = format_args((self.place if bucket else {}) | options | {"termination-log": self._message})
         environment = os.environ | {"AWS_EC2_METADATA_DISABLED": "true"}
         self._message.unlink(missing_ok=True)
         command = [sys.executable, "-m", "etcd_operator", "restore", step, *words]

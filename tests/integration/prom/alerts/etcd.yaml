@@ -148,3 +148,27 @@ tests:
               summary: Continuous backup s of etcd cluster a/e has a gap
               description: The streamer skipped revisions and continued from a full snapshot. Run triad status to see the cause.
       - {eval_time: 85m, alertname: etcdContinuousBackupGap}
+  - name: a standby that is behind and a superseded primary fire
+    interval: 1m
+    input_series:
+      - series: triad_etcd_standby_healthy{namespace="a", name="b"}
+        values: 0x20
+      - series: triad_etcd_standby_healthy{namespace="a", name="c"}
+        values: 0x5 1x15
+      - series: triad_etcd_superseded{namespace="a", name="d"}
+        values: 1x20
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: etcdStandbyBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: a, name: b}
+            exp_annotations:
+              summary: A member of etcd standby a/b does not follow its primary
+              description: A promotion may lose writes. The condition Standby of the resource gives the cause.
+      - eval_time: 1m
+        alertname: etcdSuperseded
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: a, name: d}
+            exp_annotations:
+              summary: A standby of etcd cluster a/d was promoted, and both accept writes
+              description: Move the clients to the promoted cluster, and hibernate this one.

@@ -139,6 +139,25 @@ tests:
             exp_annotations:
               summary: The last successful snapshot of a/b is 3d 0h 0m 0s old
               description: Snapshots are failing or are not scheduled. Check the conditions of the resource.
+  - name: only a volume that fills within four days fires
+    interval: 1m
+    input_series:
+      - series: triad_volume_usage_ratio{kind="EtcdCluster.data.triad.dev", namespace="a", name="b"}
+        values: 0.75+0.0001220703125x60
+      - series: triad_volume_usage_ratio{kind="EtcdCluster.data.triad.dev", namespace="a", name="slow"}
+        values: 0.75+0.00001x60
+      - series: triad_volume_usage_ratio{kind="EtcdCluster.data.triad.dev", namespace="a", name="steady"}
+        values: 0.9x60
+      - series: triad_volume_usage_ratio{kind="EtcdCluster.data.triad.dev", namespace="a", name="new"}
+        values: 0+0.005x60
+    alert_rule_test:
+      - eval_time: 1h
+        alertname: VolumeFillingUp
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: EtcdCluster.data.triad.dev, namespace: a, name: b}
+            exp_annotations:
+              summary: A volume of a/b will be full in 1d 9h 8m 0s at the current rate
+              description: Raise its size or its maximum size, or delete data.
   - name: an empty cluster beside earlier backups fires at once
     interval: 1m
     input_series:

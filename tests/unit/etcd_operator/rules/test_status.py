@@ -51,7 +51,10 @@ def test_cluster_is_degraded_until_a_lost_member_votes_again():
     assert degraded(replace(cluster("abc"), was_short_of_members=True)) == ("False", "Healthy")
 
 
-@pytest.mark.parametrize("invalid", [{"podTemplate": RESERVED}, {"version": "2.3.7"}, {"storage": {"size": "1Gi"}}])
+@pytest.mark.parametrize(
+    "invalid",
+    [{"podTemplate": RESERVED}, {"version": "2.3.7"}, {"maintenance": {"defragmentation": {"mode": "Schedule"}}}],
+)
 def test_rejected_spec_still_gets_a_current_status(invalid):
     observed = cluster("abc", down="b", **invalid)
     plan = analyze(observed)

@@ -76,11 +76,10 @@ def test_unsatisfiable_size_can_be_corrected() -> None:
     (step,) = non_apply_steps(analyze(corrected))
     assert step.action == GrowClaim("data-db-1", "claim-b", "16Gi")
     assert unmet_precondition(step.action, corrected) == ""
-    validate_storage_size(
-        growing(8, (800, 8), (800, 8), (800, 8))
-    )  # no capacity exceeds the new size, so nothing shrinks
+    fits, shrinks = (msgspec.structs.replace(growing(size, *[(800, 8)] * 3), shrinking_refused=True) for size in (8, 7))
+    validate_storage_size(fits)  # no capacity exceeds the new size, so nothing shrinks
     with pytest.raises(Refused):
-        validate_storage_size(growing(7, (800, 8), (800, 8), (800, 8)))
+        validate_storage_size(shrinks)
 
 
 def test_full_volume_is_expanded_without_quorum() -> None:

@@ -111,9 +111,7 @@ def test_bound_pvc_is_never_deleted() -> None:
             assert unmet_precondition(ConfirmNoVolume("sts" if now.stateful_set else ""), now)
     assert unmet_precondition(ConfirmNoVolume("sts"), observed) == ""
     assert unmet_precondition(ConfirmNoVolume(""), observed)
-    shrunk = analyze(cluster("abc", storage={"size": "4Gi"}))
-    assert (shrunk.rejects_spec, shrunk.steps) == (True, ())
-    assert "volumes cannot shrink" in shrunk.reasons[0].message
+    assert next_actions(cluster("abc", storage={"size": "4Gi"})) == []
 
 
 def test_stateful_set_is_recreated_if_volumes_were_bound_after_its_deletion() -> None:

@@ -63,7 +63,9 @@ async def test_certificate_is_renewed_while_the_spec_is_rejected() -> None:
         harness.start()
         shrunk = msgspec.structs.replace(harness.resource.spec, storage=Storage(size="4Gi"))
         for days, calls in ((30, []), (61, [Certify])):
-            observed = msgspec.structs.replace(await harness.see(), now=harness.now + days * DAY, spec=shrunk)
+            observed = msgspec.structs.replace(
+                await harness.see(), now=harness.now + days * DAY, spec=shrunk, shrinking_refused=True
+            )
             plan = analyze(observed)
             assert (plan.rejects_spec, plan.reasons[0].code) == (True, "StorageShrinks")
             assert [type(step.action) for step in plan.steps] == calls

@@ -29,7 +29,9 @@ def test_member_that_is_down_gets_the_new_template_during_a_downgrade():
 
 
 def annotated(observed, source):
-    return replace(observed, meta=replace(observed.meta, annotations=dict(analyze(source).annotations)))
+    return replace(
+        observed, meta=replace(observed.meta, annotations={k: v for k, v in analyze(source).annotations.items() if v})
+    )
 
 
 @pytest.mark.parametrize("refused", ["3.7.3", "3.4.23"])

@@ -10,6 +10,7 @@ import pytest
 from common.control.key import Key
 from common.control.plan import Refused
 from etcd_operator.analyze import analyze
+from etcd_operator.api import coreos_v1beta2
 from etcd_operator.observation.cluster import Observation
 from tests.support.etcd.observations import KEY, cluster, new, next_actions, non_apply_steps
 
@@ -37,8 +38,9 @@ def test_reserved_variable_is_rejected() -> None:
     assert refusal(new(podTemplate={"spec": {"containers": [{"name": "etcd", "env": env}]}})) == "ReservedVariable"
 
 
-def test_smaller_volume_size_is_rejected() -> None:
-    plan = analyze(cluster("abc", storage={"size": "4Gi"}))
+def test_smaller_volume_size_is_rejected_for_a_legacy_kind() -> None:
+    legacy = KEY._replace(kind=coreos_v1beta2.KIND.key)
+    plan = analyze(msgspec.structs.replace(cluster("abc", storage={"size": "4Gi"}), key=legacy))
     assert (plan.rejects_spec, plan.reasons[0].code, plan.steps) == (True, "StorageShrinks", ())
     observed = cluster("abc", lost="c")
     first, *others = observed.claims

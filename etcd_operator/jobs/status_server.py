@@ -1,38 +1,33 @@
-"""Serves `/status`, `/metrics` and `/healthz`. aiohttp would take a seventh of the streamer's memory."""
+"""Serves the reports of the streamer and of a standby. aiohttp would take a seventh of the streamer's memory."""
 
 from __future__ import annotations
 
 import socket
 import socketserver
+from collections.abc import Callable, Mapping
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler
 from typing import Any
 
-import msgspec
-from prometheus_client import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
-
-from etcd_operator.jobs.streamer.progress import REGISTRY, Progress
-
 REQUEST_TIMEOUT_SECONDS = 10
 
 
-def create_server(address: str, port: int, progress: Progress) -> socketserver.ThreadingTCPServer:
-    """Listen on an address, or on all IPv4 and IPv6 addresses if it is empty."""
+def create_server(
+    address: str, port: int, pages: Mapping[str, Callable[[], tuple[str, bytes]]]
+) -> socketserver.ThreadingTCPServer:
+    """Listen on an address, or on all IPv4 and IPv6 addresses if it is empty. A page returns its type and body."""
 
     class Handler(BaseHTTPRequestHandler):
         timeout = REQUEST_TIMEOUT_SECONDS
 
         def do_GET(self) -> None:
-            match self.path.partition("?")[0]:
-                case "/healthz":
-                    self._send("text/plain", b"ok\n")
-                case "/status":
-                    self._send("application/json", msgspec.json.encode(progress.report()))
-                case "/metrics":
-                    progress.report()
-                    self._send(CONTENT_TYPE_PLAIN_0_0_4, generate_latest(REGISTRY))
-                case _:
-                    self.send_error(HTTPStatus.NOT_FOUND)
+            path = self.path.partition("?")[0]
+            if path == "/healthz":
+                self._send("text/plain", b"ok\n")
+            elif path in pages:
+                self._send(*pages[path]())
+            else:
+                self.send_error(HTTPStatus.NOT_FOUND)
 
         def _send(self, content_type: str, body: bytes) -> None:
             self.send_response(HTTPStatus.OK)

@@ -1,0 +1,1 @@
+"""The programs in the pods of a standby cluster, which keep a database file current while etcd does not run."""

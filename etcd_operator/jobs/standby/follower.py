@@ -1,0 +1,217 @@
+"""Keeps a member's copy at the end of the newest timeline, and reports how current it is."""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from contextlib import suppress
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from common.snapshot.backends import open_storage
+from common.snapshot.failure import Failure
+from common.snapshot.result import shorten
+from common.snapshot.storage import BucketConfig
+from common.snapshot.volume_errors import translate_volume_errors
+from etcd_operator.jobs.replay.target import format_time
+from etcd_operator.jobs.restore_select import version_conflict
+from etcd_operator.jobs.restore_volume import DATA_FOLDER
+from etcd_operator.jobs.standby.local_copy import Head, LocalCopy
+from etcd_operator.jobs.stream.chain import ChainBroken
+from etcd_operator.jobs.stream.store import Base, StreamStore
+from etcd_operator.observation.restore_result import STREAM_MISSING, Replay, SelectedSnapshot
+from etcd_operator.observation.standby import FRESH_TIMEOUT_SECONDS, FollowerReport
+
+log = logging.getLogger(__name__)
+POLL_SECONDS = 1.0
+SURVEY_SECONDS = 10.0
+RELOAD_BACKOFF_SECONDS = 60.0
+FLOOR_AGE_SECONDS = 10.0
+"""The log is compacted at a revision that is this old, so that it can still provide one that other members are at."""
+
+
+class Follower:
+    """`run_forever` runs in one thread, and `report` in any."""
+
+    def __init__(self, volume: Path, place: BucketConfig, prefix: str, version: str) -> None:
+        self._volume, self._place, self._prefix, self._version = volume, place, prefix, version
+        self._copy = LocalCopy(volume)
+        self._store: StreamStore | None = None
+        self._listed: object = None
+        self._newest: tuple[Base, str] | Failure = Failure(STREAM_MISSING, "")
+        """The newest base with its cluster ID, or why there is none."""
+        self._failure: Failure | None = None
+        self._failed_load: tuple[str, float, Failure] | None = None
+        self._floor: tuple[float, Head] | None = None
+        self._loading = False
+        self._started = self._progressed = time.monotonic()
+        self._surveyed = self._polled = self._complete = self._fresh = -float("inf")
+        """When the last survey and the last poll began, the last poll that reached the end, and the last with both."""
+        self._asked, self._answered = threading.Event(), threading.Condition()
+
+    def run_forever(self) -> None:
+        """Follow the backup. Failures are reported and retried."""
+        while True:
+            asked = self._asked.is_set()
+            self._asked.clear()
+            try:
+                with translate_volume_errors(self._volume):
+                    self._follow(survey=asked or time.monotonic() - self._surveyed >= SURVEY_SECONDS)
+            except Exception as error:
+                self._fail(error)
+            self._asked.wait(max(self._polled + POLL_SECONDS - time.monotonic(), POLL_SECONDS / 2))
+
+    def _follow(self, *, survey: bool) -> None:
+        if (self._volume / DATA_FOLDER).exists():
+            remedy = "To start etcd on that data, delete the resource and create it without spec.standby"
+            raise Failure("VolumeHasData", f"The volume holds the data of a member. {remedy}")
+        began, broken = time.monotonic(), None
+        store = self._store = self._store or StreamStore(open_storage(self._place), self._prefix)
+        if survey:
+            self._survey(store)
+        try:
+            self._poll(store)
+        except ChainBroken as error:
+            broken = error  # a later snapshot gets past it
+        if isinstance(self._newest, Failure):
+            raise Failure(self._newest.reason, self._newest.message)
+        if self._needs_snapshot(self._newest[0]):
+            self._load(store, *self._newest)
+            return
+        if broken is not None:
+            raise broken
+        self._check_version(self._copy.current()[0].base)
+        with self._answered:
+            self._failure, self._loading, self._progressed = None, False, time.monotonic()
+            self._complete, self._fresh = began, began if survey else self._fresh
+            self._answered.notify_all()
+        self._compact(store)
+
+    def _survey(self, store: StreamStore) -> None:
+        self._surveyed = time.monotonic()
+        store.bucket.reload_credentials()
+        timeline = next(reversed(store.timeline_ids()), "")
+        listed = timeline, timeline and store.base_records(timeline)
+        if listed == self._listed and not isinstance(self._newest, Failure):
+            return
+        record, bases = (store.timeline(timeline), store.bases(timeline)) if timeline else (None, [])
+        if record is not None and bases:
+            self._newest = bases[-1], record.cluster_id
+        elif timeline:
+            self._newest = Failure(STREAM_MISSING, f"Timeline {timeline} has no full snapshot to start from yet")
+        else:
+            remedy = "Set continuous on the primary's schedule, or correct spec.standby.destination"
+            self._newest = Failure(
+                STREAM_MISSING, f"{store.bucket.name}/{store.prefix} has no continuous backup. {remedy}"
+            )
+        self._listed = listed
+
+    def _poll(self, store: StreamStore) -> None:
+        self._polled = time.monotonic()
+        if self._copy.state is not None:
+            self._copy.extend(store, on_progress=self._progress)
+
+    def _needs_snapshot(self, newest: Base) -> bool:
+        """Users, roles and the storage version are only in snapshots."""
+        if self._copy.state is None:
+            return True
+        generation, head = self._copy.state
+        own = generation.base
+        same_settings = newest.auth and (newest.auth, newest.manifest.version) == (own.auth, own.manifest.version)
+        known = newest.manifest.key == own.manifest.key or same_settings
+        return newest.timeline != own.timeline or newest.revision > head.revision or not known
+
+    def _load(self, store: StreamStore, base: Base, cluster_id: str) -> None:
+        self._check_version(base)
+        key, failed = base.manifest.key, self._failed_load
+        if failed is not None and failed[0] == key and time.monotonic() - failed[1] < RELOAD_BACKOFF_SECONDS:
+            raise Failure(failed[2].reason, failed[2].message)
+        log.info("Loading a snapshot", extra={"key": key, "timeline": base.timeline, "bytes": base.manifest.size})
+        self._loading, self._failure, self._floor = True, None, None
+        continues = self._copy.state is not None and self._copy.state[0].base.timeline == base.timeline
+
+        def tick() -> None:
+            self._progress()
+            if continues:
+                self._keep_up(store, complete=self._copy.current()[1].revision >= base.revision)
+
+        try:
+            with translate_volume_errors(self._volume):
+                self._copy.load(store.bucket, base, cluster_id, tick)
+        except Failure as failure:
+            self._failed_load, self._listed = (key, time.monotonic(), failure), None
+            raise
+
+    def _compact(self, store: StreamStore) -> None:
+        if self._floor is None and self._copy.needs_compaction:
+            self._floor = time.monotonic(), self._copy.current()[1]
+        if self._floor is not None and time.monotonic() - self._floor[0] >= FLOOR_AGE_SECONDS:
+            floor, self._floor = self._floor[1], None
+            self._copy.compact(floor, lambda: self._keep_up(store, complete=True))
+            log.info("Compacted the copy", extra={"revision": floor.revision})
+
+    def _keep_up(self, store: StreamStore, *, complete: bool) -> None:
+        """Poll during long work. A failure is reported once that has ended."""
+        if time.monotonic() - self._polled >= POLL_SECONDS:
+            with suppress(Failure):
+                self._poll(store)
+                self._progress()
+                self._complete = self._polled if complete else self._complete
+            self._polled = time.monotonic()
+
+    def _check_version(self, base: Base) -> None:
+        if (conflict := version_conflict(base.manifest.version, self._version)) is not None:
+            raise Failure(conflict[0], f"The primary runs etcd {base.manifest.version}; set spec.version to match")
+
+    def _progress(self) -> None:
+        self._progressed = time.monotonic()
+
+    def _fail(self, error: Exception) -> None:
+        failure = error if isinstance(error, Failure) else Failure("Unexpected", f"{type(error).__name__}: {error}")
+        if self._failure is None or self._failure.reason != failure.reason:
+            extra = {"reason": failure.reason, "error": failure.message}
+            log.error("Following failed", extra=extra, exc_info=None if failure is error else error)
+        with self._answered:
+            self._failure, self._loading = failure, False
+            self._answered.notify_all()
+
+    def report(self, *, fresh: bool = False) -> FollowerReport:
+        """Describe the copy. With `fresh`, first try to read everything that the backup has by now."""
+        asked = time.monotonic()
+        if fresh:
+            with self._answered:
+                self._asked.set()
+                self._answered.wait_for(lambda: self._fresh >= asked, FRESH_TIMEOUT_SECONDS)
+        is_fresh, now, failure = self._fresh >= asked, time.monotonic(), self._failure
+        report = FollowerReport(
+            lag_seconds=round(now - self._complete, 3) if self._complete >= self._started else None,
+            stalled_seconds=round(now - self._progressed, 3),
+            fresh=is_fresh,
+            loading=self._loading,
+            reason=failure.reason if failure else "",
+            message=shorten(failure.message, 500) if failure else "",
+        )
+        if (state := self._copy.state) is None or version_conflict(state[0].base.manifest.version, self._version):
+            return report
+        (generation, head), manifest = state, state[0].base.manifest
+        replay = Replay(
+            prefix=self._prefix,
+            timeline=generation.base.timeline,
+            revision=head.revision,
+            time=format_time(head.observed),
+            digest=head.digest,
+            cluster_id=generation.cluster_id,
+            settings_digest=generation.settings_digest,
+        )
+        data = SelectedSnapshot(
+            bucket=self._place.bucket,
+            key=manifest.key,
+            size=head.pages * generation.page_bytes,
+            sha256=manifest.sha256,
+            revision=manifest.revision,
+            version=manifest.version,
+            replay=replay,
+        )
+        return replace(report, data=data, floor=generation.floor)

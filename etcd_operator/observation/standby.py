@@ -1,0 +1,31 @@
+"""What the followers in the pods of a standby cluster report."""
+
+from __future__ import annotations
+
+from msgspec import Struct
+
+from etcd_operator.observation.restore_result import SelectedSnapshot
+
+FOLLOWER_CONTAINER = "standby"
+STANDBY_FIELD = "spec.standby"
+FRESH_PATH = "/status/fresh"
+FRESH_TIMEOUT_SECONDS = 3.0
+
+
+class FollowerReport(Struct, frozen=True, rename="camel", kw_only=True):
+    """The state of one member's copy."""
+
+    data: SelectedSnapshot | None = None
+    """The last revision of the copy, and its size. None if there is no copy that this etcd version can start on."""
+    floor: int = 0
+    """The oldest revision that it can be promoted at."""
+    lag_seconds: float | None = None
+    """The time since it had everything in the backup; None if that was not since the follower started."""
+    stalled_seconds: float = 0.0
+    """The time since anything was read from the backup."""
+    fresh: bool = False
+    """True if it has everything that the backup had when this report was requested."""
+    loading: bool = False
+    reason: str = ""
+    """The reason of its last attempt, if that failed."""
+    message: str = ""

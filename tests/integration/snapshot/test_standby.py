@@ -1,0 +1,199 @@
+"""Real followers track a real streamer, and their copies become etcd members with the primary's data."""
+
+import json
+import os
+import shutil
+import sys
+import urllib.request
+from contextlib import ExitStack
+
+import msgspec
+import pytest
+from aetcd import rpc
+
+from common.snapshot.arguments import format_args
+from etcd_operator.jobs.standby.local_copy import MIN_GROWTH_BYTES
+from etcd_operator.observation.standby import FRESH_PATH, FollowerReport
+from etcd_operator.observation.stream_report import Promotion
+from etcd_operator.rules.standby import common_point
+from tests.integration.snapshot.conftest import ROOT
+from tests.integration.snapshot.test_replay_histories import BUMP, Restores
+from tests.support.etcd.history import RandomHistory, etcdutl, running
+from tests.support.ports import free_port
+from tests.support.servers import Etcd, Process
+from tests.support.streamer import PREFIX, QUICK, Streamer
+from tests.support.waiting import eventually
+
+pytestmark = pytest.mark.timeout(300)
+
+
+class Member(Process):
+    """A standby's pod: the follower, and the init containers of the promotion."""
+
+    def __init__(self, folder, s3, module):
+        self.restores, self.module, port = Restores(folder, s3), module, free_port()
+        self.volume = self.restores.volume
+        self.volume.mkdir(parents=True)
+        options = {"prefix": PREFIX, "folder": self.volume, "etcd-version": module.removeprefix("etcd-")}
+        options |= {**self.restores.place, "address": "127.0.0.1", "port": port}
+        words = [sys.executable, "-m", "etcd_operator", "standby", *format_args(options)]
+        super().__init__(words, port, folder / "log", {"AWS_EC2_METADATA_DISABLED": "true", "PYTHONPATH": str(ROOT)})
+
+    def report(self):
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.port}{FRESH_PATH}", timeout=10) as response:
+            return msgspec.json.decode(response.read(), type=FollowerReport)
+
+    def wait_for(self, true):
+        reports = []
+        eventually(lambda: reports.append(self.report()) or true(reports[-1]), 90)
+        return reports[-1]
+
+    def reach(self, revision):
+        return self.wait_for(lambda report: report.fresh and report.data.restored_revision == revision)
+
+    def fetch(self, data):
+        options = {"key": data.key, "size": data.size, "sha256": data.sha256, "folder": self.volume, "id": "r"}
+        replay = msgspec.json.encode(data.replay).decode()
+        return self.restores.run("fetch", options | {"pod": "db-0", "pending": "r db-0", "replay": replay})
+
+    def promote(self, data, bump=BUMP):
+        """Return the etcd that starts on the volume."""
+        self.stop()
+        etcd, scratch = Etcd(self.volume, self.module), self.volume / "restore-r"
+        assert self.fetch(data) == {}
+        bumped = (f"--bump-revision={bump}", "--mark-compacted") if bump else ()
+        etcdutl(etcd, "snapshot", "restore", scratch / "snapshot.db", f"--data-dir={scratch / 'data'}", *bumped)
+        assert self.restores.run("swap", {"folder": self.volume, "id": "r"}, bucket=False) == {}
+        assert sorted(path.name for path in self.volume.iterdir()) == ["before-r", "data", "restored-r"]
+        return etcd
+
+
+class Primary:
+    def __init__(self, folder, s3, module, stack):
+        self.folder, self.s3, self.module, self.stack = folder, s3, module, stack
+        self.etcd = Etcd(folder / "source", module)
+        self.client = stack.enter_context(running(self.etcd))
+        self.history = RandomHistory(self.client, seed=1)
+        self.streamer = Streamer(folder, self.etcd.url, s3, **QUICK, merge_interval=1)
+        stack.callback(self.streamer.stop)
+
+    def stream(self):
+        self.history.write(40)
+        self.streamer.start()
+        return self.write(0)
+
+    def write(self, operations):
+        self.history.write(operations)
+        self.streamer.wait_until_recoverable(revision := self.client.revision())
+        return revision
+
+    def member(self, name):
+        member = Member(self.folder / name, self.s3, self.module)
+        self.stack.callback(member.stop)
+        member.start()
+        return member
+
+
+@pytest.fixture
+def primary(tmp_path, s3, request):
+    with ExitStack() as stack:
+        yield Primary(tmp_path, s3, getattr(request, "param", "etcd-3.6.16"), stack)
+
+
+def kv_hash(client):
+    found = rpc.MaintenanceStub(client.channel).HashKV(rpc.HashKVRequest(), timeout=30)
+    return found.hash, found.compact_revision
+
+
+@pytest.mark.parametrize(
+    ("primary", "bump"), [("etcd-3.6.16", BUMP), ("etcd-3.5.21", 0), ("etcd-3.7.3", BUMP)], indirect=["primary"]
+)
+def test_members_that_are_ahead_behind_or_empty_start_with_the_same_data(primary, bump):
+    revision = primary.stream()
+    ahead, behind, empty = (primary.member(name) for name in ("ahead", "behind", "empty"))
+    empty.stop()
+    shutil.rmtree(empty.volume / "standby", ignore_errors=True)
+    behind.reach(revision)
+    behind.stop()
+    for _ in range(3):
+        primary.history.write(30)
+        ahead.stop()
+        ahead.start()
+    revision = primary.write(30)
+    expected, target = primary.client.keys(revision), ahead.reach(revision).data
+    ahead.reach(primary.write(30))
+
+    hashes = set()
+    for member in (ahead, behind, empty):
+        with running(member.promote(target, bump)) as client:
+            primary.history.assert_restored(client, expected, revision + bump)
+            hashes.add((kv_hash(client), frozenset(client.lease_ids())))
+            client.compact(client.put(b"new"))
+            rpc.MaintenanceStub(client.channel).Defragment(rpc.DefragmentRequest(), timeout=30)
+            assert len(client.keys()) == len(expected) + 1
+    assert len(hashes) == 1
+
+
+def test_compacted_copy_is_promoted_without_the_bucket(primary):
+    primary.stream()
+    member = primary.member("a")
+    first = member.reach(primary.write(20))
+    for _ in range(MIN_GROWTH_BYTES // 1_000_000 + 2):
+        primary.client.put(b"large", os.urandom(1_000_000))
+
+    def compacted(report):
+        primary.history.write(3)
+        return report.floor > first.floor
+
+    member.wait_for(compacted)
+    revision = primary.write(20)
+    report = member.reach(revision)
+    assert report.data.size < MIN_GROWTH_BYTES / 2
+    member.restores.place["s3-endpoint"] = f"http://127.0.0.1:{free_port()}"
+    member.stop()
+    assert member.fetch(report.data) == {}  # an attempt that was interrupted
+    with running(member.promote(report.data)) as client:
+        primary.history.assert_restored(client, primary.client.keys(revision), revision + BUMP)
+
+
+def test_standby_follows_new_users_and_a_new_timeline(primary):
+    primary.stream()
+    member = primary.member("a")
+    first = member.reach(primary.write(10))
+    primary.etcd.ctl("user", "add", "alice", "--no-password")
+    second = member.wait_for(lambda r: r.fresh and r.data.replay.settings_digest != first.data.replay.settings_digest)
+    assert common_point([first, second], size=2) is None
+
+    primary.streamer.stop()
+    primary.client.compact(primary.history.write(30))
+    primary.streamer.start()
+    revision = primary.write(10)
+    report = member.reach(revision)
+    assert report.data.replay.timeline != first.data.replay.timeline
+    with running(etcd := member.promote(report.data)) as client:
+        assert client.keys() == primary.client.keys(revision)
+        assert etcd.ctl("user", "list").split() == ["alice"]
+
+
+def test_problems_are_reported_and_destroy_nothing(primary):
+    member = primary.member("a")
+    assert "has no continuous backup" in member.wait_for(lambda report: report.reason == "StreamMissing").message
+    target = member.reach(primary.stream()).data
+    (member.volume / "data").mkdir()
+    member.wait_for(lambda report: report.reason == "VolumeHasData")
+    member.stop()
+    other_history = msgspec.structs.replace(target, replay=msgspec.structs.replace(target.replay, digest=1))
+    assert member.fetch(other_history)["reason"] == "ChainBroken"
+
+    primary.module = "etcd-3.5.35"
+    assert primary.member("older").wait_for(lambda report: report.reason == "SnapshotTooNew").data is None
+
+
+def test_primary_learns_of_the_promotion(primary, tmp_path):
+    primary.stream()
+    cluster_id = primary.streamer.store.timelines()[0].cluster_id
+    promotion = Promotion(cluster="dr/db", timeline="1-a", revision=7, time="2027-01-01T00:00:00Z")
+    options = {"prefix": PREFIX, "primary": cluster_id, "promotion": json.dumps(msgspec.to_builtins(promotion))}
+    assert Restores(tmp_path, primary.s3).run("notify", options) == {}
+    assert primary.streamer.wait_for(lambda report: report.promotion).promotion == promotion
+    primary.write(10)

@@ -1,0 +1,52 @@
+"""Which PVCs an edit, a revert or a second edit replaces."""
+
+import pytest
+
+from common.operations.moves import ANNOTATION, VolumeSpec, moves_annotation, next_move, recorded_moves
+from common.workload.pvc import ObservedPVC
+
+DEFAULT, FAST, SMALL = VolumeSpec("", 8), VolumeSpec("fast", 8), VolumeSpec("", 4)
+
+
+def pvc(uid, storage_class="standard", size=8, requested=None):
+    return ObservedPVC(name=uid, uid=uid, storage_class=storage_class, capacity=size, requested=requested or size)
+
+
+@pytest.mark.parametrize("desired", [DEFAULT, VolumeSpec("", 16)])
+def test_pvcs_that_differ_without_an_edit_stay(desired):
+    assert next_move(None, DEFAULT, desired, [pvc("a", "other"), pvc("b", size=100)]) is None
+
+
+def test_naming_the_default_class_replaces_nothing():
+    assert next_move(None, DEFAULT, VolumeSpec("standard", 8), [pvc("a")]).pvcs == ()
+
+
+def test_correcting_a_size_that_was_never_reached_replaces_nothing():
+    assert next_move(None, VolumeSpec("", 800), DEFAULT, [pvc("a", requested=800)]).pvcs == ()
+
+
+def test_move_ends_even_if_a_webhook_gives_the_replacements_another_class():
+    move = next_move(None, DEFAULT, FAST, [pvc("a"), pvc("b")])
+    assert move.pvcs == ("a", "b")
+    move = next_move(move, FAST, FAST, [pvc("a2", "forced"), pvc("b")])
+    assert move.pvcs == ("b",)
+    assert next_move(move, FAST, FAST, [pvc("a2", "forced"), pvc("b2", "forced")]) is None
+
+
+def test_pvc_from_the_old_template_joins_the_move():
+    move = next_move(None, DEFAULT, FAST, [pvc("a")])
+    assert next_move(move, DEFAULT, FAST, [pvc("a"), pvc("b")]).pvcs == ("a", "b")
+
+
+@pytest.mark.parametrize(("target", "moved"), [(FAST, pvc("a2", "fast")), (SMALL, pvc("a2", size=4))])
+def test_revert_moves_back_only_what_has_moved(target, moved):
+    grown = pvc("b", size=12)
+    move = next_move(None, DEFAULT, target, [pvc("a"), grown])
+    assert next_move(move, target, DEFAULT, [moved, grown]).pvcs == ("a2",)
+
+
+def test_record_survives_the_recreation_of_the_stateful_set():
+    move = next_move(None, DEFAULT, SMALL, [pvc("a")])
+    stored = recorded_moves(moves_annotation({"db": move}))["db"]
+    assert next_move(stored, None, SMALL, [pvc("a")]) == move
+    assert recorded_moves({ANNOTATION: "{"}) == {}

@@ -24,7 +24,7 @@ from tests.support.servers import Etcd, Process
 from tests.support.streamer import PREFIX, QUICK, Streamer
 from tests.support.waiting import eventually
 
-pytestmark = pytest.mark.timeout(300)
+pytestmark = [pytest.mark.timeout(300), pytest.mark.parametrize("s3", ["versitygw"], indirect=True)]
 
 
 class Member(Process):
@@ -45,11 +45,12 @@ class Member(Process):
 
     def wait_for(self, true):
         reports = []
-        eventually(lambda: reports.append(self.report()) or true(reports[-1]), 90)
+        eventually(lambda: reports.append(self.report()) or true(reports[-1]), lambda: reports[-1], 60)
         return reports[-1]
 
     def reach(self, revision):
-        return self.wait_for(lambda report: report.fresh and report.data.restored_revision == revision)
+        """It may get further, because leases expire."""
+        return self.wait_for(lambda report: report.fresh and report.data.restored_revision >= revision)
 
     def fetch(self, data):
         options = {"key": data.key, "size": data.size, "sha256": data.sha256, "folder": self.volume, "id": "r"}
@@ -119,18 +120,18 @@ def test_members_that_are_ahead_behind_or_empty_start_with_the_same_data(primary
         primary.history.write(30)
         ahead.stop()
         ahead.start()
-    revision = primary.write(30)
-    expected, target = primary.client.keys(revision), ahead.reach(revision).data
+    target = ahead.reach(primary.write(30)).data
+    revision, expected = target.restored_revision, primary.client.keys(target.restored_revision)
     ahead.reach(primary.write(30))
 
     hashes = set()
     for member in (ahead, behind, empty):
         with running(member.promote(target, bump)) as client:
             primary.history.assert_restored(client, expected, revision + bump)
-            hashes.add((kv_hash(client), frozenset(client.lease_ids())))
-            client.compact(client.put(b"new"))
+            hashes.add(kv_hash(client))
+            client.compact(written := client.put(b"new"))
             rpc.MaintenanceStub(client.channel).Defragment(rpc.DefragmentRequest(), timeout=30)
-            assert len(client.keys()) == len(expected) + 1
+            assert {b"new", *(key for key, kv in expected.items() if not kv.lease)} <= client.keys(written).keys()
     assert len(hashes) == 1
 
 
@@ -146,8 +147,8 @@ def test_compacted_copy_is_promoted_without_the_bucket(primary):
         return report.floor > first.floor
 
     member.wait_for(compacted)
-    revision = primary.write(20)
-    report = member.reach(revision)
+    report = member.reach(primary.write(20))
+    revision = report.data.restored_revision
     assert report.data.size < MIN_GROWTH_BYTES / 2
     member.restores.place["s3-endpoint"] = f"http://127.0.0.1:{free_port()}"
     member.stop()
@@ -167,11 +168,10 @@ def test_standby_follows_new_users_and_a_new_timeline(primary):
     primary.streamer.stop()
     primary.client.compact(primary.history.write(30))
     primary.streamer.start()
-    revision = primary.write(10)
-    report = member.reach(revision)
+    report = member.reach(primary.write(10))
     assert report.data.replay.timeline != first.data.replay.timeline
     with running(etcd := member.promote(report.data)) as client:
-        assert client.keys() == primary.client.keys(revision)
+        assert client.keys(report.data.restored_revision + BUMP) == primary.client.keys(report.data.restored_revision)
         assert etcd.ctl("user", "list").split() == ["alice"]
 
 

@@ -231,7 +231,7 @@ storms: venv ## Inject random faults under client load, RUNS times for DURATION 
 	@for run in $$(seq $(RUNS)); do echo "chaos: run $$run of $(RUNS)" >&2; $(BIN)/python -m tests.chaos $(ARGS); done
 
 .PHONY: bench
-bench: venv ## Run the scale benchmarks on a cluster without nodes, and print JSON
+bench: venv ## Run the benchmarks on new local clusters, and print JSON with each goal as met or missed
 	@$(BIN)/python -m tests.bench $(ARGS)
 
 .PHONY: lock

@@ -1,4 +1,4 @@
-"""`python -m tests.bench`: benchmark the operators and print one JSON object.
+"""`python -m tests.bench`: benchmark the operators and print one JSON object, with each goal as met or missed.
 
 Each measurement starts a new local control plane, unless KUBECONFIG is set.
 """
@@ -18,19 +18,26 @@ from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster
-from tests.bench import baseline, catch_up, command, continuous, plan, snapshots, table, unrelated
+from tests.bench import applications, catch_up, command, continuous, plan, snapshots, standby, table, unrelated
 from tests.bench.account import as_in_a_pod
-from tests.bench.clusters import ELASTICSEARCH, ETCD, Run
+from tests.bench.baseline import bare_creator, moved, sample_objects
+from tests.bench.burst import seconds_until_created
+from tests.bench.clusters import ELASTICSEARCH, ETCD, Run, many_at_once, one_by_one
 from tests.bench.environment import environment
 from tests.bench.many import ManyRun
 from tests.bench.monitors import MonitorsRun
 from tests.bench.process import OperatorProcess
 from tests.bench.rules import RulesRun
 from tests.bench.stall import StallRun
+from tests.bench.statefulsets import StatefulSets
 from tests.bench.upstream import PrometheusOperator
 
 LOGS = Path(".out/bench")
 PROMETHEUS = "prom_operator"
+COMPARED = {
+    "prometheus-compared": ("prometheus", "prometheus-operator"),
+    "etcd-growth": ("etcd-tenfold", "etcd-many"),
+}
 AnyRun = Run | ManyRun | MonitorsRun | RulesRun | StallRun
 
 
@@ -41,7 +48,7 @@ def main() -> int:
         "operators",
         nargs="*",
         metavar="OPERATOR",
-        help=("benchmarks to run, such as etcd-many or status (default: all)"),
+        help=("benchmarks to run, such as etcd-many or status (default: all but etcd-tenfold)"),
     )
     parser.add_argument(
         "--clusters",
@@ -64,16 +71,20 @@ def main() -> int:
         "--rules", type=int, default=10_000, help=("number of PrometheusRules that one Prometheus selects")
     )
     parser.add_argument("--unrelated", type=int, default=10_000, help="number of unrelated Secrets and ConfigMaps")
-    parser.add_argument("--database-mb", type=int, default=1000, help="size of the database for etcd-snapshots-*")
+    parser.add_argument(
+        "--database-mb", type=int, default=1000, help="database size for etcd-snapshots-* and etcd-standby"
+    )
     parser.add_argument("--rounds", type=int, default=3, help="repetitions of etcd-snapshots-*")
     parser.add_argument("--write", action="store_true", help="also write the results to docs/benchmarks.md")
     options = parser.parse_args()
     results = asyncio.run(_measure_all(options))
     machine = {"cpus": os.cpu_count(), "python": platform.python_version()}
-    print(json.dumps({"machine": machine, **results}, indent=2))
     measured = {name: result for name, result in results.items() if "error" not in result}
+    rows = {name: figures for name, figures in measured.items() if name in table.ROWS}
+    goals = {name: table.verdicts(name, figures) for name, figures in rows.items()}
+    print(json.dumps({"machine": machine, **results, "goals": goals}, indent=2, ensure_ascii=False))
     if options.write:
-        table.write(measured)
+        table.write(rows)
     return int(measured.keys() != results.keys())
 
 
@@ -83,6 +94,7 @@ def _runs(options: argparse.Namespace) -> dict[str, tuple[type[OperatorProcess],
     return {
         "etcd": (OperatorProcess, ETCD.module, partial(Run, ETCD, clusters=options.clusters)),
         "etcd-many": (OperatorProcess, ETCD.module, partial(ManyRun, ETCD, clusters=options.many)),
+        "etcd-tenfold": (OperatorProcess, ETCD.module, partial(ManyRun, ETCD, clusters=10 * options.many)),
         "elasticsearch": (
             OperatorProcess,
             ELASTICSEARCH.module,
@@ -117,32 +129,66 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
             asyncio.to_thread, snapshots.measure, provider, options.database_mb, options.rounds
         )
     runs["etcd-catch-up"] = partial(asyncio.to_thread, catch_up.measure)
+    runs["etcd-startup"] = partial(applications.on_cluster, applications.startup)
+    runs["etcd-upgrade"] = partial(applications.on_cluster, applications.upgrade)
+    runs["etcd-resize"] = partial(applications.on_cluster, applications.resize)
+    runs["etcd-standby"] = partial(applications.on_cluster, partial(standby.measure, megabytes=options.database_mb))
     results: dict[str, Any] = {}
-    for name in options.operators or runs:
+    for name in options.operators or [name for name in runs if name != "etcd-tenfold"]:
         print(f"measuring {name}", file=sys.stderr)
         try:
             results[name] = await runs[name]()
         except RuntimeError as problem:
             results[name] = {"error": str(problem)}
-    return results
+    return results | _comparisons(results)
 
 
 async def _measure(
     name: str, process: type[OperatorProcess], module: str, make: Callable[..., AnyRun]
 ) -> dict[str, Any]:
     async with environment(name) as place, AsyncExitStack() as stack:
-        # The comparison with prometheus-operator must not count the kubeconfig loader, which no Deployment imports.
-        compared = name.startswith("prometheus")
-        in_a_pod = stack.enter_context(as_in_a_pod(place.kubeconfig, place.namespace)) if compared else ()
+        in_a_pod = stack.enter_context(as_in_a_pod(place.kubeconfig, place.namespace))
         operator = await stack.enter_async_context(process(module, place.kubeconfig, LOGS / f"{module}.log", in_a_pod))
         cluster = stack.enter_context(closing(Cluster(place.kubeconfig)))
         run = make(client=place.client, cluster=cluster, operator=operator, namespace=place.namespace)
         figures = await run.measure()
-    if isinstance(run, ManyRun):
-        async with environment("bare") as place:
-            bare = await baseline.seconds(place.client, run.subject, place.namespace, run.sample, run.clusters)
-        figures |= {"bare_s": round(bare, 2), "ratio": round(figures["all_objects_s"] / bare, 2)}
-    return figures
+        if not isinstance(run, Run | ManyRun) or name not in table.ROWS:
+            return figures
+        sample = (
+            run.sample if isinstance(run, ManyRun) else await sample_objects(place.client, run.subject, place.namespace)
+        )
+    return figures | await _compared_with_bare_client(run, sample, figures)
+
+
+async def _compared_with_bare_client(run: Run | ManyRun, sample, figures: dict[str, Any]) -> dict[str, Any]:
+    async with environment("bare") as place:
+        create = await bare_creator(place.client, run.subject, place.namespace, sample)
+        if isinstance(run, ManyRun):
+            names = [f"m{i}" for i in range(run.clusters)]
+            seconds = await seconds_until_created(
+                place.client, moved(sample, place.namespace), run.clusters, lambda: asyncio.gather(*map(create, names))
+            )
+            return {"bare_s": round(seconds, 2), "ratio": round(figures["all_objects_s"] / seconds, 2)}
+        async with StatefulSets(place.client, place.namespace).followed() as sets:
+            bare = await one_by_one(sets, run.subject, create, run.clusters)
+            bare |= await many_at_once(sets, run.subject, create, run.clusters)
+    return {
+        "bare_create_p50_ms": bare["create_p50_ms"],
+        "create_ratio": round(figures["create_p50_ms"] / bare["create_p50_ms"], 2),
+        "bare_burst_s": bare["burst_s"],
+        "burst_ratio": round(figures["burst_s"] / bare["burst_s"], 2),
+    }
+
+
+def _comparisons(results: dict[str, Any]) -> dict[str, Any]:
+    """Return the ratios between benchmarks of this run."""
+    found = {}
+    for name, (first, second) in COMPARED.items():
+        if all(part in results and "error" not in results[part] for part in (first, second)):
+            figures = (c.removesuffix("_ratio") for c in table.ROWS[name].columns if c.endswith("_ratio"))
+            ratios = {f"{f}_ratio": round(results[first][f] / results[second][f], 3) for f in figures}
+            found[name] = results[first] | ratios
+    return found
 
 
 if __name__ == "__main__":

@@ -20,9 +20,9 @@ from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.resources.register import register
 from common.workload.names import INSTANCE
-from tests.bench.burst import seconds_until_created
-from tests.bench.clusters import Subject
+from tests.bench.clusters import SINGLE_TIMEOUT_SECONDS, Subject
 from tests.bench.process import WARMUP_SECONDS
+from tests.bench.statefulsets import StatefulSets
 
 SAMPLE = "sample-0"
 """The cluster whose objects the bare client copies."""
@@ -31,7 +31,11 @@ MOUNTED_KINDS = (SECRET.kind, CONFIG_MAP.kind)
 
 
 async def sample_objects(client: Client, subject: Subject, namespace: str) -> list[Manifest]:
-    """Return the manifests of the running sample cluster. Its Secrets are read, because plans do not contain them."""
+    """Have the operator create the sample cluster, and return its manifests. A plan lacks Secrets, so they are read."""
+    async with StatefulSets(client, namespace).followed() as sets:
+        await client.create(subject.manifest(namespace, SAMPLE), subject.resource)
+        if not await sets.until(lambda: sets.count(SAMPLE) > 0, SINGLE_TIMEOUT_SECONDS):
+            raise RuntimeError(f"{SAMPLE} has no StatefulSet after {SINGLE_TIMEOUT_SECONDS} s")
     secrets, _ = await client.list_(SECRET, namespace, RawObject, f"{INSTANCE}={SAMPLE}")
     resource = await client.get(subject.resource, namespace, SAMPLE)
     owner = msgspec.json.decode(resource or b"", type=Object).metadata
@@ -40,8 +44,8 @@ async def sample_objects(client: Client, subject: Subject, namespace: str) -> li
     return [*map(_secret_manifest, secrets), *await asyncio.to_thread(_planned_objects, subject, manifest)]
 
 
-async def seconds(client: Client, subject: Subject, namespace: str, sample: Sequence[Manifest], clusters: int) -> float:
-    """Return how long it takes to create that many resources, each with a copy of the sample's objects.
+async def bare_creator(client: Client, subject: Subject, namespace: str, sample: Sequence[Manifest]):
+    """Return the function that creates a resource with a copy of the sample's objects.
 
     As in the operators, Secrets are created and other objects applied, what pods mount comes first, and the numbers
     of concurrent clusters and requests are limited.
@@ -49,7 +53,7 @@ async def seconds(client: Client, subject: Subject, namespace: str, sample: Sequ
     crds = await asyncio.to_thread(_run_command, subject, "crds")
     await register(client, list(yaml.load_all(crds, yaml.CSafeLoader)), FIELD_MANAGER)
     await asyncio.sleep(WARMUP_SECONDS)
-    pattern = json.dumps(sample).replace(sample[0]["metadata"]["namespace"], namespace)
+    pattern = json.dumps(moved(sample, namespace))
     slots = asyncio.Semaphore(MAX_CONCURRENT_NEW_PLANS)
 
     async def create(name: str) -> None:
@@ -60,9 +64,12 @@ async def seconds(client: Client, subject: Subject, namespace: str, sample: Sequ
             await asyncio.gather(*(_write(client, o, uid) for o in objects if o["kind"] in MOUNTED_KINDS))
             await asyncio.gather(*(_write(client, o, uid) for o in objects if o["kind"] not in MOUNTED_KINDS))
 
-    return await seconds_until_created(
-        client, json.loads(pattern), clusters, lambda: asyncio.gather(*(create(f"m{i}") for i in range(clusters)))
-    )
+    return create
+
+
+def moved(sample: Sequence[Manifest], namespace: str) -> list[Manifest]:
+    """Return the sample's objects in another namespace."""
+    return json.loads(json.dumps(sample).replace(sample[0]["metadata"]["namespace"], namespace))
 
 
 async def _write(client: Client, manifest: dict[str, Any], owner_uid: str) -> None:

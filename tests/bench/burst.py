@@ -14,7 +14,7 @@ from common.kube.objects import Object
 from common.kube.resource import Resource, resource_of
 from common.workload.names import MANAGED_BY
 
-TIMEOUT_SECONDS = 420
+TIMEOUT_SECONDS = 3600
 
 
 async def seconds_until_created(

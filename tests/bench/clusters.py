@@ -80,45 +80,16 @@ class Run:
         """Run the benchmark and return its results."""
         async with StatefulSets(self.client, self.namespace).followed() as sets:
             figures: dict[str, Any] = {"clusters": self.clusters, "ready_s": round(self.operator.ready_seconds, 2)}
-            figures |= await self._one_by_one(sets)
-            figures |= await self._many_at_once(sets)
+            figures |= await one_by_one(sets, self.subject, self._create, self.clusters)
+            cpu = self.operator.cpu_seconds()
+            figures |= await many_at_once(sets, self.subject, self._create, self.clusters)
+            figures |= {"burst_cpu_s": round(self.operator.cpu_seconds() - cpu, 2)}
             await until_quiet(self.cluster)
             figures |= await self._edits(sets)
             return figures | await idle(self.operator, self.cluster, self.namespace)
 
     async def _create(self, name: str) -> None:
         await self.client.create(self.subject.manifest(self.namespace, name), self.subject.resource)
-
-    def _complete(self, sets: StatefulSets, name: str) -> bool:
-        return sets.count(name) >= self.subject.stateful_sets
-
-    async def _one_by_one(self, sets: StatefulSets) -> dict[str, Any]:
-        latencies = []
-        for name in (f"c{i}" for i in range(min(SEQUENTIAL_CLUSTERS, self.clusters))):
-            began = time.perf_counter()
-            await self._create(name)
-            if not await sets.until(lambda name=name: self._complete(sets, name), SINGLE_TIMEOUT_SECONDS):
-                raise RuntimeError(f"{name} has no StatefulSet after {SINGLE_TIMEOUT_SECONDS} s")
-            latencies.append(sets.seen_at[name] - began)
-            await asyncio.sleep(PAUSE_SECONDS)
-        return _milliseconds("create", latencies)
-
-    async def _many_at_once(self, sets: StatefulSets) -> dict[str, Any]:
-        names = [f"c{i}" for i in range(SEQUENTIAL_CLUSTERS, self.clusters)]
-        cpu, began = self.operator.cpu_seconds(), time.perf_counter()
-        await asyncio.gather(*map(self._create, names))
-        created = time.perf_counter() - began
-        everyone = await sets.until(lambda: all(self._complete(sets, name) for name in names), TOTAL_TIMEOUT_SECONDS)
-        if not everyone:
-            have = sum(self._complete(sets, name) for name in names)
-            raise RuntimeError(f"{have} of {len(names)} have their StatefulSets after {TOTAL_TIMEOUT_SECONDS} s")
-        return {
-            "burst": len(names),
-            "burst_created_s": round(created, 2),
-            "burst_s": round(time.perf_counter() - began, 2),
-            "burst_cpu_s": round(self.operator.cpu_seconds() - cpu, 2),
-            "rss_burst_mb": self.operator.rss_mb(),
-        }
 
     async def _edits(self, sets: StatefulSets) -> dict[str, Any]:
         latencies = []
@@ -134,6 +105,28 @@ class Run:
             # The watch event can arrive before the response to the edit, which counts as zero.
             latencies.append(max(0.0, sets.seen_at[name] - began))
         return _milliseconds("touch", latencies)
+
+
+async def one_by_one(sets: StatefulSets, subject: Subject, create, clusters: int) -> dict[str, Any]:
+    """Time the first clusters. `create` makes one, through the operator or as the bare client."""
+    latencies = []
+    for name in (f"c{i}" for i in range(min(SEQUENTIAL_CLUSTERS, clusters))):
+        began = time.perf_counter()
+        await create(name)
+        if not await sets.until(lambda name=name: sets.count(name) >= subject.stateful_sets, SINGLE_TIMEOUT_SECONDS):
+            raise RuntimeError(f"{name} has no StatefulSet after {SINGLE_TIMEOUT_SECONDS} s")
+        latencies.append(sets.seen_at[name] - began)
+        await asyncio.sleep(PAUSE_SECONDS)
+    return _milliseconds("create", latencies)
+
+
+async def many_at_once(sets: StatefulSets, subject: Subject, create, clusters: int) -> dict[str, Any]:
+    """Time the other clusters."""
+    names, began = [f"c{i}" for i in range(SEQUENTIAL_CLUSTERS, clusters)], time.perf_counter()
+    await asyncio.gather(*map(create, names))
+    if not await sets.until(lambda: all(sets.count(n) >= subject.stateful_sets for n in names), TOTAL_TIMEOUT_SECONDS):
+        raise RuntimeError(f"not all of {len(names)} clusters have their StatefulSets after {TOTAL_TIMEOUT_SECONDS} s")
+    return {"burst": len(names), "burst_s": round(max(map(sets.seen_at.get, names)) - began, 2)}
 
 
 def _milliseconds(what: str, latencies: list[float]) -> dict[str, Any]:

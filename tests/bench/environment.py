@@ -29,14 +29,14 @@ class Environment:
 
 
 @asynccontextmanager
-async def environment(name: str) -> AsyncIterator[Environment]:
-    """Provide a namespace in the cluster of KUBECONFIG, or else on a new control plane.
+async def environment(name: str, *, with_node: bool = False) -> AsyncIterator[Environment]:
+    """Provide a namespace in the cluster of KUBECONFIG, or else on a new local one.
 
     Either is removed afterwards, so that the next measurement does not compete with what this one left behind.
     """
     async with AsyncExitStack() as stack:
         given = os.environ.get("KUBECONFIG")
-        kubeconfig = given or await stack.enter_async_context(_control_plane())
+        kubeconfig = given or await stack.enter_async_context(_new_cluster(with_node))
         client = await stack.enter_async_context(Client(load_client_config(kubeconfig)))
         namespace = f"bench-{name}-{int(time.time())}"
         await client.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}, NAMESPACE)
@@ -46,16 +46,17 @@ async def environment(name: str) -> AsyncIterator[Environment]:
 
 
 @asynccontextmanager
-async def _control_plane() -> AsyncIterator[str]:
+async def _new_cluster(with_node: bool) -> AsyncIterator[str]:
     await asyncio.to_thread(_local_cluster, "down")  # left by an interrupted run
     try:
-        yield await asyncio.to_thread(_local_cluster, "up")
+        yield await asyncio.to_thread(_local_cluster, "up", with_node)
     finally:
         await asyncio.to_thread(_local_cluster, "down")
 
 
-def _local_cluster(command: str) -> str:
-    variables = {**os.environ, "CLUSTER": LOCAL_CLUSTER, "PARTS": "control-plane"}
+def _local_cluster(command: str, with_node: bool = False) -> str:
+    parts = {"IMAGES": "operators versitygw etcd-3.5.35 etcd-3.6.16"} if with_node else {"PARTS": "control-plane"}
+    variables = {**os.environ, "CLUSTER": LOCAL_CLUSTER, **parts}
     arguments = [sys.executable, "-m", "deploy.local", command]
     return subprocess.run(arguments, env=variables, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
 

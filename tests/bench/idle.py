@@ -13,7 +13,7 @@ from tests.support.writes import write_requests
 
 IDLE_SECONDS = 30
 QUIET_SECONDS = 8  # without a write from any client
-QUIET_TIMEOUT_SECONDS = 600
+QUIET_TIMEOUT_SECONDS = 3600
 POLL_SECONDS = 2
 
 
@@ -25,7 +25,7 @@ async def idle(operator: OperatorProcess, cluster: Cluster, namespace: str) -> d
     cpu = operator.cpu_seconds() - cpu
     written = await asyncio.to_thread(_writes, cluster, namespace) - writes
     return {
-        "idle_cpu_s": round(cpu, 2),
+        "idle_cpu_percent": round(100 * cpu / IDLE_SECONDS, 1),
         "idle_writes": len(written),
         "idle_writes_of": dict(Counter(f"{who} {what}" for who, what, _ in written)),
         "rss_end_mb": operator.rss_mb(),

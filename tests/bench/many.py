@@ -10,12 +10,11 @@ from typing import Any
 from common.control.plan import Manifest
 from common.kube.client import Client
 from deploy.install.cluster import Cluster
-from tests.bench.baseline import SAMPLE, sample_objects
+from tests.bench.baseline import sample_objects
 from tests.bench.burst import seconds_until_created
-from tests.bench.clusters import SINGLE_TIMEOUT_SECONDS, Subject
+from tests.bench.clusters import Subject
 from tests.bench.idle import idle
 from tests.bench.process import OperatorProcess
-from tests.bench.statefulsets import StatefulSets
 
 
 @dataclass
@@ -33,19 +32,12 @@ class ManyRun:
 
     async def measure(self) -> dict[str, Any]:
         """Run the benchmark and return its results."""
-        await self._create_sample()
+        self.sample = await sample_objects(self.client, self.subject, self.namespace)
         figures = await self._create_all() | await idle(self.operator, self.cluster, self.namespace)
         return figures | {"rss_peak_mb": self.operator.peak_rss_mb()}
 
     async def _create(self, name: str) -> None:
         await self.client.create(self.subject.manifest(self.namespace, name), self.subject.resource)
-
-    async def _create_sample(self) -> None:
-        async with StatefulSets(self.client, self.namespace).followed() as sets:
-            await self._create(SAMPLE)
-            if not await sets.until(lambda: sets.count(SAMPLE) > 0, SINGLE_TIMEOUT_SECONDS):
-                raise RuntimeError(f"{SAMPLE} has no StatefulSet after {SINGLE_TIMEOUT_SECONDS} s")
-        self.sample = await sample_objects(self.client, self.subject, self.namespace)
 
     async def _create_all(self) -> dict[str, Any]:
         names = [f"m{i}" for i in range(self.clusters)]

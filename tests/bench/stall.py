@@ -48,6 +48,7 @@ class StallRun:
             "quiet_p50_ms": round(statistics.median(quiet) * 1000),
             "busy_p50_ms": round(statistics.median(busy) * 1000),
             "busy_max_ms": round(max(busy) * 1000),
+            "stall_ratio": round(max(busy) / selecting.result(), 2),
         }
 
     async def _select_rules(self) -> float:

@@ -7,6 +7,8 @@
 from __future__ import annotations
 
 import json
+import operator
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -15,15 +17,39 @@ from typing import Any
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "benchmarks.md"
 FIGURES = ROOT / ".out" / "figures"
+_GOAL = re.compile(r"(?:([<≤≥]) )?([0-9.]+)(?:%| [A-Za-z]+)?")
+_COMPARISONS = {"<": operator.lt, "≤": operator.le, "≥": operator.ge, None: operator.eq}
 UNITS = {"ms": "ms", "s": "s", "kb": "KB", "mb": "MB", "percent": "%"}
-CLUSTERS = ("create_p50_ms", "burst_s", "burst_cpu_s", "touch_p50_ms", "rss_end_mb", "idle_cpu_s", "idle_writes")
-MONITORS = ("all_configured_s", "burst_cpu_s", "touch_p50_ms", "touch_max_ms", "rss_end_mb", "idle_cpu_s")
-MANY = ("bare_s", "all_objects_s", "ratio", "burst_cpu_s", "rss_peak_mb", "rss_end_mb", "idle_cpu_s", "idle_writes")
+CLUSTERS = (
+    "bare_create_p50_ms", "create_p50_ms", "create_ratio", "bare_burst_s", "burst_s", "burst_ratio", "touch_p50_ms",
+    "rss_end_mb", "idle_cpu_percent", "idle_writes",
+)  # fmt: skip
+COMPARED = ("all_configured_s_ratio", "burst_cpu_s_ratio", "touch_p50_ms_ratio", "rss_end_mb_ratio")
+GROWTH = (
+    "all_objects_s",
+    "all_objects_s_ratio",
+    "burst_cpu_s",
+    "burst_cpu_s_ratio",
+    "rss_peak_mb",
+    "rss_peak_mb_ratio",
+)
+STANDBY = ("database_mb", "writes_per_s", "lag_p50_s", "lag_max_s", "promotion_s", "restore_s", "ratio")
+MONITORS = ("all_configured_s", "burst_cpu_s", "touch_p50_ms", "touch_max_ms", "rss_end_mb", "idle_cpu_percent")
+MANY = (
+    "bare_s",
+    "all_objects_s",
+    "ratio",
+    "burst_cpu_s",
+    "rss_peak_mb",
+    "rss_end_mb",
+    "idle_cpu_percent",
+    "idle_writes",
+)
 RULES = ("rules", "all_configured_s", "start_s", "start_cpu_s", "rss_mb")
-STALL = ("expression_kb", "rules_configured_s", "quiet_p50_ms", "busy_p50_ms", "busy_max_ms")
+STALL = ("expression_kb", "rules_configured_s", "quiet_p50_ms", "busy_p50_ms", "busy_max_ms", "stall_ratio")
 READY = ("by_hand_s", "by_operator_s", "times")
 CLIENTS = (
-    "took_s", "writes_per_s", "requests", "lost", "retried", "failed_after_retry", "longest_gap_s", "outage_s",
+    "took_s", "writes_per_s", "requests", "retried", "failed_after_retry", "longest_gap_s", "outage_s",
     "p50_ms", "p99_ms",
 )  # fmt: skip
 RESTART = (
@@ -56,18 +82,22 @@ class Row:
     heading: str
     title: str
     columns: tuple[str, ...]
+    judged: bool = True
+    """Whether the goals of its table apply to it."""
 
 
 ROWS = {
     "etcd": Row("## etcd and Elasticsearch", "**triad: etcd**", CLUSTERS),
     "elasticsearch": Row("## etcd and Elasticsearch", "**triad: Elasticsearch**", CLUSTERS),
     "etcd-many": Row("## Many clusters", "**triad: 1,000 etcd clusters**", MANY),
+    "etcd-growth": Row("### Ten times as many", "**triad: 10,000 etcd clusters**", GROWTH),
     "elasticsearch-many": Row("## Many clusters", "**triad: 500 Elasticsearch clusters**", MANY),
     "unrelated": Row("## Unrelated objects", "**triad: 10,000 objects**", UNRELATED),
     "status": Row("## The status command", "**triad: 1,000 clusters**", STATUS),
     "plan": Row("## The plan command", "**triad: 1,000 resources**", PLAN),
     "prometheus": Row("## Prometheus", "**triad: Prometheus**", MONITORS),
-    "prometheus-operator": Row("## Prometheus", "**prometheus-operator v0.95.2**", MONITORS),
+    "prometheus-operator": Row("## Prometheus", "**prometheus-operator v0.95.2**", MONITORS, judged=False),
+    "prometheus-compared": Row("### Compared with prometheus-operator", "**triad: Prometheus**", COMPARED),
     "prometheus-tenfold": Row("## Prometheus", "**triad: ten times the monitors**", MONITORS),
     "prometheus-stall": Row("## Large expressions", "**triad: Prometheus**", STALL),
     "prometheus-rules": Row("## Many PrometheusRules", "**triad: Prometheus**", RULES),
@@ -77,9 +107,10 @@ ROWS = {
     "etcd-snapshots-s3": Row("## etcd snapshots", "**S3: versitygw**", SNAPSHOTS),
     "etcd-snapshots-azure": Row("## etcd snapshots", "**Azure: Azurite**", SNAPSHOTS),
     "etcd-snapshots-volume": Row("## etcd snapshots", "**Volume**", SNAPSHOTS),
-    "etcd-ready": Row("## etcd startup", "**triad: etcd**", READY),
+    "etcd-startup": Row("## etcd startup", "**triad: etcd**", READY),
     "etcd-upgrade": Row("## etcd under load", "**upgrade 3.5.35 to 3.6.16**", CLIENTS),
     "etcd-resize": Row("## etcd under load", "**resize 3 to 5 to 3**", CLIENTS),
+    "etcd-standby": Row("## etcd standby", "**triad: etcd**", STANDBY),
     "etcd-continuous": Row("## etcd continuous backup", "**triad: etcd**", CONTINUOUS),
     "elasticsearch-restart": Row("## Elasticsearch rolling restart", "**rolling restart of 3 nodes**", RESTART),
     "elasticsearch-shrink": Row("## Elasticsearch drain", "**triad: Elasticsearch**", SHRINK),
@@ -89,8 +120,25 @@ ROWS = {
 
 def row(name: str, figures: Mapping[str, Any]) -> str:
     """One line of a table."""
-    place = ROWS[name]
-    return f"| {place.title} | " + " | ".join(_with_unit(column, figures[column]) for column in place.columns) + " |"
+    place, judged = ROWS[name], verdicts(name, figures)
+    cells = (_with_unit(c, figures[c]) + " (missed)" * judged.get(c, "").startswith("missed") for c in place.columns)
+    return f"| {place.title} | {' | '.join(cells)} |"
+
+
+def verdicts(name: str, figures: Mapping[str, Any]) -> dict[str, str]:
+    """Say for each goal in the goal row of the result's table whether it is met or missed."""
+    place, lines, found = ROWS[name], PAGE.read_text().splitlines(), {}
+    cells = lines[_goal_line(lines, place)].split("|")[2:-1]
+    for column, cell in zip(place.columns, map(str.strip, cells), strict=True):
+        if cell and place.judged:
+            sign, limit = _GOAL.fullmatch(cell).groups()
+            met = _COMPARISONS[sign](figures[column], float(limit))
+            found[column] = f"{'met' if met else 'missed'}: {figures[column]}, goal {cell}"
+    return found
+
+
+def _goal_line(lines: list[str], place: Row) -> int:
+    return next(i for i in range(lines.index(place.heading), len(lines)) if lines[i].startswith("| goal |"))
 
 
 def _with_unit(column: str, value: float) -> str:
@@ -103,9 +151,7 @@ def updated(page: str, results: Mapping[str, Mapping[str, Any]]) -> str:
     lines = page.splitlines()
     for name, figures in results.items():
         place = ROWS[name]
-        begin = lines.index(place.heading)
-        goal = next(i for i in range(begin, len(lines)) if lines[i].startswith("| goal |"))
-        at = goal + 1
+        at = _goal_line(lines, place) + 1
         while at < len(lines) and lines[at].startswith("| **") and not lines[at].startswith(f"| {place.title} |"):
             at += 1
         if at < len(lines) and lines[at].startswith(f"| {place.title} |"):
@@ -120,7 +166,8 @@ def write(results: Mapping[str, Mapping[str, Any]]) -> None:
 
 
 def keep(name: str, figures: Mapping[str, Any]) -> None:
-    """Save a test's results for `python -m tests.bench.table`."""
+    """Save a test's results for `python -m tests.bench.table`, and print whether they meet their goals."""
+    print(f"{name}: {verdicts(name, figures)}")
     FIGURES.mkdir(parents=True, exist_ok=True)
     (FIGURES / f"{name}.json").write_text(json.dumps(figures, indent=2) + "\n")
 

@@ -24,7 +24,8 @@ class Acknowledged(NamedTuple):
 class Writers:
     """Overwrites random keys with incompressible values during a `with` block. Leaving it awaits the open writes."""
 
-    def __init__(self, url: str, per_second: float | None = None) -> None:
+    def __init__(self, url: str, per_second: float | None = None, value_bytes: int = VALUE_BYTES) -> None:
+        self._value_bytes = value_bytes
         self.acknowledged: list[Acknowledged] = []
         self._channel = grpc.insecure_channel(url.removeprefix("http://"))
         self._interval = 1 / per_second if per_second else 0.0
@@ -58,7 +59,7 @@ class Writers:
         while not self._stopped.wait(max(0.0, due - time.monotonic())):
             due += self._interval
             self._slots.acquire()
-            request = rpc.PutRequest(key=b"load/%d" % random.randrange(KEYS), value=os.urandom(VALUE_BYTES))
+            request = rpc.PutRequest(key=b"load/%d" % random.randrange(KEYS), value=os.urandom(self._value_bytes))
             put.future(request, timeout=10).add_done_callback(self._record)
 
     def _record(self, call: Any) -> None:

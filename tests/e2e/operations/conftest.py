@@ -13,7 +13,7 @@ from tests.support.faults.process import OperatorProcess
 from tests.support.faults.proxy import Proxy
 from tests.support.faults.rules import Stop
 
-DEPLOYMENTS = {"etcd_operator": "etcd-operator", "es_operator": "es-operator", "prom_operator": "prometheus-operator"}
+DEPLOYMENTS = {"etcd_operator": "etcd-operator", "es_operator": "es-operator", "prom_operator": "prom-operator"}
 
 
 class StepKiller(Proxy):

@@ -37,7 +37,10 @@ def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[K
         clusters = _clusters_referencing(world, namespace, name, changed=changed)
         return (*pending, *_rejected_backups(world, namespace), *clusters)
     if resource == SERVICE and new is None:
-        return [k for k in cluster_keys(world) if k.namespace == namespace and name in (k.name, f"{k.name}-client")]
+        keys = (
+            Key(kind.key, namespace, owner) for kind in CLUSTER_KINDS for owner in {name, name.removesuffix("-client")}
+        )
+        return sorted(key for key in keys if world.custom[key.kind].get(namespace, key.name) is not None)
     if resource in (JOB, POD) and (snapshot := meta.labels.get(ON_DEMAND_LABEL)):
         return [Key(v1_snapshot.KIND.key, namespace, snapshot)]
     if resource in (JOB, POD) and (restore := meta.labels.get(RESTORE_NAME_LABEL)):

@@ -28,7 +28,9 @@ class World:
     def __init__(
         self, kinds: Sequence[Kind], watches: Sequence[Watch[Any]], *, clock: Callable[[], float], offline: bool = False
     ) -> None:
-        self.custom: dict[str, Store[CustomResource]] = {k.key: Store(_namespace) for k in kinds}
+        self.custom: dict[str, Store[CustomResource]] = {
+            k.key: Store(_namespace, *((_cluster_of_run, _if_pending) if k.one_shot else ())) for k in kinds
+        }
         """Custom resources by kind, indexed by namespace."""
         self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of, compact=w.compact) for w in watches}
         self.offline = offline
@@ -84,6 +86,14 @@ class World:
     def owned(self, key: Key, resource: Resource) -> list[Any]:
         """Return a cluster's objects of one kind, sorted by name."""
         return self.stores[resource].of(key)
+
+    def runs(self, kind: Kind, namespace: str, cluster: str) -> list[CustomResource]:
+        """Return the valid snapshot or restore resources of one cluster, sorted by name."""
+        return self.custom[kind.key].of((namespace, cluster)) if kind.key in self.custom else []
+
+    def pending_runs(self, kind: Kind, namespace: str) -> list[CustomResource]:
+        """Return the snapshot or restore resources of a namespace that have the phase Pending."""
+        return self.custom[kind.key].of((namespace,))
 
     def remember(self, resource: Resource, response: bytes) -> None:
         """Cache the response to a write, so that the next reconcile sees it before the watch reports it."""
@@ -148,6 +158,17 @@ class World:
 
 def _namespace(resource: CustomResource) -> str:
     return resource.metadata.namespace
+
+
+def _cluster_of_run(run: CustomResource) -> tuple[str, str] | None:
+    if run.spec is None or run.kind.one_shot is None:
+        return None
+    target = run.kind.one_shot.overwrites
+    return run.metadata.namespace, getattr(run.spec, "cluster_name", "") if target is None else target(run)
+
+
+def _if_pending(run: CustomResource) -> tuple[str] | None:
+    return (run.metadata.namespace,) if run.status.get("phase") == "Pending" else None
 
 
 def nothing_affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:

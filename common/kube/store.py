@@ -46,7 +46,13 @@ class Store(Generic[T]):
     change, with the old and the new object.
     """
 
-    def __init__(self, key_of: Callable[[T], Hashable | None] | None = None, *, compact: bool = False) -> None:
+    def __init__(
+        self,
+        key_of: Callable[[T], Hashable | None] | None = None,
+        *more: Callable[[T], Hashable | None],
+        compact: bool = False,
+    ) -> None:
+        """Each function gives an object's key in one index, or None. Keys of different indexes must differ."""
         self.on_change: list[Callable[[T | None, T | None], None]] = []
         self.decode: Callable[[msgspec.Raw | bytes], T] | None = None
         """Decodes an API response into an object of this store. The informer sets it."""
@@ -54,7 +60,7 @@ class Store(Generic[T]):
         """True while the operator may not read this kind: an object that is not in the store may still exist."""
         self.forbidden: set[str | None] = set()
         """The namespaces in which the operator may not list this optional kind. None stands for all."""
-        self._key_of = key_of
+        self._indexers = more if key_of is None else (key_of, *more)
         objects: MutableMapping[tuple[str, str], Any] = CompactObjects() if compact else {}
         self._objects: MutableMapping[tuple[str, str], T] = objects
         self._index: dict[Hashable, dict[tuple[str, str], T]] = {}
@@ -69,7 +75,7 @@ class Store(Generic[T]):
         return self._objects.get((namespace, name))
 
     def of(self, key: Hashable) -> list[T]:
-        """Return the objects that `key_of` maps to this key, sorted by name."""
+        """Return the objects that have this key in an index, sorted by name."""
         found = self._index.get(key)
         if not found:
             return []
@@ -136,17 +142,16 @@ class Store(Generic[T]):
             del self._tombstones[next(iter(self._tombstones))]
 
     def _reindex(self, object_key: tuple[str, str], old: T | None, new: T | None) -> None:
-        if self._key_of is None:
-            return
-        before = None if old is None else self._key_of(old)
-        after = None if new is None else self._key_of(new)
-        if before is not None and before != after:
-            group = self._index[before]
-            del group[object_key]
-            if not group:
-                del self._index[before]
-        if after is not None and new is not None:
-            self._index.setdefault(after, {})[object_key] = new
+        for key_of in self._indexers:
+            before = None if old is None else key_of(old)
+            after = None if new is None else key_of(new)
+            if before is not None and before != after:
+                group = self._index[before]
+                del group[object_key]
+                if not group:
+                    del self._index[before]
+            if after is not None and new is not None:
+                self._index.setdefault(after, {})[object_key] = new
 
     def _notify(self, old: T | None, new: T | None) -> None:
         for listener in self.on_change:

@@ -14,7 +14,7 @@ from msgspec import Struct
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.lookup import LookupForbidden
+from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import HIBERNATED_REPLICAS, Job, ObjectMeta, Pod
 from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET, STATEFUL_SET
 from common.resources.kind import CustomResource, Kind
@@ -125,12 +125,13 @@ async def with_destinations(
     world: World,
     *,
     sources: Iterable[StorageLocation] = (),
+    lookup: Lookup | None = None,
 ) -> ObservedSnapshots[T]:
     """Add the keys of the destinations' Secrets, and the state of their PVCs and those of the restores' `sources`."""
     destinations = list(destinations)
     secrets = {name for to in destinations for name in to.secret_names}
     found = {name: keys for name in secrets if (keys := await world.secret_keys(namespace, name)) is not None}
-    volumes = await observe_volumes(namespace, (*destinations, *sources), world)
+    volumes = await observe_volumes(namespace, (*destinations, *sources), world, lookup)
     return msgspec.structs.replace(snapshots, secret_keys=found, volumes=volumes) if found or volumes else snapshots
 
 
@@ -144,15 +145,16 @@ class _Claim(Struct):
 
 
 async def observe_volumes(
-    namespace: str, destinations: Iterable[StorageLocation], world: World
+    namespace: str, destinations: Iterable[StorageLocation], world: World, lookup: Lookup | None = None
 ) -> dict[str, ClaimState]:
     """Read the destinations' PVCs. They are not in the cache, which has only the operator's own."""
     found: dict[str, ClaimState] = {}
+    lookup = lookup or world.lookup
     for name in {to.name for to in destinations if to.volume is not None}:
-        if world.lookup is None:
+        if lookup is None:
             break
         with suppress(LookupForbidden):
-            claim = await world.lookup.get(PVC, namespace, name, _Claim)
+            claim = await lookup.get(PVC, namespace, name, _Claim)
             if claim is None or claim.metadata.deletion_timestamp:
                 found[name] = "missing"
             else:
@@ -179,10 +181,7 @@ def find_missing_secrets(key: Key, world: World, secrets: Iterable[str]) -> tupl
 def pending_resource_keys(world: World, kinds: Iterable[Kind], namespace: str) -> list[Key]:
     """Return the keys of Pending on-demand resources, which may be waiting for a Secret."""
     return [
-        Key(kind.key, namespace, resource.metadata.name)
-        for kind in kinds
-        for resource in world.custom[kind.key].of(namespace)
-        if resource.status.get("phase") == "Pending"
+        Key(kind.key, namespace, run.metadata.name) for kind in kinds for run in world.pending_runs(kind, namespace)
     ]
 
 

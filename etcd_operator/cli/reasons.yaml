@@ -198,6 +198,7 @@
     CancelDowngrade: Cancels a downgrade.
     TurnLog: Advances the Raft log past v2 API entries before a version change.
     Compact: Discards the history before a revision.
+    ConfirmNoBackupVolume: Checks that the PVC for a safety snapshot is really missing.
     VerifyCopies: Compares the hashes of all members before one is removed for a volume move.
     Defragment: Defragments one member, which serves no requests meanwhile.
     Disarm: Clears an alarm whose cause is fixed.

@@ -101,8 +101,9 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     """Observe the target cluster, its recovery state and the selection Job."""
     name = target_cluster_name(resource)
     found = find_cluster(world, key.namespace, name)
-    taken = restorable_snapshots(world, key.namespace)
     old = resource.kind is coreos_v1beta2_restore.KIND
+    named = [] if old else [resource.spec.source.snapshot_name]
+    taken = restorable_snapshots(world, key.namespace, named)
     template = None if old or resource.spec.template is None else resource.spec.template
     request = request_for(resource, (), taken)
     observed = EtcdRestoreObservation(
@@ -118,7 +119,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     spec = spec_of(cluster)
     if spec is None:
         return msgspec.structs.replace(observed, cluster_invalid=True)
-    taken = restorable_snapshots(world, key.namespace, spec.snapshots)
+    named += [] if spec.restore_from is None else [spec.restore_from.snapshot_name]
+    taken = restorable_snapshots(world, key.namespace, named, spec.snapshots)
     ours = cluster.metadata.annotations.get(CREATED_BY_RESTORE) == resource.metadata.uid
     request = request_for(resource, spec.snapshots, taken)
     if ours and spec.restore_from is not None:

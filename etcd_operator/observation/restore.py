@@ -119,7 +119,7 @@ class RestoreObservation(Struct, frozen=True, kw_only=True):
     stopped: bool = False
     """True if the StatefulSet's controller reports zero replicas, apart from pods stuck on dead nodes."""
     taken: Mapping[str, tuple[Destination, str]] = {}
-    """The destination and key of each successful EtcdSnapshot, by name."""
+    """The destination and key of each successful EtcdSnapshot that a restore of the cluster names."""
     drills: ObservedDrills = ObservedDrills()
 
     def run(self, id_: str, part: RestoreJobType, pod: str = "") -> ObservedRestoreJob | None:

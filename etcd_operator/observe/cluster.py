@@ -143,7 +143,7 @@ async def _build_observation(
         if record is not None and _is_pre_restore_cluster(record.recovery.restoring, report.cluster_id):
             report = ClusterReport()
     overdue = sum(pod.overdue for pod in pods)
-    restores = observe_restores(key, resource, world, hub.spec.snapshots, objects.stateful_set, report, overdue)
+    restores = observe_restores(key, resource, world, hub.spec, objects.stateful_set, report, overdue)
     observed = Observation(
         key=key,
         resource=resource.kind.resource,
@@ -175,6 +175,7 @@ async def _build_observation(
             (schedule.destination for schedule in hub.spec.snapshots),
             world,
             sources=restore_destinations(restores, hub.spec),
+            lookup=lookup,
         ),
         restores=restores,
         streams=await observe_streams(key, hub.spec, resource.status, world),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 import msgspec
@@ -62,13 +62,18 @@ def observe_restores(
     key: Key,
     resource: CustomResource,
     world: World,
-    schedules: Sequence[EtcdSchedule],
+    spec: EtcdClusterSpec,
     stateful_set: StatefulSet | None,
     report: ClusterReport,
     stuck_pods: int = 0,
 ) -> RestoreObservation:
     """Observe the restore requests, Jobs and drills of one cluster."""
-    taken, runs = restorable_snapshots(world, key.namespace, schedules), observe_restore_jobs(key, world)
+    sources = (
+        spec.restore_from,
+        *(found.spec.source for found in world.runs(v1_restore.KIND, key.namespace, key.name)),
+    )
+    named, schedules = (source.snapshot_name for source in sources if source is not None), spec.snapshots
+    taken, runs = restorable_snapshots(world, key.namespace, named, schedules), observe_restore_jobs(key, world)
     return RestoreObservation(
         requests=tuple(pending_requests(key, resource, world, schedules, taken)),
         runs=runs,
@@ -113,9 +118,8 @@ def pending_requests(
     pending = [
         resource
         for kind in RESTORE_KINDS
-        for resource in world.custom[kind.key].of(cluster.namespace)
-        if resource.spec is not None
-        and target_cluster_name(resource) == cluster.name
+        for resource in world.runs(kind, cluster.namespace, cluster.name)
+        if target_cluster_name(resource) == cluster.name
         and not is_finished(resource)
         and may_run(resource, world)
         and resource.metadata.uid != owner.metadata.annotations.get(CREATED_BY_RESTORE)
@@ -183,14 +187,14 @@ def request_for(
 
 
 def restorable_snapshots(
-    world: World, namespace: str, schedules: Sequence[EtcdSchedule] = ()
+    world: World, namespace: str, names: Iterable[str | None], schedules: Sequence[EtcdSchedule] = ()
 ) -> dict[str, tuple[Destination, str]]:
-    """Return the destination and key of each successful EtcdSnapshot in a namespace.
+    """Return the destination and key of each of the named EtcdSnapshots that has succeeded.
 
     The destination defaults to the first schedule of the snapshot's cluster, or to `schedules` if that cluster is gone.
     """
     found = {}
-    for resource in world.custom[v1_snapshot.KIND.key].of(namespace):
+    for resource in filter(None, (world.custom[v1_snapshot.KIND.key].get(namespace, name or "") for name in names)):
         status, meta = resource.status, resource.metadata
         if status.get("phase") == "Succeeded" and resource.spec is not None:
             destination = resource.spec.destination or default_destination(

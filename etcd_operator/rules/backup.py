@@ -72,6 +72,11 @@ def volume_sharers(observed: Observation, schedule: SnapshotSchedule) -> str:
     return "the streamer and the snapshot Jobs" if getattr(schedule, "continuous", False) else ""
 
 
+def safety_destination(observed: Observation, restored_from: Destination) -> Destination:
+    """Return where the safety snapshot of a restore goes."""
+    return default_destination(observed.spec.snapshots) or restored_from
+
+
 def safety_snapshot(observed: Observation, restore_id: str, restored_from: Destination) -> SafetySnapshot | Plan:
     """Return the outcome, or the plan that waits for it. A failure never blocks the restore, which may be urgent."""
     name, run = current_attempt(observed, lambda attempt: f"safety-{attempt}-{restore_id}", SAFETY_MAX_AGE_SECONDS)
@@ -79,7 +84,7 @@ def safety_snapshot(observed: Observation, restore_id: str, restored_from: Desti
         return _safety_outcome(run, observed.now) or _await_safety_snapshot(name, run.complaint)
     if not observed.has_quorum and not any(pod.ready for pod in observed.pods):
         return SafetySnapshot(skipped="the cluster had no quorum")
-    destination = default_destination(observed.spec.snapshots) or restored_from
+    destination = safety_destination(observed, restored_from)
     if secret := observed.snapshots.missing_secret(destination):
         return SafetySnapshot(skipped=f"Secret {secret} does not exist")
     if unusable := volume_problem(observed.snapshots.volumes, destination):

@@ -13,6 +13,7 @@ from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, j
 from common.control.plan import Action, Apply, Plan, Reason, Step
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
+from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.manifest import Owner
 from common.snapshot.search import await_search
 from common.workload.manifests import owner_reference
@@ -22,7 +23,7 @@ from etcd_operator.objects.restore import cleanup_job, cluster_selection_job, en
 from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
 from etcd_operator.objects.restore_containers import cleans_up_at_start
 from etcd_operator.observation.auth import auth_config_map_name, encode_managed_auth, managed_auth_after_restore
-from etcd_operator.observation.calls import ConfirmRestore, ConfirmStopped
+from etcd_operator.observation.calls import ConfirmNoBackupVolume, ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.recovery import (
@@ -44,7 +45,7 @@ from etcd_operator.observation.restore import (
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.observation.state import ClusterRecord
-from etcd_operator.rules.backup import safety_snapshot
+from etcd_operator.rules.backup import safety_destination, safety_snapshot
 from etcd_operator.rules.restore_progress import (
     awaits_restore,
     can_restore_without,
@@ -124,7 +125,10 @@ def _restore_in_place(observed: Observation) -> Plan | None:
     if isinstance(safety, Plan):
         return safety
     change = _initial_state(observed, request, request.source, run.outcome.chosen, safety)
-    return _save_state(observed, change, ConfirmRestore(request.id))
+    destination = safety_destination(observed, request.source.destination)
+    unsaved = safety.skipped and volume_problem(observed.snapshots.volumes, destination)
+    checks = [ConfirmNoBackupVolume(destination.name)] if unsaved else []
+    return _save_state(observed, change, *checks, ConfirmRestore(request.id))
 
 
 def restore_after_loss(observed: Observation, request: RestoreRequest, confirmation: Action) -> Plan:

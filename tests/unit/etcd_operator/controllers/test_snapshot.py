@@ -217,9 +217,9 @@ async def test_snapshot_in_its_default_destination_is_found_for_another_cluster(
     there.add(v1_snapshot.KIND, "one", {"clusterName": "db"}, {"phase": "Succeeded", "key": "default/db/7.db"})
     elsewhere = SnapshotSchedule(name="daily", schedule="@daily", destination=Destination(bucket="others"))
     for schedules in ((), (elsewhere,)):
-        assert restorable_snapshots(there.world, "default", schedules)["one"] == (
+        assert restorable_snapshots(there.world, "default", ["one"], schedules)["one"] == (
             Destination(bucket="snaps"),
             "default/db/7.db",
         )
     there.world.custom[v1.KIND.key].discard("default", "db")
-    assert restorable_snapshots(there.world, "default", (elsewhere,))["one"][0].bucket == "others"
+    assert restorable_snapshots(there.world, "default", ["one"], (elsewhere,))["one"][0].bucket == "others"

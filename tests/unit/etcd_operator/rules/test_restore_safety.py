@@ -16,6 +16,7 @@ from etcd_operator.controllers import restore
 from etcd_operator.observation.calls import ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState
 from etcd_operator.observe.restore import _is_scaled_to_zero
+from etcd_operator.rules import restore as rules
 from etcd_operator.rules.restore_progress import can_restore_without
 from etcd_operator.rules.state import desired_replicas
 from tests.support.etcd.observations import applied, cluster, reasons
@@ -190,3 +191,11 @@ def test_members_tidy_volumes_that_no_job_can_share(mode, asked_by, by_init_cont
     assert init_containers(replace(observed, pods=(replace(observed.pods[0], tidied=True),))) == []
     never_joined = replace(observed, pods=(replace(observed.pods[0], tidied=True, ready=False),))
     assert init_containers(never_joined) == init_containers(observed)
+
+
+def test_safety_snapshot_is_skipped_only_if_a_live_read_finds_no_pvc():
+    cached = verified(cluster("abc", snapshots=ON_VOLUME), volumes={"backups": "missing"})
+    check = rules.restore(cached).steps[0].action
+    live = replace(cached, snapshots=replace(cached.snapshots, volumes={"backups": "shared"}))
+    assert unmet_restore_precondition(check, cached) == ""
+    assert unmet_restore_precondition(check, live) == "PVC backups can take a safety snapshot"

@@ -170,8 +170,6 @@ class Kind:
     """The description that `kubectl explain` prints first."""
     revision: int = 1
     """Increase it when fields or validation change, so that an older operator does not revert the CRD."""
-    operations: Literal["spec", "annotations"] | None = None
-    """Where maintenance windows, hibernation and rebalancing are set, if the kind has them."""
     accepted_spec: Literal["status", "annotation"] | None = None
     """Where the last accepted spec is stored. `status` needs the field `lastAcceptedSpec` in the status schema;
     `annotation` is for kinds whose CRD may belong to another project and prune that field."""
@@ -186,6 +184,8 @@ class Kind:
     """By name, for the fields of the spec that have no description of their own."""
     auxiliary: bool = False
     """Whether a resource manages something inside the cluster of another, and has no pods of its own."""
+    operations: Literal["spec", "annotations"] | None = None
+    """Where maintenance windows, hibernation and rebalancing are set, if the kind has them."""
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:

@@ -141,7 +141,7 @@ RELEASE = (
         "make e2e PROFILE=production E2E=alone TESTS=tests/e2e/full_disks",
         ("tests/e2e/full_disks",),
     ),
-    _nodes("nodes", "cluster etcd prometheus"),
+    _nodes("nodes", "cluster etcd rebalancing prometheus"),
     _nodes("es-nodes", "elasticsearch"),
     _nodes("es-detection", "fast_detection"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),

@@ -52,7 +52,9 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
         "restore": [*read, *job, *permissions("create get", *(application.restore for application in applications))],
         "restart": edit,
         "pause": edit,
+        "hibernate": edit,
         "resume": edit,
+        "maintain": edit,
         "connect": connect,
         "migrate": [
             *permissions("list", STATEFUL_SET, SERVICE, PVC, DISRUPTION_BUDGET),

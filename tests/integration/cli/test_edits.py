@@ -1,13 +1,15 @@
-"""`restart`, `pause` and `resume` as edits of every kind. tests/e2e/cli checks what the operators then do."""
+"""The commands that edit a cluster, for every kind. The end-to-end tests check what the operators then do."""
 
 import json
 import subprocess
 import sys
+import time
 
 import pytest
 import yaml
 
 from common.cli.clusters import all_kinds
+from common.control.condition import epoch
 from deploy.install.waiting import State, eventually
 from deploy.local.tools import tool
 
@@ -112,3 +114,51 @@ def test_a_confirmation_covers_only_the_spec_that_was_shown(triad, cluster, name
 
     code, shown = triad.answering(label, "db", command, "db")
     assert (code, stored("prometheus")["metadata"]["generation"]) == (0, generation + 2), shown
+
+
+WINDOWS = [{"schedule": "0 2 * * sat", "duration": "4h", "timeZone": "Europe/Berlin"}]
+STORAGE = {"storage": {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}}
+
+
+@pytest.mark.parametrize("kind", [kind for kind in KINDS if "-" not in kind])
+def test_hibernation_survives_an_apply_and_resume_undoes_it(namespace, triad, apply, stored, kind):
+    def requested():
+        resource = stored(kind)
+        return resource["spec"].get("hibernated") or resource["metadata"]["annotations"].get("triad.dev/hibernated")
+
+    spec = {} if kind in ("etcd", "es") else STORAGE
+    apply(kind, **spec)
+    assert triad("hibernate", "db", "--dry-run").stdout == f"{kind}/db hibernating (dry run)\n"
+    assert not requested()
+    triad("hibernate", "db")
+    apply(kind, **spec)
+    assert requested()
+    assert triad("hibernate", "db").stdout == f"{kind}/db is already hibernated\n"
+    assert f"triad resume -n {namespace} {kind}/db" in triad("restart", "db", "--yes", code=1).stderr
+    triad("resume", "db", "--yes")
+    assert not requested()
+
+
+def test_a_cluster_that_would_lose_its_data_is_not_hibernated(triad, cluster, apply, stored):
+    create_prometheus_pod(cluster, apply("prometheus"))
+    assert "volume" in triad("hibernate", "prometheus/db", code=1).stderr
+    assert "triad.dev/hibernated" not in stored("prometheus")["metadata"]["annotations"]
+    apply("etcd-v1beta2")
+    assert "legacy kind" in triad("hibernate", "etcd-v1beta2/db", code=1).stderr
+
+
+def test_maintain_opens_a_window_and_closes_it(triad, apply, stored):
+    def until():
+        return stored("etcd")["metadata"]["annotations"].get("triad.dev/maintenance-until")
+
+    apply("etcd")
+    assert "has no maintenance windows" in triad("maintain", "db", code=1).stderr
+    apply("etcd", maintenanceWindows=WINDOWS)
+    assert "at most 744h" in triad("maintain", "db", "--for", "745h", code=2).stderr
+    triad("maintain", "db", "--dry-run")
+    assert until() is None
+    before = time.time()
+    triad("maintain", "db", "--for", "2h")
+    assert before - 5 < epoch(until()) - 7200 < time.time() + 5
+    triad("maintain", "db", "--for", "0")
+    assert until() is None

@@ -6,9 +6,10 @@ names of rules that can be skipped: [MigrationChecks, PreUpgradeSnapshot]
 internal API errors: [Changed, Gone, Unauthorized, Unmet]
 Kubernetes: [
   ConfigMap, CronJob, Deployment, Job, List, Node, PersistentVolumeClaim, Pod, Secret, StatefulSet, All, Always, Background,
-  ContainerCannotRun, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
+  ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
 ]
 states of listed snapshots: [Complete, Corrupt, Partial]
+internal marks of a plan: [Deferred]
 results of a verification: [Skipped]
 Azure: [BlobArchived, KeyVault]
 stages of an etcd import and TLS switch: [

@@ -15,6 +15,7 @@ from common.control.outcome import proceed
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, Step
 from common.control.storage import GrowClaim
 from common.kube.quantity import to_bytes
+from common.operations import window
 from etcd_operator import analyze
 from etcd_operator.act import preconditions
 from etcd_operator.objects.names import peer_url
@@ -25,7 +26,19 @@ from etcd_operator.observation.members import NOSPACE, Member, VolumeState
 from etcd_operator.observation.recovery import ActiveRebuild
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.operator import OPERATOR
-from etcd_operator.rules import health, maintenance, recovery, remediation, rollout, scaling, state, status, storage
+from etcd_operator.rules import (
+    health,
+    maintenance,
+    move_checks,
+    recovery,
+    remediation,
+    rollout,
+    scaling,
+    state,
+    status,
+    storage,
+    volume_move,
+)
 from etcd_operator.rules.health import await_quorum
 from etcd_operator.rules.remediation import is_lost, replace_lost_member
 from tests.support.simulation.etcd import world
@@ -277,6 +290,17 @@ def stop_healing_after_an_invalid_edit(stack):
 @mutation
 def create_objects_in_the_middle_of_an_import(stack):
     patch_everywhere(stack, inventory.await_import, lambda resource, world: None)
+
+
+@mutation
+def move_a_volume_without_an_extra_member(stack):
+    patch_everywhere(stack, volume_move.replacement_blocker, lambda observed, leaving: "")
+    patch_everywhere(stack, move_checks.desired_size, lambda observed: observed.spec.size)
+
+
+@mutation
+def ignore_the_maintenance_window(stack):
+    patch_everywhere(stack, window.window_at, lambda *_: window.Window())
 
 
 def _unless(kind: type[Any], original: Callable[..., str]) -> Callable[..., str]:

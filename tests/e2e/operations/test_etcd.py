@@ -2,6 +2,7 @@
 
 import base64
 import time
+from contextlib import suppress
 
 import grpc
 import pytest
@@ -47,7 +48,9 @@ def test_members_move_to_smaller_volumes_of_another_class(etcd, other_class, kil
     kills, sizes = kill_after_each_step("etcd_operator"), set()
 
     def moved():
-        sizes.add(etcd.read()["status"]["size"])
+        with suppress(grpc.RpcError), grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
+            members = rpc.ClusterStub(channel).MemberList(rpc.MemberListRequest(), timeout=2).members
+            sizes.add(sum(not member.isLearner for member in members))
         return State(volumes(etcd) == [(other_class, "600Mi")] * 3, f"{volumes(etcd)}; {etcd.condition('Progressing')}")
 
     with etcd.clients() as load:

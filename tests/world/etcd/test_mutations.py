@@ -10,7 +10,11 @@ from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.invariants import InvariantViolation
 
 pytestmark = pytest.mark.timeout(600)
-KNOWN_SEEDS = {"keep_a_learner_that_never_starts": 123, "restart_pods_on_terminating_claims": 130}
+KNOWN_SEEDS = {
+    "keep_a_learner_that_never_starts": 254,
+    "restart_pods_on_terminating_claims": 70,
+    "ignore_the_maintenance_window": 76,
+}
 """A seed that detects a mutation that few seeds do. It runs first; the others run if it no longer does."""
 
 

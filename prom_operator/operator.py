@@ -46,7 +46,13 @@ from prom_operator.server.observe.rule_validation import validating_rules
 from prom_operator.server.observe.versions import with_versions
 from prom_operator.server.observe.workload import Observe
 from prom_operator.server.rules.status import with_required_fields
-from prom_operator.watches import affected_alertmanagers, affected_prometheuses, affected_rulers, workload_owner
+from prom_operator.watches import (
+    affected_alertmanagers,
+    affected_by_budget,
+    affected_prometheuses,
+    affected_rulers,
+    workload_owner,
+)
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
 _UNMANAGED = f"{MANAGED_BY}!={names.OPERATOR}"
@@ -69,6 +75,7 @@ WATCHES: tuple[Watch[Any], ...] = (
     _owned(kinds.SECRET, RawObject),
     _owned(kinds.CONFIG_MAP, RawObject),
     _owned(kinds.SERVICE, RawObject),
+    Watch(kinds.DISRUPTION_BUDGET, RawObject, key_of=_namespace, optional=True),  # earlier roles lack it
     Watch(kinds.SERVICE_MONITOR, views.ServiceMonitorView, key_of=_namespace),
     Watch(kinds.POD_MONITOR, views.PodMonitorView, key_of=_namespace),
     Watch(PROBE, views.ProbeView, key_of=_namespace),
@@ -89,6 +96,8 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         yield from affected_prometheuses(resource, old, new, world, cache)
         yield from affected_alertmanagers(resource, old, new, world)
         yield from affected_rulers(resource, old, new, world)
+        if resource == kinds.DISRUPTION_BUDGET:
+            yield from affected_by_budget(old, new, world)
 
     def server(kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Any], Plan]) -> Reconciler:
         return Reconciler(kinds_, with_versions(with_reports(observe_)), analyze_, partial(act, cache=cache))

@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 
 from common.control.key import Key, owner_key
 from common.control.operator import World
-from common.kube.objects import Object
+from common.kube.objects import Object, RawObject
 from common.kube.resource import CRON_JOB, NAMESPACE, SERVICE, Resource
 from common.workload.names import APPLICATION, INSTANCE
 from prom_operator.api import alertmanager, thanos_ruler, v1, v1_snapshot
@@ -18,6 +18,7 @@ from prom_operator.api.shared import LabelSelector
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.api.v1 import CommonSpec
 from prom_operator.server.names import ALERTMANAGER, BY_KIND, RULER
+from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS, is_selectable, matches, selectors_for, selects
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import REFERENCE_KINDS, SelectableView, effective_resources
@@ -119,6 +120,19 @@ def _keys_with_base_config(meta: Any, found: Iterable[tuple[Key, AlertmanagerSpe
         base = spec.alertmanager_configuration
         if base is not None and (key.namespace, base.name) == (meta.namespace, meta.name):
             yield key
+
+
+def affected_by_budget(old: RawObject | None, new: RawObject | None, world: World) -> Iterator[Key]:
+    """Yield the owner of a PodDisruptionBudget, and the servers next to it that ask for one. Its status is ignored."""
+    states = [state for state in (old, new) if state is not None]
+    if old and new and (old.spec, old.metadata.labels) == (new.spec, new.metadata.labels):
+        return
+    yield from (key for key in map(owner_key, states) if key is not None and key.kind in world.custom)
+    namespace = states[0].metadata.namespace
+    for kind in _KIND_BY_APPLICATION.values():
+        for item in world.custom[kind].unsorted(namespace):
+            if BUDGET_ANNOTATION in item.metadata.annotations:
+                yield Key(kind, namespace, item.metadata.name)
 
 
 def workload_owner(observed: Object) -> Key | None:

@@ -100,6 +100,10 @@ rules:
   - apiGroups: [""]
     resources: [services]
     verbs: [get, list, watch, create, patch, delete]  # delete: only for that plugin, to change owners
+  # Manage the optional disruption budgets, and find those of others that select the same pods.
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    verbs: [get, list, watch, create, patch, delete]
   # Run scheduled and on-demand snapshots, and restores.
   - apiGroups: [batch]
     resources: [jobs, cronjobs]

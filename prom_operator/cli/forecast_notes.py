@@ -7,12 +7,14 @@ from collections.abc import Iterator
 
 from common.cli.preview.forecast import DataLoss
 from common.cli.units import size
+from common.control.plan import Apply, Delete
 from prom_operator.cli.forecast_desired import Desired
 from prom_operator.config.prometheus.retention import DEFAULT_RETENTION
 from prom_operator.config.syntax import duration_ms, size_bytes
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server import names
 from prom_operator.server.observation.workload import Workload, requested_bytes
+from prom_operator.server.rules.budgets import reconcile_budgets
 from prom_operator.server.rules.reports import listed
 from prom_operator.server.rules.storage import expand_pvcs
 
@@ -56,6 +58,16 @@ def storage_notes(before: Desired | None, after: Desired) -> Iterator[str]:
             yield f"These PVCs are expanded to {size(requested)} while the pods run{condition}: {', '.join(small)}."
     elif observed.claims:
         yield "Only new PVCs follow the changed volumeClaimTemplate."
+
+
+def budget_notes(observed: Workload) -> Iterator[str]:
+    """Yield the PodDisruptionBudgets that are created or deleted."""
+    for step in reconcile_budgets(observed).steps:
+        match step.action:
+            case Apply(object={"metadata": {"name": name}}) if name not in observed.budgets.own:
+                yield f"PodDisruptionBudget {name} is created."
+            case Delete(name=name):
+                yield f"PodDisruptionBudget {name} is deleted."
 
 
 def shortened_retention(before: Workload, after: Workload) -> Iterator[DataLoss]:

@@ -12,6 +12,8 @@
       [Failed reloads](../prometheus/failure-modes.md#failed-reloads).
     DisksHaveRoom: Appears when a server cannot write to its volume, or that cannot be checked. See
       [Full volumes](../prometheus/failure-modes.md#full-volumes).
+    DisruptionBudgetApplied: Whether the operator maintains the PodDisruptionBudgets that the annotation
+      `triad.dev/disruption-budget` asks for. See [Disruption budgets](../prometheus/disruption-budgets.md).
     SpecRecorded: Holds a digest of the last accepted spec, which is stored in the annotation
       `triad.dev/last-accepted-spec`.
     Possible: Whether a PrometheusSnapshot can be taken from its Prometheus.
@@ -63,6 +65,12 @@
       to connect to port 9090 of the pods.
     WALDamaged: Writes have failed, and Prometheus may discard the samples that followed when it next starts. | Delete
       the pod soon, if its data is on a PVC.
+    BudgetApplied: Each StatefulSet has a PodDisruptionBudget.
+    OtherBudgetExists: Another PodDisruptionBudget selects the pods or has the same name, so the operator creates none. |
+      Delete that budget, or remove the annotation `triad.dev/disruption-budget`.
+    BudgetsForbidden: The operator may not list PodDisruptionBudgets. | Apply the RBAC rules of this release.
+    InvalidAnnotation: An annotation has an invalid value, so its feature changes nothing. | Correct the value as the
+      message says.
     NoPVCTerminating: No PVC is being deleted.
     NotActedOn: The fields that the message lists have no effect. | Remove them. See
       [Ignored fields](../prometheus/ignored-fields.md).

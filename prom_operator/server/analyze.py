@@ -12,10 +12,17 @@ from common.kube.resource import STATEFUL_SET
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
+from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
 from prom_operator.server.rules.disks import restart_failing_pods
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import recreate
-from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
+from prom_operator.server.rules.status import (
+    at_risk_conditions,
+    available_condition,
+    combine_plans,
+    with_conditions,
+    with_status,
+)
 from prom_operator.server.rules.storage import expand_pvcs, protect_terminating_pvcs
 from prom_operator.server.rules.stuck_pods import replace_stuck_pods
 from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
@@ -34,7 +41,10 @@ def analyze_workload(
         plan = run_rules(observed, refuse_invalid, apply)
     except Refused as refused:
         return _refused_plan(_as_deployed(observed), refused, status_of)
-    return with_status(observed, plan, status_of(observed))
+    plan = with_status(observed, plan, status_of(observed))
+    if plan.provisional or observed.spec.paused:
+        return plan
+    return with_conditions(plan, reconcile_budgets(observed), BUDGETED)
 
 
 def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, Any]]) -> Plan:

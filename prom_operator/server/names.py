@@ -94,6 +94,10 @@ class ServerNames(Struct, frozen=True, kw_only=True):
             **dict.fromkeys(self.own_label, name),
         }
 
+    def pod_selector(self, name: str, shard: int) -> dict[str, str]:
+        """The pod selector of one shard."""
+        return self.selector(name)
+
 
 class PrometheusNames(ServerNames, frozen=True, kw_only=True):
     """The names for a Prometheus server or agent, which can have shards."""

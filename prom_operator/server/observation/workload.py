@@ -22,6 +22,7 @@ from prom_operator.config.errors import ConfigError, ResourceRef, Selected
 from prom_operator.config.references import Reference, Value
 from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
+from prom_operator.server.observation.budgets import Budgets
 from prom_operator.server.observation.reloads import PodReload
 from prom_operator.server.observation.writes import PodWrites
 
@@ -170,6 +171,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """Whether the undersized PVCs can be expanded; None if there are none or it is unknown."""
     owned: tuple[OwnedFile, ...] = ()
     service: GoverningService = GoverningService()
+    budgets: Budgets = Budgets()
     edit_rejected: bool = False
     """`spec` is the last accepted one, not the submitted one."""
     carried_out: bool = False

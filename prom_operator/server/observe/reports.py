@@ -1,4 +1,4 @@
-"""Add what only the status and the metrics need to the observation of any kind of server."""
+"""Add the checks of the pods, the ignored fields and the budgets to the observation of any kind of server."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from common.resources.kind import CustomResource, Kind
 from common.workload.full_volumes import exited_on_full_volume
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observe.budgets import observe_budgets
 from prom_operator.server.observe.managed_pods import MANAGED_PODS
 from prom_operator.server.observe.reloads import ReloadChecks
 from prom_operator.server.observe.workload import Observe
@@ -38,6 +39,7 @@ def with_reports(observe: Observe) -> Observe:
         return replace(
             observed,
             ignored_fields=(*(path for path in always if path not in explained), *observed.ignored_fields),
+            budgets=observe_budgets(observed, world),
             reloads=checks.observe(key, world, tls=tls),
             writes=writes.observe(observed, world, tls=tls) if server == "prometheus" else (),
             out_of_space=tuple(pod.metadata.name for pod in unready if exited_on_full_volume(pod, server)),

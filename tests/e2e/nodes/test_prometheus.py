@@ -22,16 +22,13 @@ CLAIM = {"storageClassName": "network", "resources": {"requests": {"storage": "1
 
 class PrometheusReplicas(Server, Application):
     def deploy(self) -> None:
-        """Create the server with the Service and the disruption budget that its users add."""
+        """Create the server with a disruption budget, and the Service that its users add."""
         account(self.cluster, self.namespace)
         self.create(replicas=REPLICAS, enableRemoteWriteReceiver=True, storage={"volumeClaimTemplate": {"spec": CLAIM}})
-        labels = {"prometheus": self.name}
-        for api_version, kind, spec in (
-            ("v1", "Service", {"selector": labels, "ports": [{"port": PORT}]}),
-            ("policy/v1", "PodDisruptionBudget", {"selector": {"matchLabels": labels}, "minAvailable": 1}),
-        ):
-            manifest = {"apiVersion": api_version, "kind": kind, "metadata": {"name": "receiver"}, "spec": spec}
-            self.cluster.apply(manifest, self.namespace)
+        self.annotate({"triad.dev/disruption-budget": "true"})
+        spec = {"selector": {"prometheus": self.name}, "ports": [{"port": PORT}]}
+        service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "receiver"}, "spec": spec}
+        self.cluster.apply(service, self.namespace)
         self.wait_until_healthy()
 
     def claims_health(self) -> State:

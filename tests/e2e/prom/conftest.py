@@ -45,6 +45,10 @@ class Server:
         """Apply a merge patch to the spec."""
         self.cluster.patch(GROUP, "Prometheus", self.namespace, self.name, {"spec": spec})
 
+    def annotate(self, annotations: dict[str, str | None]) -> None:
+        """Set annotations of the resource. None removes one."""
+        self.cluster.patch(GROUP, "Prometheus", self.namespace, self.name, {"metadata": {"annotations": annotations}})
+
     def resource(self) -> dict[str, Any]:
         """The custom resource."""
         found = self.cluster.get(GROUP, "Prometheus", self.namespace, self.name)

@@ -38,6 +38,12 @@ class Deployed(Cluster):
         self.write_resource()
         return self.next_plan()
 
+    def annotate(self, annotations):
+        """Set annotations of the resource. None removes one."""
+        self.annotations = {k: v for k, v in (self.annotations | annotations).items() if v is not None}
+        self.write_resource()
+        return self.next_plan()
+
     def write_resource(self):
         manifest = resource(self.kind, "x", self.spec)
         manifest["metadata"] |= {"annotations": self.annotations, "generation": self.generation}

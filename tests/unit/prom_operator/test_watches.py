@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from common.control.key import Key
-from common.kube.resource import NAMESPACE, SERVICE, SERVICE_MONITOR
+from common.kube.resource import DISRUPTION_BUDGET, NAMESPACE, SERVICE, SERVICE_MONITOR
 from prom_operator.api.v1 import KIND
 from prom_operator.server.observe.views import REFERENCED_SECRET
 from tests.support.prom.observations import Cluster, Manifest, prometheus, service_monitor
@@ -32,6 +32,17 @@ def test_monitor_requeues_only_servers_that_select_it() -> None:
     cluster = Cluster(prometheus("a", **TEAMS), prometheus("all", serviceMonitorSelector={}), prometheus("none"))
     assert change(cluster, service_monitor(team="a")) == ["a", "all"]
     assert change(cluster, service_monitor("other", team="b")) == ["all"]
+
+
+def test_a_budget_requeues_the_servers_that_ask_for_one_unless_only_its_status_changes() -> None:
+    asking = prometheus("a")
+    asking["metadata"]["annotations"] = {"triad.dev/disruption-budget": "true"}
+    metadata = {"name": "theirs", "namespace": "default"}
+    budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": metadata, "spec": {}}
+    cluster = Cluster(asking, prometheus("b"), budget)
+    (found,) = cluster.world.store(DISRUPTION_BUDGET).all()
+    assert names(cluster.operator.affected(DISRUPTION_BUDGET, found, None, cluster.world)) == ["a"]
+    assert names(cluster.operator.affected(DISRUPTION_BUDGET, found, found, cluster.world)) == []
 
 
 def test_deselected_monitor_requeues_its_previous_server() -> None:

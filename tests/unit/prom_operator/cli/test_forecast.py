@@ -20,12 +20,13 @@ ON_DELETE = {"updateStrategy": {"type": "OnDelete"}}
 PASSWORD = {"remoteWrite": [{"url": "http://a", "authorization": {"credentials": {"name": "s", "key": "k"}}}]}
 
 
-def predict(edit, *objects, kind="Prometheus", prepare=lambda cluster: None, offline=False, **spec):
+def predict(edit, *objects, kind="Prometheus", prepare=lambda cluster: None, offline=False, annotate=(), **spec):
     """Deploy the spec twice, edit one of the two, and return the forecast."""
     before, after = Deployed(kind, **spec), Deployed(kind, **spec)
     for cluster in (before, after):
         cluster.world.offline = offline
         prepare(cluster)
+    after.annotations.update(annotate)
     after.edit(**edit)
     for manifest in objects:
         after.put(manifest)
@@ -50,6 +51,11 @@ def test_new_flag_restarts_the_highest_ordinal_first(kind):
     assert waves(result) == [(1, "1"), (2, "0")]
     assert result.restarts[0].why == "The pod template changes (args)"
     assert not (result.data_loss or result.unknown)
+
+
+def test_a_new_disruption_budget_restarts_nothing():
+    result = predict({}, annotate={"triad.dev/disruption-budget": "true"})
+    assert (result.restarts, result.notes) == ((), ("PodDisruptionBudget prometheus-x is created.",))
 
 
 def test_configuration_is_reloaded():

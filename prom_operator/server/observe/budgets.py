@@ -1,0 +1,49 @@
+"""Observe the PodDisruptionBudgets in a server's namespace."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+import msgspec
+from msgspec import Raw, Struct
+
+from common.control.key import owner_key
+from common.control.operator import World
+from common.kube.objects import RawObject
+from common.kube.ownership import may_delete
+from common.kube.resource import DISRUPTION_BUDGET, POD
+from prom_operator.api.shared import LabelSelector
+from prom_operator.server.observation.budgets import BUDGET_ANNOTATION, Budgets
+from prom_operator.server.observation.selectors import selects
+from prom_operator.server.observation.workload import Workload
+
+
+class _BudgetSpec(Struct):
+    selector: LabelSelector | None = None
+
+
+def observe_budgets(observed: Workload, world: World) -> Budgets:
+    """Return the budgets of a server. Those of others are compared with its pods only if it asks for its own."""
+    store, namespace = world.store(DISRUPTION_BUDGET), observed.key.namespace
+    found: list[RawObject] = store.of(namespace)
+    own = {b.metadata.name: b.metadata.uid for b in found if owner_key(b) == observed.key and may_delete(b.metadata)}
+    foreign = {}
+    if BUDGET_ANNOTATION in observed.meta.annotations:
+        others = {b.metadata.name: _selector(b) for b in found if b.metadata.name not in own}
+        for stateful_set, labels in _pod_labels(observed, world):
+            for name, selector in others.items():
+                if name == stateful_set or selects(selector, labels):
+                    foreign[stateful_set] = name
+    return Budgets(forbidden=store.forbids(namespace), own=own, foreign=foreign)
+
+
+def _selector(budget: RawObject) -> LabelSelector | None:
+    return msgspec.json.decode(budget.spec, type=_BudgetSpec).selector if isinstance(budget.spec, Raw) else None
+
+
+def _pod_labels(observed: Workload, world: World) -> Iterator[tuple[str, Mapping[str, str]]]:
+    """Yield each StatefulSet with the labels that its pods will have, and with those that they have now."""
+    for number, name in enumerate(observed.stateful_sets):
+        yield name, {**observed.spec.pod_metadata.labels, **observed.names.pod_selector(observed.name, number)}
+    for pod in world.owned(observed.key, POD):
+        yield pod.metadata.name.rpartition("-")[0], pod.metadata.labels

@@ -1,0 +1,68 @@
+"""One optional PodDisruptionBudget for each shard.
+
+The API server refuses to evict a pod that two budgets select, so the operator's budget gives way to any other.
+"""
+
+from __future__ import annotations
+
+from common.control.outcome import format_names
+from common.control.plan import Apply, Condition, Delete, Plan, SpecFinding, Step
+from common.control.verdict import failing
+from common.kube.resource import DISRUPTION_BUDGET
+from common.workload.manifests import disruption_budget, owner_reference
+from prom_operator.server.objects.manifests import Manifest
+from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
+from prom_operator.server.observation.workload import Workload
+
+BUDGETED = "DisruptionBudgetApplied"
+_FIELD = f"metadata.annotations[{BUDGET_ANNOTATION}]"
+
+
+def reconcile_budgets(observed: Workload) -> Plan:
+    """Apply or delete the budgets. After an invalid value, the existing ones are still maintained."""
+    value, budgets = observed.meta.annotations.get(BUDGET_ANNOTATION, "false"), observed.budgets
+    if budgets.forbidden:
+        return Plan(conditions=tuple(filter(None, [_condition(observed, value)])))
+    shards = {name: number for number, name in enumerate(observed.stateful_sets)}
+    enabled = {"true": shards, "false": ()}.get(value, budgets.own)
+    desired = [name for name in shards if name in enabled and name not in budgets.foreign]
+    kind, namespace = DISRUPTION_BUDGET, observed.meta.namespace
+    steps = [
+        Step(Delete(kind.api_version, kind.kind, namespace, name, uid), f"Deleting PodDisruptionBudget {name}")
+        for name, uid in budgets.own.items()
+        if name not in desired
+    ]
+    steps += (Step(Apply(_budget(observed, name, shards[name])), "Applying the disruption budget") for name in desired)
+    return Plan(tuple(steps), tuple(filter(None, [_condition(observed, value)])))
+
+
+def _budget(observed: Workload, name: str, shard: int) -> Manifest:
+    metadata = {
+        "name": name,
+        "namespace": observed.meta.namespace,
+        "labels": observed.names.owned_labels(observed.name),
+        "ownerReferences": [owner_reference(observed.names.resource, observed.meta)],
+    }
+    budget = disruption_budget(metadata, observed.names.pod_selector(observed.name, shard), 1)
+    if name in observed.blocked_stateful_sets:  # an eviction would delete the Terminating PVC
+        budget["spec"] |= {"maxUnavailable": 0, "unhealthyPodEvictionPolicy": "IfHealthyBudget"}
+    return budget
+
+
+def _condition(observed: Workload, value: str) -> Condition | None:
+    if value == "false":
+        return None
+    if value != "true":
+        message = f'{_FIELD}: {value!r} is not valid; use "true" or "false"'
+        return failing(BUDGETED, [SpecFinding("InvalidAnnotation", message, _FIELD)])
+    if observed.budgets.forbidden:
+        message = "The operator may not list PodDisruptionBudgets. Apply the RBAC rules of this release"
+        return Condition(BUDGETED, "False", "BudgetsForbidden", message)
+    if foreign := {name: other for name, other in observed.budgets.foreign.items() if name in observed.stateful_sets}:
+        message = (
+            f"StatefulSet {format_names(sorted(foreign))} gets no budget from the operator, because "
+            f"PodDisruptionBudget {format_names(sorted(set(foreign.values())))} selects its pods or has its name. "
+            f"Delete that budget, or remove the annotation {BUDGET_ANNOTATION}"
+        )
+        return Condition(BUDGETED, "False", "OtherBudgetExists", message)
+    return Condition(BUDGETED, "True", "BudgetApplied", "Each StatefulSet has a PodDisruptionBudget")

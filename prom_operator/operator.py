@@ -40,6 +40,7 @@ from prom_operator.server import names
 from prom_operator.server.act import act
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from prom_operator.server.observe import views
+from prom_operator.server.observe.operations import with_routine_operations
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.reports import with_reports
 from prom_operator.server.observe.rule_validation import validating_rules
@@ -100,7 +101,8 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
             yield from affected_by_budget(old, new, world)
 
     def server(kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Any], Plan]) -> Reconciler:
-        return Reconciler(kinds_, with_versions(with_reports(observe_)), analyze_, partial(act, cache=cache))
+        observe_ = with_routine_operations(with_versions(with_reports(observe_)))
+        return Reconciler(kinds_, observe_, analyze_, partial(act, cache=cache))
 
     roles = Reconcilers(
         server((names.SERVER.kind, names.AGENT.kind), validating_rules(partial(observe, cache=cache)), analyze),

@@ -45,6 +45,7 @@ KIND = Kind(
     revision=5,
     family="agent",
     container_resources={"StatefulSet": CONTAINER_RESOURCES},
+    operations="annotations",
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

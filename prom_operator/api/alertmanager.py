@@ -245,6 +245,7 @@ KIND = Kind(
     scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),
     family="alertmanager",
     container_resources={"StatefulSet": CONTAINER_RESOURCES},
+    operations="annotations",
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

@@ -98,6 +98,7 @@ KIND = Kind(
     revision=3,
     family="ruler",
     container_resources={"StatefulSet": "spec.resources, and in spec.containers for config-reloader"},
+    operations="annotations",
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

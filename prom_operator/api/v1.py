@@ -356,6 +356,7 @@ KIND = Kind(
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
     revision=6,
     container_resources={"StatefulSet": f"{CONTAINER_RESOURCES}, and spec.thanos.resources for a sidecar"},
+    operations="annotations",
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

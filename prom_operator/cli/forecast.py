@@ -14,6 +14,7 @@ from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Reason, Refused
 from common.control.storage import GrowClaim
+from common.control.verdict import MAINTENANCE_PENDING
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -30,6 +31,7 @@ from prom_operator.server.names import RULER, SERVER
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
+from prom_operator.server.rules.windows import edit_must_wait
 
 KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
@@ -71,6 +73,8 @@ async def forecast(edit: Edit) -> Forecast:
             return Forecast(notes=("While spec.paused is set, the operator changes neither pods nor configuration.",))
         return Forecast(blocked=Reason("Paused", "spec.paused is set; edits take effect when it is removed"))
     observed = await _observe(key, resource, edit.after)
+    if observed.previous is not None and edit_must_wait(observed, BUILDERS[key.kind].apply):
+        observed = observed.previous
     before, after = await _baseline(edit), build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
     result = predict_pods(running, before, after)
@@ -105,13 +109,15 @@ async def _observe(key: Key, resource: CustomResource, world: World) -> Workload
 
 
 async def _baseline(edit: Edit) -> Desired | None:
-    """Build the objects of the spec that was last applied, which precedes a rejected edit and those during a pause."""
+    """Build the objects of the spec that was last applied, which precedes a rejected, paused or waiting edit."""
     live = edit.before.custom[edit.key.kind].get(edit.key.namespace, edit.key.name)
     if live is None:
         return None
     if accepted_spec.is_paused(live) or accepted_spec.is_rejected(live, None):
         if not accepted_spec.stored_spec(live):
             return None
+        live = accepted_spec.fallback(live) or live
+    elif live.condition(MAINTENANCE_PENDING).get("status") == "True":
         live = accepted_spec.fallback(live) or live
     if live.spec is None:
         return None

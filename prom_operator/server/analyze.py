@@ -7,25 +7,26 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
+from common.control.outcome import join_names
 from common.control.plan import Apply, Condition, Delete, Plan, Refused, Step
 from common.kube.resource import STATEFUL_SET
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
-from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
 from prom_operator.server.rules.disks import restart_failing_pods
+from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
-from prom_operator.server.rules.rollout import recreate
+from prom_operator.server.rules.rollout import RECREATING, ROLLING_SHARDS, recreate
 from prom_operator.server.rules.status import (
     at_risk_conditions,
     available_condition,
     combine_plans,
-    with_conditions,
     with_status,
 )
-from prom_operator.server.rules.storage import expand_pvcs, protect_terminating_pvcs
+from prom_operator.server.rules.storage import expand_pvcs, protect_terminating_pvcs, without_stateful_sets
 from prom_operator.server.rules.stuck_pods import replace_stuck_pods
 from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
+from prom_operator.server.rules.windows import deferred_rollouts, edit_must_wait, pending
 
 Observed = TypeVar("Observed", bound=Workload)
 
@@ -41,10 +42,7 @@ def analyze_workload(
         plan = run_rules(observed, refuse_invalid, apply)
     except Refused as refused:
         return _refused_plan(_as_deployed(observed), refused, status_of)
-    plan = with_status(observed, plan, status_of(observed))
-    if plan.provisional or observed.spec.paused:
-        return plan
-    return with_conditions(plan, reconcile_budgets(observed), BUDGETED)
+    return with_routine_status(observed, with_status(observed, plan, status_of(observed)))
 
 
 def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, Any]]) -> Plan:
@@ -88,16 +86,37 @@ def run_rules(
         return plan
     refuse_outdated_fallback(observed)
     refuse_invalid(observed)
+    plan = _reconcile(observed, observed, apply)  # also if it waits, so that an invalid edit is refused at once
+    if plan.provisional or observed.previous is None or not edit_must_wait(observed, apply):
+        return plan
+    try:
+        kept = _reconcile(observed.previous, observed, apply)
+    except Refused:  # the edit is a repair
+        return plan
+    waiting = pending("an edit of the spec that restarts the pods")
+    return replace(kept, reasons=(waiting, *kept.reasons), provisional=True)
+
+
+def _reconcile(observed: Observed, submitted: Observed, apply: Callable[[Observed], Plan]) -> Plan:
+    """Plan for the spec of `observed`. The volumes always grow to the size of the `submitted` one."""
     plan = record_adoption(observed) or read_references(observed)
     deletions = None
     if plan is None:
-        full = apply(observed)  # first, so that a refusal comes before any StatefulSet is deleted
-        recreation = recreate(observed)
-        deletions = None if recreation else combine_plans(replace_stuck_pods(observed), restart_failing_pods(observed))
-        plan = replace(recreation or full, annotations={VERSIONS_ANNOTATION: observed.versions_record})
-        plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
+        plan = replace(_apply_or_recreate(observed, apply), annotations={VERSIONS_ANNOTATION: observed.versions_record})
+        if not any(reason.code == RECREATING for reason in plan.reasons):
+            deletions = combine_plans(replace_stuck_pods(observed), restart_failing_pods(observed))
     # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
-    return protect_terminating_pvcs(observed, combine_plans(combine_plans(plan, expand_pvcs(observed)), deletions))
+    return protect_terminating_pvcs(observed, combine_plans(combine_plans(plan, expand_pvcs(submitted)), deletions))
+
+
+def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) -> Plan:
+    full = apply(observed)  # first, so that a refusal comes before any StatefulSet is deleted
+    plan = recreate(observed) or full
+    plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
+    if not (waiting := deferred_rollouts(observed, plan, full)):
+        return plan
+    reasons = (pending(f"a restart of {join_names(waiting)}"), *(r for r in full.reasons if r.code != ROLLING_SHARDS))
+    return replace(without_stateful_sets(full, waiting), reasons=reasons)
 
 
 def _with_successor(observed: Observed, step: Step, apply: Callable[[Observed], Plan]) -> Step:

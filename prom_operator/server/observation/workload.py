@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Self
 
 from msgspec import Struct
 
@@ -12,6 +12,7 @@ from common.control.key import Key
 from common.control.plan import Condition
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import QuantityError, to_bytes
+from common.operations.settings import Operations
 from common.workload.names import KIND
 from common.workload.pvc import ObservedPVC
 from common.workload.registry import Registry
@@ -43,6 +44,8 @@ class ShardPod(Struct, frozen=True, kw_only=True, order=True):
     terminating: bool
     outdated: bool
     """It does not have the StatefulSet's template."""
+    failing: bool = False
+    """It cannot be scheduled, or a container cannot start."""
 
 
 class Shard(Struct, frozen=True, kw_only=True):
@@ -83,6 +86,8 @@ class Shard(Struct, frozen=True, kw_only=True):
     """The value of RETAINED_ANNOTATION."""
     has_zone: bool = False
     """Its config reloader has the variables for sharding by zone."""
+    mounts: frozenset[tuple[str, str]] = frozenset()
+    """The kind and name of each ConfigMap and Secret that its pod template mounts."""
 
     @property
     def partition(self) -> int:
@@ -190,6 +195,9 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The desired value of VERSIONS_ANNOTATION; None if the submitted spec names all versions."""
     status_of_0_1_0: bool = False
     """Release 0.1.0 was the last to apply the spec."""
+    operations: Operations = Operations()
+    previous: Self | None = None
+    """While the window is closed: the same for the last accepted spec, with the submitted replica counts."""
 
     @property
     def selected(self) -> tuple[Selected, ...]:
@@ -278,8 +286,12 @@ def adopted_template(annotations: Mapping[str, str], template: Mapping[str, Any]
     if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
         return None
     noted, _, valid_for = annotations.get(ADOPTION_ANNOTATION, "").partition(" ")
-    volumes = template.get("spec", {}).get("volumes") or ()
-    return AdoptedTemplate(input_hash, valid_for if noted == input_hash else "", frozenset(_mounted_objects(volumes)))
+    return AdoptedTemplate(input_hash, valid_for if noted == input_hash else "", mounted_objects(template))
+
+
+def mounted_objects(template: Mapping[str, Any]) -> frozenset[tuple[str, str]]:
+    """Return the kind and name of each ConfigMap and Secret that a pod template mounts."""
+    return frozenset(_mounted_objects((template.get("spec") or {}).get("volumes") or ()))
 
 
 def _mounted_objects(volumes: Iterable[Any]) -> Iterator[tuple[str, str]]:

@@ -18,6 +18,7 @@ from common.control.plan import Condition
 from common.kube.objects import PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.resources.kind import CustomResource
+from common.snapshot.observe import pod_start_error
 from common.workload import volume_refresh
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.names import KIND
@@ -190,6 +191,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             corrected_digest=annotations_.get(names.CORRECTED_ANNOTATION, ""),
             retained=annotations_.get(names.RETAINED_ANNOTATION, ""),
             has_zone="TOPOLOGY_ZONE" in reloader_variables((template.get("spec") or {}).get("containers") or ()),
+            mounts=workload.mounted_objects(template),
         )
 
 
@@ -204,6 +206,7 @@ def _shard_pods(pods: Iterable[Pod], revision: str) -> Iterator[workload.ShardPo
                 ready=pod.ready,
                 terminating=meta.deletion_timestamp is not None,
                 outdated=bool(revision) and pod.revision != revision,
+                failing=bool(pod_start_error([pod])),
             )
 
 

@@ -16,6 +16,8 @@ from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.workload import Shard, Workload
 
+RECREATING, ROLLING_SHARDS = "Recreating", "RollingShards"
+
 
 def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tuple[list[Manifest], Reason | None]:
     """Return the StatefulSets that may be applied now, and the reason why others wait.
@@ -36,7 +38,7 @@ def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tupl
         return list(desired), None
     ahead = rolling[0] if rolling else first
     message = f"Waiting for all pods of {ahead} to be ready before updating {', '.join(sorted(waiting))}"
-    return [m for m in desired if m["metadata"]["name"] not in waiting], Reason("RollingShards", message)
+    return [m for m in desired if m["metadata"]["name"] not in waiting], Reason(ROLLING_SHARDS, message)
 
 
 def rollout_order(shard: Shard) -> tuple[bool, int]:
@@ -74,7 +76,7 @@ def recreate(observed: Workload) -> Plan | None:
     """
     for shard in observed.shards:
         if shard.deleting:
-            return wait("Recreating", f"StatefulSet {shard.name} is being deleted", REQUEUE_SOON_SECONDS)
+            return wait(RECREATING, f"StatefulSet {shard.name} is being deleted", REQUEUE_SOON_SECONDS)
     return recreate_next(observed, immutable_changes(observed))
 
 
@@ -96,7 +98,7 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
     pods = "its pods keep running" if keeps_pods else "its pods are recreated too because they need a new volume"
     why = f"Recreating StatefulSet {shard.name} to change {changed[shard.name]}; {pods}"
     delete = orphan_stateful_set(observed.meta.namespace, shard.name, shard.uid)
-    return proceed("Recreating", why, delete if keeps_pods else replace(delete, propagation="Foreground"))
+    return proceed(RECREATING, why, delete if keeps_pods else replace(delete, propagation="Foreground"))
 
 
 def has_desired_volume(observed: Workload, shard: Shard) -> bool:

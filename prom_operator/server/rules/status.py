@@ -117,12 +117,6 @@ def combine_plans(plan: Plan, other: Plan | None) -> Plan:
     )
 
 
-def with_conditions(plan: Plan, other: Plan, *types: str) -> Plan:
-    """Merge `other` into `plan`. Its conditions replace all those of these types."""
-    conditions = (*(c for c in plan.conditions if c.type not in types), *other.conditions)
-    return replace(combine_plans(plan, other), conditions=conditions)
-
-
 def with_status(observed: Workload, plan: Plan, status_: Mapping[str, Any]) -> Plan:
     """Add the status to the plan. A plan without conditions keeps the reported ones that depend on the files."""
     others = (c for c in plan.conditions or observed.reported if c.type not in _ALWAYS_OBSERVED)

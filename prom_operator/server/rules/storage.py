@@ -5,7 +5,7 @@ Kubernetes deletes such a PVC as soon as its pod is gone, and replicas do not co
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace
 
@@ -93,6 +93,11 @@ def _resume_rollouts(observed: Workload) -> Iterator[Step]:
             partition = None if is_on_delete(shard.update_strategy) else shard.partition_before_pause
             call = ResumeRollout(shard.name, shard.uid, shard.resource_version, partition)
             yield Step(call, f"Resuming rollouts of StatefulSet {shard.name}")
+
+
+def without_stateful_sets(plan: Plan, names: Collection[str]) -> Plan:
+    """Remove the steps that change these StatefulSets or delete their pods."""
+    return replace(plan, steps=tuple(step for step in plan.steps if _stateful_set_of(step) not in names))
 
 
 def _stateful_set_of(step: Step) -> str:

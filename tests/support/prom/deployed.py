@@ -6,6 +6,9 @@ from common.kube.resource import PVC, STATEFUL_SET
 from tests.support.prom.observations import NAMESPACE, Cluster, applied, resource
 
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
+CLOSED = {"triad.dev/maintenance-windows": '[{schedule: "0 2 * * sat", duration: 4h}]'}
+"""The clock of a `Cluster` starts on Friday, 2027-01-15, at 08:00 UTC."""
+UNTIL_OPEN_SECONDS = 18 * 3600
 SPECS = {
     "Prometheus": {"serviceMonitorSelector": {}},
     "PrometheusAgent": {"serviceMonitorSelector": {}},
@@ -22,7 +25,7 @@ class Deployed(Cluster):
         self.kind, self.key = kind, Key(self._kinds[kind].key, NAMESPACE, "x")
         self.spec = {**SPECS[kind], "replicas": 2, "storage": STORAGE, **spec}
         self.annotations, self.status, self.generation = {}, {}, 0
-        self.stateful_sets, self.pvcs = {}, {}
+        self.stateful_sets, self.pods, self.pvcs = {}, {}, {}
         self.edit()
         for manifest in applied(self.settle("x", kind)):
             if manifest["kind"] == "StatefulSet":
@@ -64,6 +67,10 @@ class Deployed(Cluster):
         live["status"].update(status)
         self.put(live)
 
+    def crash(self, pod):
+        waiting = {"name": "server", "state": {"waiting": {"reason": "CrashLoopBackOff"}}}
+        self.put({**self.pods[pod], "status": {"phase": "Running", "containerStatuses": [waiting]}})
+
     def orphan_pods(self):
         self.world.store(STATEFUL_SET).discard(NAMESPACE, self.name)
 
@@ -84,9 +91,15 @@ class Deployed(Cluster):
         for pod in (f"{name}-{ordinal}" for ordinal in range(spec["replicas"])):
             status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
             labels, pod_spec = spec["template"]["metadata"]["labels"], spec["template"]["spec"]
-            self.put(_object("Pod", pod, labels) | {"spec": pod_spec, "status": status})
+            self.pods[pod] = _object("Pod", pod, labels) | {"spec": pod_spec, "status": status}
+            owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": name, "uid": name, "controller": True}
+            self.pods[pod]["metadata"]["ownerReferences"] = [owner]
+            self.put(self.pods[pod])
             pvc = f"{spec['volumeClaimTemplates'][0]['metadata']['name']}-{pod}"
             self.pvcs[pod] = _object("PersistentVolumeClaim", pvc, spec["selector"]["matchLabels"])
+            claim = spec["volumeClaimTemplates"][0]["spec"]
+            self.pvcs[pod]["spec"] = {"storageClassName": "standard", **claim, "volumeName": f"pv-{pod}"}
+            self.pvcs[pod]["status"] = {"phase": "Bound", "capacity": claim["resources"]["requests"]}
             self.put(self.pvcs[pod])
 
 

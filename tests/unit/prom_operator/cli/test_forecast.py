@@ -10,7 +10,7 @@ from common.control.plan import Refused
 from common.kube.resource import NAMESPACE as NAMESPACES
 from prom_operator.cli.forecast import forecast
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from tests.support.prom.deployed import SPECS, Deployed
+from tests.support.prom.deployed import CLOSED, SPECS, Deployed
 from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import NAMESPACE, rules, service_monitor
 
@@ -56,6 +56,16 @@ def test_new_flag_restarts_the_highest_ordinal_first(kind):
 def test_a_new_disruption_budget_restarts_nothing():
     result = predict({}, annotate={"triad.dev/disruption-budget": "true"})
     assert (result.restarts, result.notes) == ((), ("PodDisruptionBudget prometheus-x is created.",))
+
+
+@pytest.mark.parametrize("ignores_windows", [False, True])
+def test_restarts_are_predicted_only_for_an_open_window(ignores_windows):
+    def prepare(cluster):
+        cluster.accept()
+        cluster.annotate(CLOSED)
+        cluster.world.ignores_windows = ignores_windows
+
+    assert len(predict({"logLevel": "debug"}, prepare=prepare).restarts) == (2 if ignores_windows else 0)
 
 
 def test_configuration_is_reloaded():

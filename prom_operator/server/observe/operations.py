@@ -1,0 +1,48 @@
+"""Add the state of routine operations to the observation of any kind of server."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec.structs import replace
+
+from common.control import accepted_spec
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.resource import STATEFUL_SET
+from common.operations.observe import observe_operations
+from common.operations.window import Window
+from common.resources.kind import CustomResource
+from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observe.workload import Observe, observe_shards
+
+
+def with_routine_operations(observe: Observe) -> Observe:
+    """Extend `observe` with the settings, and with the last accepted spec while an edit may have to wait."""
+
+    async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
+        operations = observe_operations(resource, world.owned(key, STATEFUL_SET), world)
+        if resource.submitted is not None and operations.window != Window():
+            resource = _without_scale_down(key, resource, world)
+        observed = replace(await observe(key, resource, world), operations=operations)
+        accepted = accepted_spec.fallback(resource) if resource.submitted is None else None
+        if accepted is None or not operations.window.is_closed:
+            return observed
+        previous = await observe(key, _scaled(accepted, resource.spec.replicas, observed.shard_count), world)
+        return replace(observed, previous=replace(previous, operations=operations, edit_rejected=False))
+
+    return observe_all
+
+
+def _without_scale_down(key: Key, fallback: CustomResource, world: World) -> CustomResource:
+    """An edit that waits for a window scales at once without being recorded. A fallback must not undo that."""
+    retains = (getattr(fallback.spec, "shard_retention_policy", None) or {}).get("whenScaled") == "Retain"
+    live = list(observe_shards(key, world))
+    replicas = max([fallback.spec.replicas, *(shard.desired for shard in live)])
+    shards = max([getattr(fallback.spec, "shards", 1), *(shard.number + 1 for shard in live if not retains)])
+    return _scaled(fallback, replicas, shards)
+
+
+def _scaled(resource: CustomResource, replicas: int, shards: int) -> CustomResource:
+    counts: dict[str, Any] = {"shards": shards} if hasattr(resource.spec, "shards") else {}
+    return replace(resource, spec=replace(resource.spec, replicas=replicas, **counts))

@@ -1,0 +1,34 @@
+"""Add the conditions of routine operations to the plan of any kind of server."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.control.plan import Condition, Plan
+from common.control.verdict import MAINTENANCE_PENDING
+from common.operations.settings import with_operations
+from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
+from prom_operator.server.rules.status import combine_plans
+
+_CONDITIONS = frozenset({BUDGETED, MAINTENANCE_PENDING, "AnnotationsValid"})
+
+
+def with_routine_status(observed: Workload, plan: Plan) -> Plan:
+    """Complete a plan that has its other conditions. A preliminary one keeps the reported conditions."""
+    deferred = [reason.message for reason in plan.reasons if reason.code == MAINTENANCE_PENDING]
+    if observed.spec.paused or (plan.provisional and not deferred):
+        return plan
+    budgets = reconcile_budgets(observed)
+    conditions = (*(c for c in plan.conditions if c.type not in _CONDITIONS), *budgets.conditions)
+    plan = replace(combine_plans(plan, budgets), conditions=conditions)
+    return _with_opening_time(with_operations(plan, observed.operations, observed.now, deferred))
+
+
+def _with_opening_time(plan: Plan) -> Plan:
+    """Give Reconciled and the reasons the message of MaintenancePending, which also says when the work starts."""
+    message = next((c.message for c in plan.conditions if c.type == MAINTENANCE_PENDING), "")
+    waiting = Condition("Reconciled", "Unknown", MAINTENANCE_PENDING, message)
+    conditions = (waiting if (c.type, c.reason) == (waiting.type, waiting.reason) else c for c in plan.conditions)
+    reasons = (replace(r, message=message) if r.code == MAINTENANCE_PENDING else r for r in plan.reasons)
+    return replace(plan, conditions=tuple(conditions), reasons=tuple(dict.fromkeys(reasons)))

@@ -21,7 +21,7 @@ from common.resources.kind import CustomResource
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired
 from prom_operator.cli.forecast_notes import budget_notes, configuration_notes, shortened_retention, storage_notes
-from prom_operator.cli.forecast_pods import Running, predict_pods
+from prom_operator.cli.forecast_pods import Running, predict_hibernation, predict_pods
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
@@ -36,9 +36,9 @@ from prom_operator.server.rules.windows import edit_must_wait
 KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
     | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
-    | calls.ResumeRollout | calls.CreateRestore | CreateClaim | GrowClaim
+    | calls.ResumeRollout | calls.CreateRestore | calls.ScaleShard | CreateClaim | GrowClaim
 )  # fmt: skip
-"""None of these replaces a pod or deletes data, so the effects of an edit follow from the desired objects alone."""
+"""The effects of these follow from the desired objects and the observation."""
 
 
 async def prepare(world: World, keys: Iterable[Key]) -> Operator:
@@ -77,7 +77,7 @@ async def forecast(edit: Edit) -> Forecast:
         observed = observed.previous
     before, after = await _baseline(edit), build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
-    result = predict_pods(running, before, after)
+    result = predict_hibernation(running, after) if observed.hibernates else predict_pods(running, before, after)
     notes, losses = [*result.notes, *storage_notes(before, after)], list(result.data_loss)
     notes += configuration_notes(before, after, restarts=bool(result.restarts))
     notes += budget_notes(observed)

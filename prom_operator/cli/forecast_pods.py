@@ -80,6 +80,17 @@ def predict_pods(running: Running, before: Desired | None, after: Desired) -> Fo
     )
 
 
+def predict_hibernation(running: Running, after: Desired) -> Forecast:
+    """Predict the effects on a server that is to be stopped. Only a surplus shard can lose its PVCs."""
+    prediction = _Prediction(running, None, after)
+    for shard in after.observed.shards:
+        if shard.name not in after.stateful_sets and not after.observed.retains_shards:
+            prediction.retire(shard)
+    note = "The server hibernates: no pod runs until `triad resume`, and the volumes are kept."
+    pods = tuple(pod.metadata.name for pod in running.pods)
+    return Forecast(removed=pods, data_loss=tuple(prediction.losses), notes=(note, *prediction.notes))
+
+
 @dataclass
 class _Prediction:
     running: Running

@@ -69,8 +69,6 @@
     OtherBudgetExists: Another PodDisruptionBudget selects the pods or has the same name, so the operator creates none. |
       Delete that budget, or remove the annotation `triad.dev/disruption-budget`.
     BudgetsForbidden: The operator may not list PodDisruptionBudgets. | Apply the RBAC rules of this release.
-    InvalidAnnotation: An annotation has an invalid value, so its feature changes nothing. | Correct the value as the
-      message says.
     NoPVCTerminating: No PVC is being deleted.
     NotActedOn: The fields that the message lists have no effect. | Remove them. See
       [Ignored fields](../prometheus/ignored-fields.md).
@@ -172,5 +170,6 @@
     KeepPods: Records that an adopted StatefulSet keeps its pod template.
     DropKeys: Removes keys that another operator left in a ConfigMap or Secret.
     RemoveFinalizer: Removes prometheus-operator's finalizer from an adopted resource.
+    ScaleShard: Stops a retained shard for hibernation, or starts it again.
     RetainShard: Records when a retained shard was scaled down.
     CreateCluster: Creates the Prometheus from the template of a restore.

@@ -116,8 +116,8 @@ class OperatorMetrics(Instrumentation, Collector):
             MANAGED_PODS.forget(key)
         elif key.kind in _BY_KIND:
             self._accepted[key] = not plan.rejects_spec
-            if plan.metrics:
-                self._selections[key] = plan.metrics
+            if selections := {name: count for name, count in plan.metrics.items() if "/" in name}:
+                self._selections[key] = selections
 
     def synced(self) -> None:
         """Report every controller as ready."""

@@ -18,7 +18,7 @@ from common.control.plan import Call, Tolerated
 from common.control.storage import GrowClaim
 from common.kube.client import Client, annotate_pod
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
-from common.kube.objects import Object
+from common.kube.objects import HIBERNATED_REPLICAS, Object
 from common.kube.resource import CONFIG_MAP, PVC, SECRET, STATEFUL_SET, Resource
 from common.workload.pvc_expansion import expand_pvc
 from prom_operator.api import v1_restore
@@ -61,7 +61,7 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             await _remove_finalizer(finalizer, key, world, client)
         case calls.ConfirmClaims(claims=pvcs):
             await _confirm_pvcs(pvcs, key, client)
-        case calls.KeepPods() | calls.RetainShard() | calls.PauseRollout() | calls.ResumeRollout():
+        case calls.KeepPods() | calls.RetainShard() | calls.ScaleShard() | calls.PauseRollout() | calls.ResumeRollout():
             await _patch(STATEFUL_SET, call.stateful_set, _stateful_set_patch(call), key, world, client)
         case _:
             raise TypeError(f"Unknown call: {type(call).__name__}")
@@ -87,7 +87,7 @@ async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None
 
 
 def _stateful_set_patch(
-    call: calls.KeepPods | calls.RetainShard | calls.PauseRollout | calls.ResumeRollout,
+    call: calls.KeepPods | calls.RetainShard | calls.ScaleShard | calls.PauseRollout | calls.ResumeRollout,
 ) -> dict[str, Any]:
     match call:
         case calls.KeepPods(uid=uid, resource_version=version, note=note, replicas=replicas):
@@ -95,6 +95,10 @@ def _stateful_set_patch(
             return {"metadata": metadata, **({} if replicas is None else {"spec": {"replicas": replicas}})}
         case calls.RetainShard(uid=uid, note=note):
             return {"metadata": {"uid": uid, "annotations": {names.RETAINED_ANNOTATION: note}}}
+        case calls.ScaleShard(uid=uid, replicas=replicas, resumed_replicas=resumed):
+            record = {HIBERNATED_REPLICAS: None if resumed is None else str(resumed)}
+            policy = {} if resumed is None else {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Retain"}}
+            return {"metadata": {"uid": uid, "annotations": record}, "spec": {"replicas": replicas, **policy}}
         case calls.PauseRollout(partition=partition, previous=previous):
             return _rollout_patch(call, partition, str(previous))
         case calls.ResumeRollout(partition=partition):

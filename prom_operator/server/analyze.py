@@ -14,6 +14,7 @@ from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rules.disks import restart_failing_pods
+from prom_operator.server.rules.hibernation import hibernate
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import RECREATING, ROLLING_SHARDS, recreate
@@ -66,7 +67,7 @@ def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Obs
 
 def _as_deployed(observed: Observed) -> Observed:
     """Replace the rejected replica and shard counts with the deployed ones."""
-    replicas = max((shard.desired for shard in observed.shards), default=observed.spec.replicas)
+    replicas = max((s.resumed_replicas or s.desired for s in observed.shards), default=observed.spec.replicas)
     spec = replace(observed.spec, replicas=replicas)
     if hasattr(spec, "shards"):
         deployed = max((shard.number + 1 for shard in observed.shards), default=1)
@@ -110,7 +111,7 @@ def _reconcile(observed: Observed, submitted: Observed, apply: Callable[[Observe
 
 
 def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) -> Plan:
-    full = apply(observed)  # first, so that a refusal comes before any StatefulSet is deleted
+    full = hibernate(observed, apply(observed))  # first, so that a refusal comes before any StatefulSet is deleted
     plan = recreate(observed) or full
     plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
     if not (waiting := deferred_rollouts(observed, plan, full)):

@@ -9,7 +9,7 @@ import msgspec
 
 from common.control.condition import timestamp
 from common.control.plan import Apply, Condition, Event, Plan, Reason, SpecFinding, Step
-from common.control.verdict import failing
+from common.control.verdict import HIBERNATED, failing
 from common.snapshot.api import SnapshotSchedule
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (
@@ -80,12 +80,18 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
     if (reason := blocker(observed)) is not None:
         blocked = _blocked(observed, reason, Condition(SUCCEEDED, "Unknown", reason.code, reason.message))
         return msgspec.structs.replace(blocked, steps=cleanup)
+    if observed.hibernated:
+        return _pending(Reason(HIBERNATED, _hibernated_message(observed)), cleanup)
     if observed.not_ready:
         message = f"Waiting for {', '.join(observed.not_ready[:5])} to be ready with the admin API enabled"
         return _pending(Reason("PodsNotReady", message), cleanup)
     tasks = {name: snapshot_task(s, observed.meta, observed.spec) for name, s in desired.items() if name not in runs}
     steps = (Step(Apply(build_job(name, task)), "Taking an on-demand snapshot") for name, task in tasks.items())
     return _pending(Reason("Starting", "Creating the snapshot Jobs"), (*cleanup, *steps))
+
+
+def _hibernated_message(observed: SnapshotObservation) -> str:
+    return f"No snapshot is taken while Prometheus {observed.spec.prometheus_name} is hibernated; run `triad resume`"
 
 
 def _pending(reason: Reason, steps: tuple[Step, ...]) -> Plan:
@@ -107,7 +113,7 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
         return _blocked(observed, reason, *conditions)
     names = {cron_job_name(observed.key.name, shard_name(s.replica.shard)): s for s in observed.sources}
     tasks = {name: snapshot_task(source, observed.meta, observed.spec) for name, source in names.items()}
-    schedule, suspend, time_zone = observed.spec.schedule or "", observed.spec.suspend, observed.spec.time_zone
+    schedule, suspend, time_zone = observed.spec.schedule or "", observed.suspended, observed.spec.time_zone
     cron_jobs = (
         build_cron_job(name, task, schedule, suspend=suspend, time_zone=time_zone) for name, task in tasks.items()
     )
@@ -118,12 +124,12 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
         conditions=(_possible(), *([condition] if condition is not None else [])),
         status={
             "phase": "Scheduled",
-            "message": problem,
+            "message": _hibernated_message(observed) if observed.hibernated else problem,
             "bucket": observed.spec.destination.name,
             **snapshot_status(observed.snapshots),
         },
         events=_events(observed),
-        metrics=snapshot_metrics(observed.snapshots),
+        metrics={} if observed.hibernated else snapshot_metrics(observed.snapshots),
         requeue_after=RETRY_SECONDS,
     )
 
@@ -132,7 +138,7 @@ def _schedule(observed: SnapshotObservation, source: SnapshotSource) -> Snapshot
     return SnapshotSchedule(
         name=shard_name(source.replica.shard),
         schedule=observed.spec.schedule or "",
-        suspend=observed.spec.suspend,
+        suspend=observed.suspended,
         destination=observed.spec.destination,
         retention=observed.spec.retention,
     )

@@ -35,5 +35,12 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     """One per shard; empty if a Job cannot mount the volumes."""
     snapshots: Snapshots = Snapshots()
     missing_secret: str = ""
+    hibernated: bool = False
+    """Hibernation has stopped the Prometheus."""
     not_ready: tuple[str, ...] = ()
     """Source pods that are not ready, or have not yet restarted with the admin API enabled."""
+
+    @property
+    def suspended(self) -> bool:
+        """Whether the schedule starts no Jobs."""
+        return self.spec.suspend or self.hibernated

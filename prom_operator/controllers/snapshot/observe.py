@@ -10,6 +10,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.kube.objects import Pod, StatefulSet
 from common.kube.resource import POD, PVC, STATEFUL_SET
+from common.operations.observe import observe_operations
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
 from common.snapshot.observation import SnapshotOutcome
@@ -47,12 +48,16 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         snapshots=await with_destinations(snapshots, key.namespace, [spec.destination], world),
         missing_secret=missing_secret(key.namespace, spec.destination, world),
     )
-    found = world.resource(Key(PROMETHEUS.key, key.namespace, spec.prometheus_name))
+    server = Key(PROMETHEUS.key, key.namespace, spec.prometheus_name)
+    found = world.resource(server)
     if found is None or found.spec is None:
         return request
     sources = _sources(found, world)
     not_ready = () if world.offline else tuple(s.replica.pod for s in sources if not _is_ready(s, world))
-    return msgspec.structs.replace(request, prometheus=found.spec, sources=sources, not_ready=not_ready)
+    hibernated = observe_operations(found, world.owned(server, STATEFUL_SET), world).hibernation.stopped
+    return msgspec.structs.replace(
+        request, prometheus=found.spec, sources=sources, hibernated=hibernated, not_ready=not_ready
+    )
 
 
 def _sources(found: CustomResource, world: World) -> tuple[SnapshotSource, ...]:

@@ -58,6 +58,16 @@ class RetainShard(Call, frozen=True):
     note: str
 
 
+class ScaleShard(Call, frozen=True):
+    """Stop or start a StatefulSet that the operator does not apply. Its PVCs are kept."""
+
+    stateful_set: str
+    uid: str
+    replicas: int
+    resumed_replicas: int | None = None
+    """The number to record for the end of the hibernation; None removes the record."""
+
+
 class DropKeys(Call, frozen=True):
     """Remove keys that another operator wrote to a ConfigMap or Secret. Server-side apply would keep them."""
 

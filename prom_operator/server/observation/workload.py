@@ -9,9 +9,10 @@ from typing import Any, ClassVar, Self
 from msgspec import Struct
 
 from common.control.key import Key
-from common.control.plan import Condition
+from common.control.plan import Condition, Reason
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import QuantityError, to_bytes
+from common.operations.hibernation import stop_blocker
 from common.operations.settings import Operations
 from common.workload.names import KIND
 from common.workload.pvc import ObservedPVC
@@ -88,6 +89,8 @@ class Shard(Struct, frozen=True, kw_only=True):
     """Its config reloader has the variables for sharding by zone."""
     mounts: frozenset[tuple[str, str]] = frozenset()
     """The kind and name of each ConfigMap and Secret that its pod template mounts."""
+    resumed_replicas: int | None = None
+    """Its spec.replicas from before hibernation stopped it."""
 
     @property
     def partition(self) -> int:
@@ -240,6 +243,18 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         stems = [pvc.rpartition("-")[0] for pvc in self.terminating_claims]
         names = (*self.stateful_sets, *(shard.name for shard in self.shards))
         return frozenset(name for name in names if any(stem.endswith(f"-{name}") for stem in stems))
+
+    @cached_property
+    def stop_blocker(self) -> Reason | None:
+        """Why hibernation must not stop the pods."""
+        persistent = self.pvc_template is not None and all(shard.claim_templates for shard in self.shards)
+        terminating = (ObservedPVC(name=name, uid="", terminating=True) for name in self.terminating_claims)
+        return stop_blocker(() if self.operations.hibernation.stopped else terminating, persistent=persistent)
+
+    @property
+    def hibernates(self) -> bool:
+        """Whether the pods are to be stopped."""
+        return self.operations.hibernation.requested and self.stop_blocker is None
 
     @property
     def governing_service(self) -> str:

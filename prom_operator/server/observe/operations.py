@@ -38,7 +38,7 @@ def _without_scale_down(key: Key, fallback: CustomResource, world: World) -> Cus
     """An edit that waits for a window scales at once without being recorded. A fallback must not undo that."""
     retains = (getattr(fallback.spec, "shard_retention_policy", None) or {}).get("whenScaled") == "Retain"
     live = list(observe_shards(key, world))
-    replicas = max([fallback.spec.replicas, *(shard.desired for shard in live)])
+    replicas = max([fallback.spec.replicas, *(shard.resumed_replicas or shard.desired for shard in live)])
     shards = max([getattr(fallback.spec, "shards", 1), *(shard.number + 1 for shard in live if not retains)])
     return _scaled(fallback, replicas, shards)
 

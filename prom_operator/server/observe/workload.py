@@ -15,7 +15,7 @@ from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Condition
-from common.kube.objects import PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.snapshot.observe import pod_start_error
@@ -192,6 +192,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             retained=annotations_.get(names.RETAINED_ANNOTATION, ""),
             has_zone="TOPOLOGY_ZONE" in reloader_variables((template.get("spec") or {}).get("containers") or ()),
             mounts=workload.mounted_objects(template),
+            resumed_replicas=item.resumed_replicas if HIBERNATED_REPLICAS in annotations_ else None,
         )
 
 

@@ -77,7 +77,7 @@ def plan_adoption(
 
     This avoids restarting every server on migration, and again on migrating back. The adopted pods must mount all
     `files`. Their number does not count otherwise, because pods of 0.95 have spare mounts for rules. `extra` holds
-    any other inputs of our pods.
+    any other inputs of our pods. Hibernation ends the adoption, since the pods stop anyway.
     """
     written = {(f["kind"], f["metadata"]["name"]) for f in files}
     overflow = {name for _, name in written if _OVERFLOW.search(name)}
@@ -96,7 +96,7 @@ def plan_adoption(
         digest = json_digest({"spec": _without(spec, overflow), "beside": extra})
         of_0_1_0 = json_digest({"spec": spec, "beside": extra}) if overflow else digest
         unchanged = adopted.valid_for in (digest, of_0_1_0, str(observed.meta.generation))
-        if (unchanged or _kept_by_0_1_0(observed, adopted)) and written <= adopted.mounts:
+        if (unchanged or _kept_by_0_1_0(observed, adopted)) and written <= adopted.mounts and not observed.hibernates:
             kept.append(shard.name)
             steps += _keep_pods(shard, adopted, digest if complete else adopted.valid_for, manifest["spec"]["replicas"])
     replaced = tuple(

@@ -5,13 +5,14 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan
-from common.control.verdict import MAINTENANCE_PENDING
+from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING
 from common.operations.settings import with_operations
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
+from prom_operator.server.rules.hibernation import with_hibernation_status
 from prom_operator.server.rules.status import combine_plans
 
-_CONDITIONS = frozenset({BUDGETED, MAINTENANCE_PENDING, "AnnotationsValid"})
+_CONDITIONS = frozenset({BUDGETED, HIBERNATED, MAINTENANCE_PENDING, "AnnotationsValid"})
 
 
 def with_routine_status(observed: Workload, plan: Plan) -> Plan:
@@ -22,6 +23,7 @@ def with_routine_status(observed: Workload, plan: Plan) -> Plan:
     budgets = reconcile_budgets(observed)
     conditions = (*(c for c in plan.conditions if c.type not in _CONDITIONS), *budgets.conditions)
     plan = replace(combine_plans(plan, budgets), conditions=conditions)
+    plan = with_hibernation_status(observed, plan)
     return _with_opening_time(with_operations(plan, observed.operations, observed.now, deferred))
 
 

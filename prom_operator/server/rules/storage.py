@@ -13,7 +13,7 @@ from common.control.plan import Apply, Delete, Plan, Reason, Refused, Step
 from common.control.storage import await_expansion, expansion_unsupported, start_expansion
 from common.kube.resource import POD, STATEFUL_SET
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout
+from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
 from prom_operator.server.observation.workload import Shard, Workload, requested_bytes
 from prom_operator.server.rules.rollout import is_on_delete
 
@@ -104,8 +104,10 @@ def _stateful_set_of(step: Step) -> str:
     match step.action:
         case Apply(object={"kind": STATEFUL_SET.kind, "metadata": metadata}):
             return str(metadata["name"])
-        case Delete(kind=STATEFUL_SET.kind, name=name) | KeepPods(stateful_set=name) | ResumeRollout(stateful_set=name):
+        case Delete(kind=STATEFUL_SET.kind, name=name):
             return name
+        case KeepPods() | ResumeRollout() | ScaleShard() as call:
+            return call.stateful_set
         case Delete(kind=POD.kind, name=name):
             return name.rpartition("-")[0]
         case _:

@@ -2,7 +2,7 @@
 
 from common.control import accepted_spec
 from common.control.key import Key
-from common.kube.resource import PVC, STATEFUL_SET
+from common.kube.resource import POD, PVC, STATEFUL_SET
 from tests.support.prom.observations import NAMESPACE, Cluster, applied, resource
 
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
@@ -70,6 +70,9 @@ class Deployed(Cluster):
     def crash(self, pod):
         waiting = {"name": "server", "state": {"waiting": {"reason": "CrashLoopBackOff"}}}
         self.put({**self.pods[pod], "status": {"phase": "Running", "containerStatuses": [waiting]}})
+
+    def remove_pod(self, pod):
+        self.world.store(POD).discard(NAMESPACE, pod)
 
     def orphan_pods(self):
         self.world.store(STATEFUL_SET).discard(NAMESPACE, self.name)

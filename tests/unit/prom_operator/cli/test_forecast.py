@@ -68,6 +68,11 @@ def test_restarts_are_predicted_only_for_an_open_window(ignores_windows):
     assert len(predict({"logLevel": "debug"}, prepare=prepare).restarts) == (2 if ignores_windows else 0)
 
 
+def test_hibernation_stops_the_pods_and_deletes_no_volume():
+    result = predict({"logLevel": "debug"}, annotate={"triad.dev/hibernated": "true"}, **DELETE)
+    assert (result.removed, result.restarts, result.data_loss) == (("prometheus-x-0", "prometheus-x-1"), (), ())
+
+
 def test_configuration_is_reloaded():
     result = predict({"scrapeInterval": "10s"}, service_monitor("new"))
     assert not result.restarts

@@ -1,0 +1,41 @@
+"""Stop the pods of a hibernated server, and start them again."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from common.control.plan import Plan, Step
+from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
+from prom_operator.server.observation.calls import ScaleShard
+from prom_operator.server.observation.workload import Workload
+
+
+def hibernate(observed: Workload, plan: Plan) -> Plan:
+    """Rewrite the steps of a plan so that no pod runs, if the server hibernates."""
+    steps = stopped_steps(plan.steps) if observed.hibernates else plan.steps
+    return replace(plan, steps=(*steps, *_scale_retained_shards(observed)))
+
+
+def _scale_retained_shards(observed: Workload) -> Iterator[Step]:
+    """A retained shard is not applied, so it is patched. If it is in use again, an apply cannot remove that record."""
+    for shard in (shard for shard in observed.shards if not shard.deleting):
+        retained, recorded = shard.number >= observed.shard_count and observed.retains_shards, shard.resumed_replicas
+        if observed.hibernates and retained and shard.desired:
+            yield Step(ScaleShard(shard.name, shard.uid, 0, shard.desired), f"Hibernating: stopping {shard.name}")
+        elif not observed.hibernates and recorded is not None and (retained or shard.desired):
+            yield Step(ScaleShard(shard.name, shard.uid, shard.desired or recorded), f"Resuming {shard.name}")
+
+
+def with_hibernation_status(observed: Workload, plan: Plan) -> Plan:
+    """Add the Hibernated condition, if hibernation is requested."""
+    hibernation = observed.operations.hibernation
+    if not hibernation.requested:
+        return plan
+    if observed.stop_blocker is not None:
+        return with_stop_blocker(plan, observed.stop_blocker)
+    pods = {*(f"{s.name}-{pod.ordinal}" for s in observed.shards for pod in s.pods), *(p.name for p in observed.pods)}
+    stopped = with_hibernation(plan, hibernation, sorted(pods))
+    delays = (delay for delay in (plan.requeue_after, stopped.requeue_after) if delay is not None)
+    return replace(stopped, requeue_after=min(delays))

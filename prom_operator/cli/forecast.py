@@ -20,7 +20,13 @@ from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, STATEF
 from common.resources.kind import CustomResource
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired
-from prom_operator.cli.forecast_notes import budget_notes, configuration_notes, shortened_retention, storage_notes
+from prom_operator.cli.forecast_notes import (
+    budget_notes,
+    configuration_notes,
+    growth_notes,
+    shortened_retention,
+    storage_notes,
+)
 from prom_operator.cli.forecast_pods import Running, predict_hibernation, predict_pods
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.controllers.prometheus.observation import Observation
@@ -80,7 +86,7 @@ async def forecast(edit: Edit) -> Forecast:
     result = predict_hibernation(running, after) if observed.hibernates else predict_pods(running, before, after)
     notes, losses = [*result.notes, *storage_notes(before, after)], list(result.data_loss)
     notes += configuration_notes(before, after, restarts=bool(result.restarts))
-    notes += budget_notes(observed)
+    notes += (*growth_notes(before, after), *budget_notes(observed))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
         notes.append(OPTIONAL_RESTORE_NOTE)
     if before is not None and (running.pods or running.pvcs):

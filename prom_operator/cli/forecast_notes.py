@@ -15,6 +15,7 @@ from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server import names
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.budgets import reconcile_budgets
+from prom_operator.server.rules.growth import NEARLY_FULL
 from prom_operator.server.rules.reports import listed
 from prom_operator.server.rules.storage import expand_pvcs
 
@@ -58,6 +59,14 @@ def storage_notes(before: Desired | None, after: Desired) -> Iterator[str]:
             yield f"These PVCs are expanded to {size(requested)} while the pods run{condition}: {', '.join(small)}."
     elif observed.claims:
         yield "Only new PVCs follow the changed volumeClaimTemplate."
+
+
+def growth_notes(before: Desired | None, after: Desired) -> Iterator[str]:
+    """Yield a new limit of automatic growth. The forecast does not read how full the volumes are."""
+    observed, limit = after.observed, after.observed.operations.max_size
+    changed = limit != (0 if before is None else before.observed.operations.max_size)
+    if limit and changed and isinstance(observed, Observation) and observed.pvc_template is not None:
+        yield f"A PVC that is over {NEARLY_FULL:.0%} full is expanded, up to {size(limit)}."
 
 
 def budget_notes(observed: Workload) -> Iterator[str]:

@@ -69,6 +69,8 @@
     OtherBudgetExists: Another PodDisruptionBudget selects the pods or has the same name, so the operator creates none. |
       Delete that budget, or remove the annotation `triad.dev/disruption-budget`.
     BudgetsForbidden: The operator may not list PodDisruptionBudgets. | Apply the RBAC rules of this release.
+    UsageNotKnown: The operator cannot tell how full the volumes are, so `triad.dev/storage-max-size` has no effect. |
+      Follow the advice in the message, or remove the annotation.
     NoPVCTerminating: No PVC is being deleted.
     NotActedOn: The fields that the message lists have no effect. | Remove them. See
       [Ignored fields](../prometheus/ignored-fields.md).

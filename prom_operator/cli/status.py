@@ -10,6 +10,7 @@ from common.cli.clusters import Cluster
 from common.cli.status.facts import Facts, Summary, known
 from common.cli.status.values import value
 from prom_operator.cli import APPLICATION
+from prom_operator.server.observation.writes import DATA_METRICS
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
@@ -21,12 +22,6 @@ RUN_KINDS = (
     ClusterKind(APPLICATION.snapshot, ("promsnap", "prometheussnapshot", "snapshot")),
     ClusterKind(APPLICATION.restore, ("promrestore", "prometheusrestore", "restore")),
 )
-_DATA_METRICS = (
-    "prometheus_tsdb_storage_blocks_bytes",
-    "prometheus_tsdb_wal_storage_size_bytes",
-    "prometheus_tsdb_head_chunks_storage_size_bytes",
-)
-"""The sizes that count towards `retentionSize`."""
 
 
 def summary(cluster: Cluster) -> Summary:
@@ -61,7 +56,7 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
 
 
 def _member(samples: dict[str, float]) -> dict[str, Any]:
-    sizes = [samples[name] for name in _DATA_METRICS if name in samples]
+    sizes = [samples[name] for name in DATA_METRICS if name in samples]
     return {"dataBytes": int(sum(sizes))} if sizes else {}
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import reduce
 from typing import Any, TypeVar
 
 from msgspec.structs import replace
@@ -14,6 +15,7 @@ from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rules.disks import restart_failing_pods
+from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import hibernate
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
@@ -98,7 +100,7 @@ def run_rules(
     return replace(kept, reasons=(waiting, *kept.reasons), provisional=True)
 
 
-def _reconcile(observed: Observed, submitted: Observed, apply: Callable[[Observed], Plan]) -> Plan:
+def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], Plan]) -> Plan:
     """Plan for the spec of `observed`. The volumes always grow to the size of the `submitted` one."""
     plan = record_adoption(observed) or read_references(observed)
     deletions = None
@@ -107,7 +109,9 @@ def _reconcile(observed: Observed, submitted: Observed, apply: Callable[[Observe
         if not any(reason.code == RECREATING for reason in plan.reasons):
             deletions = combine_plans(replace_stuck_pods(observed), restart_failing_pods(observed))
     # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
-    return protect_terminating_pvcs(observed, combine_plans(combine_plans(plan, expand_pvcs(submitted)), deletions))
+    expansion = expand_pvcs(submitted)
+    growth = None if expansion is not None and expansion.steps else grow_full_volumes(submitted)
+    return protect_terminating_pvcs(observed, reduce(combine_plans, (expansion, growth, deletions), plan))
 
 
 def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) -> Plan:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import Any, ClassVar, Self
+from typing import Any, ClassVar
 
 from msgspec import Struct
 
@@ -177,6 +177,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     terminating_claims: tuple[str, ...] = ()
     expandable: bool | None = None
     """Whether the undersized PVCs can be expanded; None if there are none or it is unknown."""
+    fixed_classes: frozenset[str] = frozenset()
+    """The StorageClasses of `claims` that allow no expansion. Observed only if the volumes may grow by themselves."""
     owned: tuple[OwnedFile, ...] = ()
     service: GoverningService = GoverningService()
     budgets: Budgets = Budgets()
@@ -199,7 +201,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     status_of_0_1_0: bool = False
     """Release 0.1.0 was the last to apply the spec."""
     operations: Operations = Operations()
-    previous: Self | None = None
+    previous: Workload | None = None
     """While the window is closed: the same for the last accepted spec, with the submitted replica counts."""
 
     @property
@@ -275,6 +277,10 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     def replaced(self) -> bool:
         """Whether all pods have the current template. False while a StatefulSet is being recreated."""
         return len(self.shards) >= self.shard_count and all(shard.replaced for shard in self.shards)
+
+    def pvc_name(self, pod: str) -> str:
+        """The name of a pod's PVC, if the spec asks for PVCs."""
+        return f"{data_volume_name(self.spec.storage, self.names.database_volume(self.name))}-{pod}"
 
     def shard(self, number: int) -> Shard | None:
         """The StatefulSet of a shard."""

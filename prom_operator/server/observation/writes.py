@@ -10,6 +10,9 @@ from typing import NamedTuple
 from msgspec import Struct
 
 MAX_MISSED_CHECKS = 3
+WAL_SIZE = "prometheus_tsdb_wal_storage_size_bytes"
+DATA_METRICS = ("prometheus_tsdb_storage_blocks_bytes", "prometheus_tsdb_head_chunks_storage_size_bytes", WAL_SIZE)
+"""The sizes that count towards `retentionSize`. An agent has only the last."""
 
 
 class WalCounters(NamedTuple):
@@ -17,6 +20,8 @@ class WalCounters(NamedTuple):
 
     failed: float
     attempted: float
+    used: int | None = None
+    """The bytes of its blocks, head chunks and WAL; None if it does not report the last."""
 
 
 class PodWrites(Struct, frozen=True):
@@ -40,7 +45,7 @@ class PodWrites(Struct, frozen=True):
         before, failing = self.counters, self.failing
         if not now.failed:
             failing = False
-        elif before is not None and now != before:
+        elif before is not None and (now.failed, now.attempted) != (before.failed, before.attempted):
             failing = now.failed != before.failed
         return PodWrites(self.pod, failing, now)
 

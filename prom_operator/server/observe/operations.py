@@ -13,6 +13,7 @@ from common.kube.resource import STATEFUL_SET
 from common.operations.observe import observe_operations
 from common.operations.window import Window
 from common.resources.kind import CustomResource
+from common.workload.pvc_expansion import allows_expansion
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.workload import Observe, observe_shards
 
@@ -24,7 +25,10 @@ def with_routine_operations(observe: Observe) -> Observe:
         operations = observe_operations(resource, world.owned(key, STATEFUL_SET), world)
         if resource.submitted is not None and operations.window != Window():
             resource = _without_scale_down(key, resource, world)
-        observed = replace(await observe(key, resource, world), operations=operations)
+        observed = await observe(key, resource, world)
+        classes = {pvc.storage_class for pvc in observed.claims if operations.max_size}
+        fixed = frozenset([name for name in classes if await allows_expansion(name, world.lookup) is False])
+        observed = replace(observed, operations=operations, fixed_classes=fixed)
         accepted = accepted_spec.fallback(resource) if resource.submitted is None else None
         if accepted is None or not operations.window.is_closed:
             return observed

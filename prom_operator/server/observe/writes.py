@@ -1,8 +1,9 @@
-"""Read the WAL counters of ready Prometheus pods in the background, so that no reconcile waits for a pod."""
+"""Read the WAL counters and the data size of ready Prometheus pods in the background, so that no reconcile waits."""
 
 from __future__ import annotations
 
 import asyncio
+import math
 import re
 from urllib.parse import quote, urlencode
 
@@ -12,15 +13,18 @@ from common.kube.objects import Pod
 from common.kube.resource import POD
 from prom_operator.server.objects.pod import route_prefix
 from prom_operator.server.observation.workload import Workload
-from prom_operator.server.observation.writes import PodWrites, WalCounters
+from prom_operator.server.observation.writes import DATA_METRICS, WAL_SIZE, PodWrites, WalCounters
 from prom_operator.server.observe.reloader import Listener, Unreachable, read_metrics
 
 INTERVAL_SECONDS = 20.0
 PORT = 9090
 _COUNTERS = ("prometheus_tsdb_wal_writes_failed_total", "prometheus_tsdb_wal_page_flushes_total")
 """Agents export them too."""
-_FILTER = urlencode([("name[]", name) for name in _COUNTERS])  # older releases ignore it
-_VALUES = [re.compile(rf"^{name} ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$".encode(), re.MULTILINE) for name in _COUNTERS]
+_METRICS = (*_COUNTERS, *DATA_METRICS)
+_FILTER = urlencode([("name[]", name) for name in _METRICS])  # older releases ignore it
+_SAMPLE = re.compile(rf"^({'|'.join(_METRICS)}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$".encode(), re.MULTILINE)
+USAGE_STEP, MIN_USAGE_BYTES = 1.01, 16 << 20
+"""A reconcile is requested when the data, above this minimum, has changed by about this factor."""
 
 
 class WriteChecks:
@@ -74,14 +78,17 @@ async def _check(pod: Pod, known: PodWrites, listener: Listener, path: str) -> P
 async def read_wal_counters(address: str, listener: Listener, path: str) -> WalCounters:
     """Return the counters of the Prometheus at a pod's IP address, or raise Unreachable."""
     body = await read_metrics(address, listener, path)
-    values = [float(found[1]) for pattern in _VALUES if (found := pattern.search(body))]
-    if len(values) < len(_COUNTERS):
+    values = {name.decode(): float(value) for name, value in _SAMPLE.findall(body)}
+    if not values.keys() >= set(_COUNTERS):
         raise Unreachable(f"no WAL metrics on port {listener.port}")
-    return WalCounters(*values)
+    failed, attempted = (values[name] for name in _COUNTERS)
+    used = sum(values.get(name, 0) for name in DATA_METRICS)
+    return WalCounters(failed, attempted, int(used) if WAL_SIZE in values and math.isfinite(used) else None)
 
 
-def _verdict(writes: PodWrites) -> tuple[bool | None, bool, str]:
-    return writes.failing, writes.has_failed, writes.problem
+def _verdict(writes: PodWrites) -> tuple[bool | None, bool, str, int | None]:
+    used = writes.counters and int(math.log(max(writes.counters.used or 0, MIN_USAGE_BYTES), USAGE_STEP))
+    return writes.failing, writes.has_failed, writes.problem, used
 
 
 def _ready_pods(key: Key, world: World) -> list[Pod]:

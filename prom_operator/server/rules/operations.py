@@ -9,10 +9,11 @@ from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING
 from common.operations.settings import with_operations
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
+from prom_operator.server.rules.growth import ROOM, room_conditions, volume_metrics
 from prom_operator.server.rules.hibernation import with_hibernation_status
 from prom_operator.server.rules.status import combine_plans
 
-_CONDITIONS = frozenset({BUDGETED, HIBERNATED, MAINTENANCE_PENDING, "AnnotationsValid"})
+_CONDITIONS = frozenset({BUDGETED, HIBERNATED, MAINTENANCE_PENDING, ROOM, "AnnotationsValid"})
 
 
 def with_routine_status(observed: Workload, plan: Plan) -> Plan:
@@ -21,8 +22,13 @@ def with_routine_status(observed: Workload, plan: Plan) -> Plan:
     if observed.spec.paused or (plan.provisional and not deferred):
         return plan
     budgets = reconcile_budgets(observed)
-    conditions = (*(c for c in plan.conditions if c.type not in _CONDITIONS), *budgets.conditions)
-    plan = replace(combine_plans(plan, budgets), conditions=conditions)
+    conditions = (
+        *(c for c in plan.conditions if c.type not in _CONDITIONS),
+        *budgets.conditions,
+        *room_conditions(observed),
+    )
+    metrics = {**plan.metrics, **volume_metrics(observed)}
+    plan = replace(combine_plans(plan, budgets), conditions=conditions, metrics=metrics)
     plan = with_hibernation_status(observed, plan)
     return _with_opening_time(with_operations(plan, observed.operations, observed.now, deferred))
 

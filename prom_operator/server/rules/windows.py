@@ -6,7 +6,7 @@ An edit that restarts pods waits as a whole, because its configuration may need 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -17,15 +17,13 @@ from prom_operator.server.names import CORRECTED_ANNOTATION, TEMPLATE_ANNOTATION
 from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.workload import Shard, Workload, mounted_objects
 
-Observed = TypeVar("Observed", bound=Workload)
-
 
 def pending(work: str) -> Reason:
     """Return the reason for work that waits for the window. `work` is a noun phrase."""
     return Reason(MAINTENANCE_PENDING, work)
 
 
-def edit_must_wait(observed: Observed, apply: Callable[[Observed], Plan]) -> bool:
+def edit_must_wait(observed: Workload, apply: Callable[[Any], Plan]) -> bool:
     """Whether the last accepted spec stays in effect, because the submitted one would restart pods."""
     previous = observed.previous
     if previous is None or not (observed.shards or observed.pods) or any(map(_needs_repair, observed.shards)):
@@ -36,7 +34,7 @@ def edit_must_wait(observed: Observed, apply: Callable[[Observed], Plan]) -> boo
         return True
 
 
-def _restart_inputs(observed: Observed, apply: Callable[[Observed], Plan]) -> list[Any]:
+def _restart_inputs(observed: Workload, apply: Callable[[Any], Plan]) -> list[Any]:
     """Return the parts of the desired StatefulSets whose change would restart a pod."""
     adopted = any(shard.adoption is not None for shard in observed.shards)
     inputs: list[Any] = []

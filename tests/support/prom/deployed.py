@@ -1,5 +1,9 @@
 """A resource of any kind of server whose objects exist, with the records that the core keeps on it."""
 
+import asyncio
+
+from msgspec.structs import replace
+
 from common.control import accepted_spec
 from common.control.key import Key
 from common.kube.resource import POD, PVC, STATEFUL_SET
@@ -34,6 +38,11 @@ class Deployed(Cluster):
 
     def next_plan(self):
         return self.plan("x", kind=self.kind)
+
+    def plan_with(self, **fields):
+        """Return the plan for the observation with these fields, which the caches do not hold."""
+        observed = asyncio.run(self.operator.observe(self.key, self.world.resource(self.key), self.world))
+        return self.operator.analyze(replace(observed, **fields))
 
     def edit(self, **spec):
         self.spec |= spec

@@ -73,6 +73,11 @@ def test_hibernation_stops_the_pods_and_deletes_no_volume():
     assert (result.removed, result.restarts, result.data_loss) == (("prometheus-x-0", "prometheus-x-1"), (), ())
 
 
+def test_a_limit_of_growth_is_noted():
+    (note,) = predict({}, annotate={"triad.dev/storage-max-size": "10Gi"}).notes
+    assert note.startswith("A PVC that is over 70% full is expanded, up to 10")
+
+
 def test_configuration_is_reloaded():
     result = predict({"scrapeInterval": "10s"}, service_monitor("new"))
     assert not result.restarts

@@ -104,7 +104,7 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
-  # Run scheduled and on-demand snapshots, and restores.
+  # Run scheduled and on-demand snapshots, restores, and the copies of a volume move.
   - apiGroups: [batch]
     resources: [jobs, cronjobs]
     verbs: [get, list, watch, create, patch, delete]
@@ -113,10 +113,10 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
-  # Expand PVCs if their StorageClass allows it, and create PVCs for a restore.
+  # Expand PVCs if their StorageClass allows it, create PVCs for a restore, and replace them in a volume move.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]

@@ -27,7 +27,7 @@ from prom_operator.cli.forecast_notes import (
     shortened_retention,
     storage_notes,
 )
-from prom_operator.cli.forecast_pods import Running, predict_hibernation, predict_pods
+from prom_operator.cli.forecast_pods import Running, predict_hibernation, predict_pods, with_moves
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
@@ -42,7 +42,7 @@ from prom_operator.server.rules.windows import edit_must_wait
 KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
     | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
-    | calls.ResumeRollout | calls.CreateRestore | calls.ScaleShard | CreateClaim | GrowClaim
+    | calls.ResumeRollout | calls.CreateRestore | calls.ScaleShard | calls.MoveCall | CreateClaim | GrowClaim
 )  # fmt: skip
 """The effects of these follow from the desired objects and the observation."""
 
@@ -84,6 +84,9 @@ async def forecast(edit: Edit) -> Forecast:
     before, after = await _baseline(edit), build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
     result = predict_hibernation(running, after) if observed.hibernates else predict_pods(running, before, after)
+    result = with_moves(result, observed)
+    if observed.operations.hibernation.requested and observed.stop_blocker is not None:
+        result = replace(result, blocked=observed.stop_blocker)
     notes, losses = [*result.notes, *storage_notes(before, after)], list(result.data_loss)
     notes += configuration_notes(before, after, restarts=bool(result.restarts))
     notes += (*growth_notes(before, after), *budget_notes(observed))

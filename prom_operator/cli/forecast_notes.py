@@ -16,6 +16,7 @@ from prom_operator.server import names
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.budgets import reconcile_budgets
 from prom_operator.server.rules.growth import NEARLY_FULL
+from prom_operator.server.rules.move_record import replaced_pvcs
 from prom_operator.server.rules.reports import listed
 from prom_operator.server.rules.storage import expand_pvcs
 
@@ -49,15 +50,15 @@ def storage_notes(before: Desired | None, after: Desired) -> Iterator[str]:
         yield f"The pods start with empty volumes. The PVCs {old}-* are kept, but no longer used."
     if template is None or before is None or before.observed.pvc_template in (None, template):
         return
-    requested = requested_bytes(template) or 0
-    if small := [pvc.name for pvc in observed.claims if pvc.may_grow(requested)]:
+    requested, replaced = requested_bytes(template) or 0, replaced_pvcs(observed)
+    if small := [pvc.name for pvc in observed.claims if pvc.may_grow(requested) and pvc.uid not in replaced]:
         expansion = expand_pvcs(observed)
         if observed.expandable is False and expansion is not None:
             yield expansion.reasons[0].message
         else:
             condition = "" if observed.expandable else ", if their StorageClass allows it"
             yield f"These PVCs are expanded to {size(requested)} while the pods run{condition}: {', '.join(small)}."
-    elif observed.claims:
+    elif observed.claims and not replaced:
         yield "Only new PVCs follow the changed volumeClaimTemplate."
 
 

@@ -11,8 +11,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
-from common.cli.preview.forecast import DataLoss, Forecast, Restart
+from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
 from common.control.plan import Reason
 from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
@@ -21,7 +22,9 @@ from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
 from prom_operator.server.objects.manifests import Manifest
-from prom_operator.server.observation.workload import Shard, data_volume_name
+from prom_operator.server.objects.moves import MAX_SHARE
+from prom_operator.server.observation.workload import Shard, Workload, data_volume_name
+from prom_operator.server.rules.moves import replicas_to_move
 from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, is_on_delete, rollout_order
 from prom_operator.server.rules.shard_retention import retention_seconds
 from prom_operator.server.rules.storage import PVC_TERMINATING
@@ -86,9 +89,26 @@ def predict_hibernation(running: Running, after: Desired) -> Forecast:
     for shard in after.observed.shards:
         if shard.name not in after.stateful_sets and not after.observed.retains_shards:
             prediction.retire(shard)
-    note = "The server hibernates: no pod runs until `triad resume`, and the volumes are kept."
     pods = tuple(pod.metadata.name for pod in running.pods)
-    return Forecast(removed=pods, data_loss=tuple(prediction.losses), notes=(note, *prediction.notes))
+    return Forecast(removed=pods, data_loss=tuple(prediction.losses), notes=(HIBERNATION_NOTE, *prediction.notes))
+
+
+def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
+    """Add the volume moves that may start. They follow any rollout."""
+    moved = [] if observed.operations.window.is_closed else replicas_to_move(observed)
+    moved = [(pod, pvc) for pod, pvc in moved if not pvc.waits]
+    if not moved:
+        return forecast
+    first = max((restart.wave for restart in forecast.restarts), default=0) + 1
+    restarts = (Restart(pod, "It stops while its volume is copied", first + n) for n, (pod, _) in enumerate(moved))
+    losses = (DataLoss(PVC.kind, pvc.name, "Replaced after its copy is verified", True) for _, pvc in moved)
+    note = f"A replica is moved only if a Job finds that its data takes at most {MAX_SHARE:.0%} of the new volume."
+    return replace(
+        forecast,
+        restarts=(*forecast.restarts, *restarts),
+        data_loss=(*forecast.data_loss, *losses),
+        notes=(*forecast.notes, note),
+    )
 
 
 @dataclass

@@ -33,6 +33,8 @@
       them among several instances.
     WouldDeleteVolumes: A new volume name would recreate the StatefulSet and delete its PVCs. | First set
       `spec.persistentVolumeClaimRetentionPolicy.whenDeleted` to `Retain` in a separate edit.
+    VolumeMoveInProgress: The edit removes or renames the PVC template while a replica's data is between two volumes. |
+      Wait until that replica runs again.
     OutdatedSpec: The last accepted spec is older than the one that prometheus-operator applied, so it is not used as a
       fallback. | Correct the current spec.
 - title: Prometheus workloads
@@ -71,6 +73,8 @@
     BudgetsForbidden: The operator may not list PodDisruptionBudgets. | Apply the RBAC rules of this release.
     UsageNotKnown: The operator cannot tell how full the volumes are, so `triad.dev/storage-max-size` has no effect. |
       Follow the advice in the message, or remove the annotation.
+    VolumeMoveFailed: A Job of a volume move failed, or the move's PVC was used by something else. No data was deleted. |
+      Follow the advice in the message. See [Move the volumes](../prometheus/scaling.md#move-the-volumes).
     NoPVCTerminating: No PVC is being deleted.
     NotActedOn: The fields that the message lists have no effect. | Remove them. See
       [Ignored fields](../prometheus/ignored-fields.md).
@@ -173,5 +177,10 @@
     DropKeys: Removes keys that another operator left in a ConfigMap or Secret.
     RemoveFinalizer: Removes prometheus-operator's finalizer from an adopted resource.
     ScaleShard: Stops a retained shard for hibernation, or starts it again.
+    CreateMoveClaim: Creates the staging PVC or the new PVC of a volume move.
+    RecordMove: Records the next phase of a volume move on its staging PVC.
+    ConfirmClaim: Checks with the API server that the PVC with the other copy of the data is intact.
+    ConfirmUnused: Checks with the API server that no other pod uses a PVC.
+    ReleaseClaim: Deletes the finished snapshot and restore pods that keep a replaced PVC from being deleted.
     RetainShard: Records when a retained shard was scaled down.
     CreateCluster: Creates the Prometheus from the template of a restore.

@@ -11,12 +11,15 @@ from msgspec.structs import replace
 from common.control.outcome import join_names
 from common.control.plan import Apply, Condition, Delete, Plan, Refused, Step
 from common.kube.resource import STATEFUL_SET
+from common.operations.moves import moves_annotation
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rules.disks import restart_failing_pods
 from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import hibernate
+from prom_operator.server.rules.move_record import desired_moves
+from prom_operator.server.rules.moves import move_volumes, refuse_abandoning_data
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import RECREATING, ROLLING_SHARDS, recreate
@@ -89,6 +92,7 @@ def run_rules(
         return plan
     refuse_outdated_fallback(observed)
     refuse_invalid(observed)
+    refuse_abandoning_data(observed)
     plan = _reconcile(observed, observed, apply)  # also if it waits, so that an invalid edit is refused at once
     if plan.provisional or observed.previous is None or not edit_must_wait(observed, apply):
         return plan
@@ -103,25 +107,38 @@ def run_rules(
 def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], Plan]) -> Plan:
     """Plan for the spec of `observed`. The volumes always grow to the size of the `submitted` one."""
     plan = record_adoption(observed) or read_references(observed)
-    deletions = None
+    deletions, move = None, None
     if plan is None:
-        plan = replace(_apply_or_recreate(observed, apply), annotations={VERSIONS_ANNOTATION: observed.versions_record})
+        annotations = {VERSIONS_ANNOTATION: observed.versions_record, **moves_annotation(desired_moves(observed))}
+        plan = replace(_apply_or_recreate(observed, apply), annotations=annotations)
         if not any(reason.code == RECREATING for reason in plan.reasons):
             deletions = combine_plans(replace_stuck_pods(observed), restart_failing_pods(observed))
-    # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
+        move = _with_successors(observed, move_volumes(observed), apply)
     expansion = expand_pvcs(submitted)
     growth = None if expansion is not None and expansion.steps else grow_full_volumes(submitted)
-    return protect_terminating_pvcs(observed, reduce(combine_plans, (expansion, growth, deletions), plan))
+    # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
+    plan = reduce(combine_plans, (expansion, growth, deletions), plan)
+    return combine_plans(_leave_to_move(observed, protect_terminating_pvcs(observed, plan)), move)
+
+
+def _leave_to_move(observed: Workload, plan: Plan) -> Plan:
+    """Do not recreate the StatefulSet of a replica that a move has stopped."""
+    move = observed.move
+    return without_stateful_sets(plan, [move.record.stateful_set]) if move is not None and move.stops_pod else plan
 
 
 def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) -> Plan:
     full = hibernate(observed, apply(observed))  # first, so that a refusal comes before any StatefulSet is deleted
-    plan = recreate(observed) or full
-    plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
+    stopping = observed.move is not None and observed.move.stops_pod
+    plan = _with_successors(observed, (None if stopping else recreate(observed)) or full, apply)
     if not (waiting := deferred_rollouts(observed, plan, full)):
         return plan
     reasons = (pending(f"a restart of {join_names(waiting)}"), *(r for r in full.reasons if r.code != ROLLING_SHARDS))
     return replace(without_stateful_sets(full, waiting), reasons=reasons)
+
+
+def _with_successors(observed: Observed, plan: Plan, apply: Callable[[Observed], Plan]) -> Plan:
+    return replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
 
 
 def _with_successor(observed: Observed, step: Step, apply: Callable[[Observed], Plan]) -> Step:

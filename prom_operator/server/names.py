@@ -12,6 +12,7 @@ from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 OPERATOR = "prometheus-operator"
 SNAPSHOT_APPLICATION = "prometheus-snapshot"
 """A separate application label keeps the pods of snapshot Jobs out of the Service and the replica count."""
+RESTORE_APPLICATION = "prometheus-restore"
 SHARD = "operator.prometheus.io/shard"
 NAME = "operator.prometheus.io/name"
 MODE = "operator.prometheus.io/mode"
@@ -52,6 +53,11 @@ class ServerNames(Struct, frozen=True, kw_only=True):
     def resource(self) -> Resource:
         """The resource type."""
         return self.kind.resource
+
+    @property
+    def container(self) -> str:
+        """The container that runs the server."""
+        return self.application.removesuffix("-agent")
 
     def stateful_set(self, name: str, shard: int = 0) -> str:
         """The StatefulSet of a shard."""

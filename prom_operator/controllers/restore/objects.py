@@ -18,7 +18,7 @@ from prom_operator.controllers.restore.observation import SnapshotLocation
 from prom_operator.controllers.snapshot.objects import DEADLINE_SECONDS
 from prom_operator.server import names
 
-APPLICATION = "prometheus-restore"
+APPLICATION = names.RESTORE_APPLICATION
 """A separate application label keeps these pods out of the Service and the replica count."""
 
 

@@ -9,7 +9,7 @@ import msgspec
 
 from common.control.condition import timestamp
 from common.control.plan import Apply, Condition, Event, Plan, Reason, SpecFinding, Step
-from common.control.verdict import HIBERNATED, failing
+from common.control.verdict import failing
 from common.snapshot.api import SnapshotSchedule
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (
@@ -81,7 +81,7 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
         blocked = _blocked(observed, reason, Condition(SUCCEEDED, "Unknown", reason.code, reason.message))
         return msgspec.structs.replace(blocked, steps=cleanup)
     if observed.hibernated:
-        return _pending(Reason(HIBERNATED, _hibernated_message(observed)), cleanup)
+        return _pending(Reason("ClusterHibernated", _hibernated_message(observed)), cleanup)
     if observed.not_ready:
         message = f"Waiting for {', '.join(observed.not_ready[:5])} to be ready with the admin API enabled"
         return _pending(Reason("PodsNotReady", message), cleanup)

@@ -115,3 +115,44 @@ class CreateRestore(Call, frozen=True):
 
     manifest: str
     """Encoded as JSON."""
+
+
+class CreateMoveClaim(Call, frozen=True):
+    """Create the staging PVC or the new PVC of a volume move."""
+
+    claim: dict[str, Any]
+
+
+class RecordMove(Call, frozen=True):
+    """Record the next phase of a move on its staging PVC."""
+
+    claim: str
+    resource_version: str
+    record: str
+
+
+class ConfirmClaim(Call, frozen=True):
+    """Read a PVC from the API server, and stop the plan unless it is intact."""
+
+    claim: str
+    uid: str
+    record: str = ""
+    """For a staging PVC, the record that it must have."""
+
+
+class ConfirmUnused(Call, frozen=True):
+    """List the pods from the API server, and stop the plan if one uses a PVC."""
+
+    claim: str
+    except_pod: str = ""
+    stateful_set: str = ""
+    """A StatefulSet that must not exist either."""
+
+
+class ReleaseClaim(Call, frozen=True):
+    """Delete the finished pods of the operator's Jobs that keep a PVC from being deleted."""
+
+    claim: str
+
+
+MoveCall = CreateMoveClaim | RecordMove | ConfirmClaim | ConfirmUnused | ReleaseClaim

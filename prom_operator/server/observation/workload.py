@@ -25,6 +25,7 @@ from prom_operator.config.references import Reference, Value
 from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
 from prom_operator.server.observation.budgets import Budgets
+from prom_operator.server.observation.moves import MoveJobs, ReplicaMove
 from prom_operator.server.observation.reloads import PodReload
 from prom_operator.server.observation.writes import PodWrites
 
@@ -32,6 +33,7 @@ INPUT_HASH = "prometheus-operator-input-hash"
 """prometheus-operator's annotation: a digest of its inputs. It rewrites the pod template when the digest changes."""
 ADOPTION_ANNOTATION = "triad.dev/inherited"
 """Our annotation: the same digest, followed by `AdoptedTemplate.valid_for`."""
+STORAGE_SHRINKS = "StorageShrinks"
 VERSION_LABEL = "app.kubernetes.io/version"
 
 
@@ -179,6 +181,14 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """Whether the undersized PVCs can be expanded; None if there are none or it is unknown."""
     fixed_classes: frozenset[str] = frozenset()
     """The StorageClasses of `claims` that allow no expansion. Observed only if the volumes may grow by themselves."""
+    owned_claims: tuple[ObservedPVC, ...] = ()
+    """Like `claims`, but also those of removed replicas."""
+    accepted_pvc_template: Mapping[str, Any] | None = None
+    """That of the last accepted spec, if one is recorded."""
+    shrinking_refused: bool = False
+    """The status rejects this generation for its smaller volumes, as releases without volume moves did."""
+    move: ReplicaMove | None = None
+    move_jobs: MoveJobs = MoveJobs()
     owned: tuple[OwnedFile, ...] = ()
     service: GoverningService = GoverningService()
     budgets: Budgets = Budgets()
@@ -251,7 +261,10 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         """Why hibernation must not stop the pods."""
         persistent = self.pvc_template is not None and all(shard.claim_templates for shard in self.shards)
         terminating = (ObservedPVC(name=name, uid="", terminating=True) for name in self.terminating_claims)
-        return stop_blocker(() if self.operations.hibernation.stopped else terminating, persistent=persistent)
+        busy = f"the move of the volume of {self.move.record.pod}" if self.move and self.move.stops_pod else ""
+        return stop_blocker(
+            () if self.operations.hibernation.stopped else terminating, persistent=persistent, busy=busy
+        )
 
     @property
     def hibernates(self) -> bool:

@@ -15,6 +15,7 @@ from common.operations.window import Window
 from common.resources.kind import CustomResource
 from common.workload.pvc_expansion import allows_expansion
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observe.moves import observe_moves
 from prom_operator.server.observe.workload import Observe, observe_shards
 
 
@@ -25,7 +26,7 @@ def with_routine_operations(observe: Observe) -> Observe:
         operations = observe_operations(resource, world.owned(key, STATEFUL_SET), world)
         if resource.submitted is not None and operations.window != Window():
             resource = _without_scale_down(key, resource, world)
-        observed = await observe(key, resource, world)
+        observed = observe_moves(await observe(key, resource, world), resource, world)
         classes = {pvc.storage_class for pvc in observed.claims if operations.max_size}
         fixed = frozenset([name for name in classes if await allows_expansion(name, world.lookup) is False])
         observed = replace(observed, operations=operations, fixed_classes=fixed)
@@ -33,7 +34,8 @@ def with_routine_operations(observe: Observe) -> Observe:
         if accepted is None or not operations.window.is_closed:
             return observed
         previous = await observe(key, _scaled(accepted, resource.spec.replicas, observed.shard_count), world)
-        return replace(observed, previous=replace(previous, operations=operations, edit_rejected=False))
+        previous = replace(observe_moves(previous, accepted, world), operations=operations, edit_rejected=False)
+        return replace(observed, previous=previous)
 
     return observe_all
 

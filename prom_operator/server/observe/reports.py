@@ -34,7 +34,7 @@ def with_reports(observe: Observe) -> Observe:
         always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind)
         explained = {text.partition(" (")[0] for text in observed.ignored_fields}
         tls = observed.spec.web is not None and observed.spec.web.tls_config is not None
-        server = observed.names.application.removesuffix("-agent")
+        server = observed.names.container
         unready = (pod for pod in world.owned(key, POD) if not pod.ready)
         return replace(
             observed,

@@ -6,11 +6,13 @@ from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan
 from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING
+from common.operations.moves import DATA_DOES_NOT_FIT
 from common.operations.settings import with_operations
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
 from prom_operator.server.rules.growth import ROOM, room_conditions, volume_metrics
 from prom_operator.server.rules.hibernation import with_hibernation_status
+from prom_operator.server.rules.moves import MOVE_FAILED
 from prom_operator.server.rules.status import combine_plans
 
 _CONDITIONS = frozenset({BUDGETED, HIBERNATED, MAINTENANCE_PENDING, ROOM, "AnnotationsValid"})
@@ -29,8 +31,17 @@ def with_routine_status(observed: Workload, plan: Plan) -> Plan:
     )
     metrics = {**plan.metrics, **volume_metrics(observed)}
     plan = replace(combine_plans(plan, budgets), conditions=conditions, metrics=metrics)
-    plan = with_hibernation_status(observed, plan)
+    plan = with_hibernation_status(observed, _with_failed_move(plan))
     return _with_opening_time(with_operations(plan, observed.operations, observed.now, deferred))
+
+
+def _with_failed_move(plan: Plan) -> Plan:
+    """Waiting does not resolve it, so Reconciled is False."""
+    reason = next((reason for reason in plan.reasons if reason.code in (DATA_DOES_NOT_FIT, MOVE_FAILED)), None)
+    if reason is None:
+        return plan
+    failed = Condition("Reconciled", "False", reason.code, reason.message)
+    return replace(plan, conditions=tuple(failed if c.type == failed.type else c for c in plan.conditions))
 
 
 def _with_opening_time(plan: Plan) -> Plan:

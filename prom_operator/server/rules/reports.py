@@ -83,8 +83,7 @@ def _reload_condition(observed: Workload, reported: Condition | None) -> Conditi
 
 def _failure_message(observed: Workload, failed: Sequence[PodReload]) -> str:
     first = failed[0]
-    server = observed.names.application.removesuffix("-agent")
-    container = server if first.outcome is Outcome.REJECTED else "config-reloader"
+    container = observed.names.container if first.outcome is Outcome.REJECTED else "config-reloader"
     return (
         f"The last reload failed in {_pods(failed)}. The previous configuration stays in effect, but a pod that "
         "restarts may not start. For the error, run: "

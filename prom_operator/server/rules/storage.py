@@ -1,4 +1,4 @@
-"""Expand PVCs, refuse to shrink them, and keep a pod running while its PVC is Terminating.
+"""Expand PVCs, validate their size, and keep a pod running while its PVC is Terminating.
 
 Kubernetes deletes such a PVC as soon as its pod is gone, and replicas do not copy data from each other.
 """
@@ -14,7 +14,8 @@ from common.control.storage import await_expansion, expansion_unsupported, start
 from common.kube.resource import POD, STATEFUL_SET
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
-from prom_operator.server.observation.workload import Shard, Workload, requested_bytes
+from prom_operator.server.observation.workload import STORAGE_SHRINKS, Shard, Workload, requested_bytes
+from prom_operator.server.rules.move_record import replaced_pvcs
 from prom_operator.server.rules.rollout import is_on_delete
 
 EXPANSION_POLL_SECONDS = 15.0
@@ -22,7 +23,7 @@ PVC_TERMINATING = "PVCTerminating"
 
 
 def refuse_shrinking(observed: Workload) -> None:
-    """Raise Refused if the storage request is missing or smaller than before.
+    """Raise Refused if the storage request is missing, or is smaller without an edit that asks for a volume move.
 
     A request that a volume never reached, such as a typo or an unsupported expansion, can be reverted.
     """
@@ -33,6 +34,8 @@ def refuse_shrinking(observed: Workload) -> None:
     if requested is None:
         path = "spec.storage.volumeClaimTemplate.spec.resources.requests.storage"
         raise Refused("InvalidSpec", f"{path}: Required; set a size such as 50Gi")
+    if observed.accepted_pvc_template is not None and not observed.shrinking_refused:
+        return
     if any(pvc.capacity == 0 or pvc.requested <= requested for pvc in observed.claims):
         return
     for shard in observed.shards:
@@ -40,16 +43,24 @@ def refuse_shrinking(observed: Workload) -> None:
             configured = requested_bytes(present)
             same = present.get("metadata", {}).get("name") == desired["metadata"]["name"]
             if same and configured is not None and requested < configured:
-                advice = f"request at least the {configured} bytes that StatefulSet {shard.name} has, not {requested}"
-                raise Refused("StorageShrinks", f"spec.storage: volumes cannot shrink; {advice}")
+                advice = (
+                    "edit the spec again" if observed.accepted_pvc_template else "lower it again once that is accepted"
+                )
+                raise Refused(
+                    STORAGE_SHRINKS,
+                    f"spec.storage: {requested} bytes are less than the {configured} of StatefulSet {shard.name}. "
+                    f"Restore the previous size. To move the data to smaller volumes, {advice}",
+                )
 
 
 def expand_pvcs(observed: Workload) -> Plan | None:
     """Expand the PVCs one at a time while the pods run. prometheus-operator never expands them."""
-    if growing := [c for c in observed.claims if c.growing]:
+    replaced = replaced_pvcs(observed)
+    pvcs = [pvc for pvc in observed.claims if pvc.uid not in replaced]
+    if growing := [c for c in pvcs if c.growing]:
         return await_expansion(growing, EXPANSION_POLL_SECONDS)
     desired = requested_bytes(observed.pvc_template)
-    small = next((c for c in observed.claims if desired is not None and c.may_grow(desired)), None)
+    small = next((c for c in pvcs if desired is not None and c.may_grow(desired)), None)
     if small is None:
         return None
     if observed.expandable is False:

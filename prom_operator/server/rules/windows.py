@@ -26,7 +26,11 @@ def pending(work: str) -> Reason:
 def edit_must_wait(observed: Workload, apply: Callable[[Any], Plan]) -> bool:
     """Whether the last accepted spec stays in effect, because the submitted one would restart pods."""
     previous = observed.previous
-    if previous is None or not (observed.shards or observed.pods) or any(map(_needs_repair, observed.shards)):
+    if (
+        previous is None
+        or not (observed.shards or observed.pods or observed.move)
+        or any(map(_needs_repair, observed.shards))
+    ):
         return False
     try:
         return _restart_inputs(observed, apply) != _restart_inputs(previous, apply)

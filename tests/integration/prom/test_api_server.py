@@ -164,9 +164,9 @@ def test_rejected_edit_changes_nothing(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", {**SELECTING, "storage": STORAGE})
     eventually(space.stateful_set)
-    smaller = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Mi"}}}}}
-    space.edit("Prometheus", "p", {"spec": {"storage": smaller, "replicas": 5}})
-    eventually(lambda: space.condition("p", "Accepted").get("reason") == "StorageShrinks")
+    invalid = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "large"}}}}}
+    space.edit("Prometheus", "p", {"spec": {"storage": invalid, "replicas": 5}})
+    eventually(lambda: space.condition("p", "Accepted").get("reason") == "InvalidSpec")
     assert space.stateful_set().spec.replicas == 0
     space.edit("Prometheus", "p", {"spec": {"storage": STORAGE, "replicas": 0}})
     eventually(lambda: space.condition("p", "Accepted")["status"] == "True")

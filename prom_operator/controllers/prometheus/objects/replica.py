@@ -8,19 +8,15 @@ from typing import Any
 from msgspec import Struct
 
 from common.control.plan import Reason
-from common.snapshot.job_pods import with_container_user
-from common.workload.assigned_uids import ID_FIELDS
-from common.workload.manifests import pod_security
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.server import names
-from prom_operator.server.objects.pod import GROUP, USER, data_mount, is_distroless, pod_overrides
+from prom_operator.server.objects.job_pod import job_pod_template, next_to_pod
+from prom_operator.server.objects.pod import data_mount
 from prom_operator.server.observation import workload
 
 CONTAINER = "prometheus"
 DATA_VOLUME = "data"
-NOBODY_UID, DISTROLESS_UID = 65534, 65532
-"""The users of the upstream images, which apply if a custom securityContext has no runAsUser."""
 
 
 class Replica(Struct, frozen=True):
@@ -52,17 +48,7 @@ class Replica(Struct, frozen=True):
     @property
     def pod_template(self) -> Mapping[str, Any]:
         """The pod settings that a Job inherits. It runs as the owner of the files."""
-        configured = self.spec.security_context
-        image_user = DISTROLESS_UID if is_distroless(self.spec, CONTAINER) else NOBODY_UID
-        security = {"runAsUser": image_user, **configured} if configured else pod_security(USER, GROUP)
-        if self.assigned_uids:
-            security = {k: v for k, v in security.items() if k not in ID_FIELDS or k in (configured or ())}
-        overrides = pod_overrides(self.spec)
-        overrides["spec"] |= {
-            "serviceAccountName": self.spec.service_account_name,
-            "securityContext": {**security, "fsGroupChangePolicy": "OnRootMismatch", "$patch": "replace"},
-        }
-        return with_container_user(overrides, CONTAINER)
+        return job_pod_template(self.spec, CONTAINER, assigned_uids=self.assigned_uids)
 
     def pod_patch(self, program: str, placement: Mapping[str, Any]) -> dict[str, Any]:
         """Return the patch that mounts the data volume in a Job's pod."""
@@ -78,11 +64,7 @@ class Replica(Struct, frozen=True):
     @property
     def affinity(self) -> dict[str, Any]:
         """The affinity for this replica's node, where a second pod can mount its ReadWriteOnce volume."""
-        term = {
-            "topologyKey": "kubernetes.io/hostname",
-            "labelSelector": {"matchLabels": {"statefulset.kubernetes.io/pod-name": self.pod}},
-        }
-        return {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+        return next_to_pod(self.pod)
 
 
 def volume_blocker(name: str, spec: PrometheusSpec) -> Reason | None:

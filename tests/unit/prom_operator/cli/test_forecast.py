@@ -78,6 +78,12 @@ def test_a_limit_of_growth_is_noted():
     assert note.startswith("A PVC that is over 70% full is expanded, up to 10")
 
 
+def test_a_smaller_size_moves_one_replica_at_a_time():
+    result = predict({"storage": claim("512Mi")}, prepare=Deployed.accept)
+    assert waves(result) == [(1, "1"), (2, "0")]
+    assert losses(result) == [("PersistentVolumeClaim", f"prometheus-x-db-prometheus-x-{n}", True) for n in (1, 0)]
+
+
 def test_configuration_is_reloaded():
     result = predict({"scrapeInterval": "10s"}, service_monitor("new"))
     assert not result.restarts

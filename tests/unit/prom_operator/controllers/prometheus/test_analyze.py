@@ -185,7 +185,7 @@ def test_immutable_change_recreates_the_stateful_set_and_keeps_its_pods(change: 
     assert applied(plan) == []
 
 
-def test_volumes_do_not_shrink() -> None:
+def test_volumes_do_not_shrink_without_a_record_of_the_previous_spec() -> None:
     cluster = Cluster(prometheus(storage=STORAGE))
     cluster.settle()
     cluster.put(prometheus(storage=SMALLER))

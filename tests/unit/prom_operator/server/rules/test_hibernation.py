@@ -92,7 +92,7 @@ def test_schedules_are_suspended_and_snapshots_wait():
     (stopped,) = applied(snapshot_plan(hibernated(enableAdminAPI=True), schedule="@daily"))
     assert (running["spec"]["suspend"], stopped["spec"]["suspend"]) == (False, True)
     plan = snapshot_plan(hibernated(enableAdminAPI=True))
-    assert (applied(plan), plan.reasons[0].code) == ([], "Hibernated")
+    assert (applied(plan), plan.reasons[0].code) == ([], "ClusterHibernated")
 
 
 def test_an_adopted_server_is_stopped_under_our_template():

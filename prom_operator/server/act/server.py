@@ -25,6 +25,7 @@ from prom_operator.api import v1_restore
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
 from prom_operator.server import names
+from prom_operator.server.act.moves import act_on_move
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.bindings import Binding, BindingState, binding_state, with_binding
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
@@ -63,6 +64,8 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             await _confirm_pvcs(pvcs, key, client)
         case calls.KeepPods() | calls.RetainShard() | calls.ScaleShard() | calls.PauseRollout() | calls.ResumeRollout():
             await _patch(STATEFUL_SET, call.stateful_set, _stateful_set_patch(call), key, world, client)
+        case _ if isinstance(call, calls.MoveCall):
+            await act_on_move(call, key.namespace, world, client)
         case _:
             raise TypeError(f"Unknown call: {type(call).__name__}")
 

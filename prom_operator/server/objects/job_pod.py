@@ -1,0 +1,40 @@
+"""What the pod of a Job needs to mount a server's data volume."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from common.snapshot.job_pods import with_container_user
+from common.workload.assigned_uids import ID_FIELDS
+from common.workload.manifests import pod_security
+from prom_operator.server.names import RULER
+from prom_operator.server.objects.pod import GROUP, USER, is_distroless, pod_overrides
+
+NOBODY_UID, DISTROLESS_UID, THANOS_UID = 65534, 65532, 1001
+"""The users of the upstream images, which apply if a custom securityContext has no runAsUser."""
+
+
+def job_pod_template(spec: Any, container: str, *, assigned_uids: bool) -> Mapping[str, Any]:
+    """Return the pod settings that a Job inherits. It runs as the owner of the files."""
+    configured = spec.security_context
+    image_user = DISTROLESS_UID if is_distroless(spec, container) else NOBODY_UID
+    image_user = THANOS_UID if container == RULER.container else image_user
+    security = {"runAsUser": image_user, **configured} if configured else pod_security(USER, GROUP)
+    if assigned_uids:
+        security = {k: v for k, v in security.items() if k not in ID_FIELDS or k in (configured or ())}
+    overrides = pod_overrides(spec)
+    overrides["spec"] |= {
+        "serviceAccountName": spec.service_account_name,
+        "securityContext": {**security, "fsGroupChangePolicy": "OnRootMismatch", "$patch": "replace"},
+    }
+    return with_container_user(overrides, container)
+
+
+def next_to_pod(pod: str) -> dict[str, Any]:
+    """Return the affinity for a replica's node, where a second pod can mount its ReadWriteOnce volume."""
+    term = {
+        "topologyKey": "kubernetes.io/hostname",
+        "labelSelector": {"matchLabels": {"statefulset.kubernetes.io/pod-name": pod}},
+    }
+    return {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}

@@ -1,0 +1,115 @@
+"""The state of a volume move.
+
+A PVC cannot be renamed, and binding its volume to another PVC needs access to PersistentVolumes. The data is therefore
+copied twice: to a staging PVC, and from there to a new PVC with the original name.
+"""
+
+from __future__ import annotations
+
+from typing import Literal
+
+import msgspec
+from msgspec import Struct
+
+from common.snapshot.observation import ObservedJob
+from common.snapshot.result import BaseResult
+from common.workload.pvc import ObservedPVC
+
+RECORD_ANNOTATION = "triad.dev/move"
+"""On the staging PVC: its MoveRecord."""
+ORIGIN_ANNOTATION = "triad.dev/moved-from"
+"""On the new PVC: the UID of the staging PVC, and the digest of the spec that it was created with."""
+APPLICATION = "prometheus-volume-move"
+KIND_LABEL = "triad.dev/moved-kind"
+"""Job pods have it in place of the usual label, with which they would count as pods of the server."""
+
+Phase = Literal["Checking", "Copying", "Copied", "Restored"]
+
+
+def staging_name(pvc: str) -> str:
+    """Return the name of the staging PVC for a replica's PVC."""
+    return f"{pvc}-staging"
+
+
+class MoveRecord(Struct, frozen=True, kw_only=True, rename="camel"):
+    """How far the move of one replica has come."""
+
+    pod: str
+    pvc: str
+    source_uid: str
+    spec_digest: str
+    """Of the PVC spec that the staging PVC was created with."""
+    phase: Phase = "Checking"
+    """Checking: the pod runs. Copying: it is stopped. Copied: the staging PVC has a verified copy, and the old PVC may
+    be gone. Restored: the new PVC has a verified copy, and the pod may run."""
+    attempt: int = 0
+    """Counts the times that the pod was stopped. A copy is outdated once the pod has run again."""
+
+    @property
+    def stateful_set(self) -> str:
+        """The name of the pod's StatefulSet."""
+        return self.pod.rpartition("-")[0]
+
+    def encode(self) -> str:
+        """Return the value of RECORD_ANNOTATION."""
+        return msgspec.json.encode(self).decode()
+
+
+class ReplicaMove(Struct, frozen=True, kw_only=True):
+    """The move that is in progress. A server has at most one."""
+
+    record: MoveRecord
+    staging: ObservedPVC
+    current: ObservedPVC | None = None
+    """The PVC that has the replica's name: the old one, the new one, or one that something else created."""
+    origin: str = ""
+    """Its ORIGIN_ANNOTATION."""
+    pod_uid: str = ""
+    """Empty if the replica has no pod."""
+    pod_terminating: bool = False
+
+    @property
+    def source(self) -> ObservedPVC | None:
+        """The old PVC, unless its deletion has started."""
+        intact = (
+            self.current is not None and self.current.uid == self.record.source_uid and not self.current.terminating
+        )
+        return self.current if intact else None
+
+    @property
+    def target(self) -> ObservedPVC | None:
+        """The new PVC, unless its deletion has started."""
+        ours = self.current is not None and self.origin.partition(" ")[0] == self.staging.uid
+        return self.current if ours and self.current is not None and not self.current.terminating else None
+
+    @property
+    def is_overtaken(self) -> bool:
+        """Whether something else has started the replica on a new PVC before the copy to it was complete."""
+        if self.record.phase != "Copied" or self.current is None or self.current.terminating or self.source:
+            return False
+        return self.target is None or bool(self.pod_uid)
+
+    @property
+    def stops_pod(self) -> bool:
+        """Whether the pod must not run. Its StatefulSet must then not exist, since it would recreate the pod."""
+        return self.record.phase in ("Copying", "Copied") and not self.is_overtaken
+
+
+class MoveJob(Struct, frozen=True):
+    """A Job that checks or copies a volume."""
+
+    uid: str
+    state: ObservedJob[BaseResult]
+
+
+class MoveJobs(Struct, frozen=True, kw_only=True):
+    """The Jobs of a server's moves."""
+
+    jobs: tuple[MoveJob, ...] = ()
+    with_pods: frozenset[str] = frozenset()
+    """The names of the Jobs, existing or not, that still have pods."""
+    image: str = ""
+
+    def get(self, name: str) -> ObservedJob[BaseResult] | None:
+        """Return the state of a Job."""
+        return next((job.state for job in self.jobs if job.state.name == name), None)

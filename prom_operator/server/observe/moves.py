@@ -1,0 +1,73 @@
+"""Observe the volume moves of a server: the edit that starts one, the staging PVC and the Jobs."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+
+import msgspec
+from msgspec.structs import replace
+
+from common.control import accepted_spec
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import PersistentVolumeClaim, Pod
+from common.kube.resource import JOB, POD, PVC
+from common.resources.kind import CustomResource
+from common.snapshot.observe import JOB_NAME, job_image, observe_job
+from common.snapshot.result import BaseResult
+from common.workload import names
+from common.workload.pvc import observe_pvc
+from prom_operator.server.observation import moves
+from prom_operator.server.observation.moves import MoveJob, MoveJobs, MoveRecord, ReplicaMove
+from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, pvc_template
+
+
+def observe_moves(observed: Workload, resource: CustomResource, world: World) -> Workload:
+    """Add the moves to the observation. The PVCs that a move deletes do not count as Terminating."""
+    key, accepted = observed.key, resource.condition("Accepted")
+    pvcs: list[PersistentVolumeClaim] = world.owned(key, PVC)
+    move = next(filter(None, (_observe_move(pvc, world) for pvc in pvcs)), None)
+    replaced = () if move is None else (move.staging.name, move.record.pvc if move.record.phase == "Copied" else "")
+    # An edit is the difference to the last accepted spec, because a webhook may have changed the StatefulSet.
+    before = accepted_spec.spec_before_edit(resource) or resource.spec
+    template = pvc_template(before.storage, observed.names.database_volume(key.name))
+    return replace(
+        observed,
+        move=move,
+        move_jobs=_observe_jobs(key, world, moving=move is not None),
+        owned_claims=tuple(observe_pvc(pvc) for pvc in pvcs if pvc.metadata.deletion_timestamp is None),
+        terminating_claims=tuple(name for name in observed.terminating_claims if name not in replaced),
+        accepted_pvc_template=template if accepted_spec.stored_spec(resource) else None,
+        shrinking_refused=resource.submitted is None
+        and (accepted.get("reason"), accepted.get("observedGeneration")) == (STORAGE_SHRINKS, observed.meta.generation),
+    )
+
+
+def _observe_move(staging: PersistentVolumeClaim, world: World) -> ReplicaMove | None:
+    meta = staging.metadata
+    try:
+        record = msgspec.json.decode(meta.annotations[moves.RECORD_ANNOTATION], type=MoveRecord)
+    except (KeyError, msgspec.MsgspecError):
+        return None
+    if meta.name != moves.staging_name(record.pvc):
+        return None
+    current, pod = world.store(PVC).get(meta.namespace, record.pvc), world.store(POD).get(meta.namespace, record.pod)
+    return ReplicaMove(
+        record=record,
+        staging=observe_pvc(staging),
+        current=None if current is None else observe_pvc(current),
+        origin="" if current is None else current.metadata.annotations.get(moves.ORIGIN_ANNOTATION, ""),
+        pod_uid="" if pod is None else pod.metadata.uid,
+        pod_terminating=pod is not None and pod.metadata.deletion_timestamp is not None,
+    )
+
+
+def _observe_jobs(key: Key, world: World, *, moving: bool) -> MoveJobs:
+    jobs = [job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION) == moves.APPLICATION]
+    pods: dict[str, list[Pod]] = defaultdict(list)
+    for pod in world.store(POD).all() if moving else ():
+        meta = pod.metadata
+        if Key(meta.labels.get(moves.KIND_LABEL, ""), meta.namespace, meta.labels.get(names.INSTANCE, "")) == key:
+            pods[meta.labels.get(JOB_NAME, "")].append(pod)
+    found = (MoveJob(job.metadata.uid, observe_job(job, pods.get(job.metadata.name, ()), BaseResult)) for job in jobs)
+    return MoveJobs(jobs=tuple(found), with_pods=frozenset(pods), image=job_image())

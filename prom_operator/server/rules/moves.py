@@ -1,0 +1,269 @@
+"""Move the replicas to new volumes, one at a time. observation/moves.py describes the phases.
+
+A StatefulSet cannot skip one ordinal, so it is deleted, without its pods, while a replica is stopped. Every deletion of
+a PVC follows a live read of the other PVC that has the data.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from common.control.outcome import REQUEUE_WAIT_SECONDS, proceed, wait
+from common.control.plan import Action, Apply, Delete, Plan, Refused, Step
+from common.control.storage import orphan_stateful_set
+from common.kube.resource import JOB, POD, PVC
+from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
+from common.snapshot.failure import VOLUME_TOO_SMALL
+from common.workload.pvc import ObservedPVC
+from prom_operator.server.objects import moves as objects
+from prom_operator.server.objects.moves import Task, move_job_name
+from prom_operator.server.observation import calls
+from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMove
+from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.move_record import replaced_pvcs
+from prom_operator.server.rules.rollout import immutable_changes, is_on_delete
+from prom_operator.server.rules.status import combine_plans
+from prom_operator.server.rules.windows import pending
+
+MOVE_FAILED = "VolumeMoveFailed"
+_PROGRESS = {
+    "check": "Checking that the data of {} fits",
+    "copy": "Copying the data of {} to a staging PVC",
+    "restore": "Copying the data of {} to its new PVC",
+}
+
+
+def refuse_abandoning_data(observed: Workload) -> None:
+    """Raise Refused if an edit removes or renames the PVC template while only the staging PVC has a replica's data."""
+    move = observed.move
+    if move is None or move.record.phase != "Copied" or move.source is not None:
+        return
+    if observed.pvc_template is None or observed.pvc_name(move.record.pod) != move.record.pvc:
+        message = f"spec.storage: the edit takes effect once the data of {move.record.pod} is on its new volume"
+        raise Refused("VolumeMoveInProgress", message, REQUEUE_WAIT_SECONDS)
+
+
+def replicas_to_move(observed: Workload) -> list[tuple[str, ObservedPVC]]:
+    """Return the pods whose PVCs are still to be replaced, in order. A failing one is first: the move may fix it."""
+    replaced = () if observed.hibernates else replaced_pvcs(observed)
+    pvcs = {pvc.name: pvc for pvc in observed.claims if pvc.uid in replaced}
+    pods = (f"{name}-{n}" for name in observed.stateful_sets if pvcs for n in reversed(range(observed.spec.replicas)))
+    found = [(pod, pvcs[observed.pvc_name(pod)]) for pod in pods if observed.pvc_name(pod) in pvcs]
+    return sorted(found, key=lambda item: not _is_failing(observed, item[0]))
+
+
+def move_volumes(observed: Workload) -> Plan:
+    """Return the next step of the move in progress, or start one."""
+    move = observed.move
+    if move is None:
+        return combine_plans(_delete_jobs(observed), _start(observed))
+    match move.record.phase:
+        case "Checking":
+            return _check(observed, move)
+        case "Copying":
+            return _copy(observed, move)
+        case "Copied":
+            return _replace(observed, move)
+        case "Restored":
+            return _finish(observed, move)
+
+
+def _start(observed: Workload) -> Plan | None:
+    for pod, pvc in replicas_to_move(observed)[:1]:
+        if pvc.waits:  # the StatefulSet controller recreates the PVC of a Pending pod
+            unbound = _moving(f"Deleting PVC {pvc.name}, which never got a volume", _delete_pvc(observed, pvc))
+            return _await_stateful_set(observed, pod) or unbound
+        if observed.operations.window.is_closed:
+            return _await_window(pod)
+        record = MoveRecord(pod=pod, pvc=pvc.name, source_uid=pvc.uid, spec_digest=objects.spec_digest(observed))
+        return _moving(
+            f"Creating a staging PVC for {pod}", calls.CreateMoveClaim(objects.staging_pvc(observed, record))
+        )
+    return None
+
+
+def _check(observed: Workload, move: ReplicaMove) -> Plan:
+    pod = move.record.pod
+    first = next((name for name, _ in replicas_to_move(observed)), pod)
+    gives_way = first != pod and _is_failing(observed, first) and pod in _ready_pods(observed)
+    if gives_way or not _is_desired(observed, move):
+        return _delete_staging(observed, move, f"The volume of {pod} is not moved now")
+    if (failed := _failure(observed, move, "copy")) is not None:
+        return failed
+    if observed.operations.window.is_closed:
+        return combine_plans(_await_window(pod), _delete_jobs(observed))
+    waiting = _run(observed, move, "check") or _await_stateful_set(observed, pod) or _await_others(observed, pod)
+    unused = calls.ConfirmUnused(move.record.pvc, except_pod=pod)
+    return waiting or _record(move, "Copying", f"Stopping {pod} to move its volume", unused)
+
+
+def _copy(observed: Workload, move: ReplicaMove) -> Plan:
+    """Go back whenever the pod should run again, or has run. Only its StatefulSet can replace another, lost pod."""
+    pod, started = move.record.pod, observed.move_jobs.get(move_job_name(move, "copy")) is not None
+    stopping = _stop(observed, move)
+    lost = set(_other_pods(observed, pod)) - {other.name for other in observed.pods}
+    if lost or not _is_desired(observed, move) or _failure(observed, move, "copy") or (started and stopping):
+        return _record(move, "Checking", f"Starting {pod} on its old volume")
+    verified = f"The copy of the data of {pod} is verified"
+    return stopping or _run(observed, move, "copy") or _record(move, "Copied", verified, _confirm_stopped(move))
+
+
+def _replace(observed: Workload, move: ReplicaMove) -> Plan:
+    pod, name, stopping = move.record.pod, move.record.pvc, _stop(observed, move)
+    if move.is_overtaken:
+        return _conflict(move, f"To restore the data instead, delete PVC {name}")
+    if (source := move.source) is not None:
+        if stopping or not _is_desired(observed, move):
+            return _record(move, "Checking", f"Starting {pod} on its old volume", calls.ConfirmClaim(name, source.uid))
+        return _delete_current(observed, move, source, f"Deleting the old PVC {name}")
+    if stopping is not None:
+        return stopping
+    if move.current is None:
+        return _moving(f"Creating the new PVC {name}", calls.CreateMoveClaim(objects.target_pvc(observed, move)))
+    if move.target is None:
+        release = Step(calls.ReleaseClaim(name), f"Deleting the finished Job pods that keep PVC {name}", quiet=True)
+        return combine_plans(_moving(f"Waiting for PVC {name} to be deleted"), _delete_jobs(observed, release))
+    if move.origin != objects.target_origin(observed, move):
+        return _delete_current(observed, move, move.target, f"Deleting the unused PVC {name}: spec.storage has changed")
+    verified = f"Starting {pod} on its new volume"
+    return _run(observed, move, "restore") or _record(move, "Restored", verified, _confirm_stopped(move))
+
+
+def _finish(observed: Workload, move: ReplicaMove) -> Plan:
+    """Keep the staging PVC until the server has loaded its data."""
+    pod, target = move.record.pod, move.target
+    if target is None:
+        return _conflict(move, "To restore the data, copy it from there")
+    expected = (
+        move.record.stateful_set in observed.stateful_sets and int(pod.rpartition("-")[2]) < observed.spec.replicas
+    )
+    if expected and pod not in _ready_pods(observed):
+        return combine_plans(_moving(f"Waiting for {pod} to be ready on its new volume"), _delete_jobs(observed))
+    return _delete_staging(observed, move, f"The volume of {pod} is moved", calls.ConfirmClaim(target.name, target.uid))
+
+
+def _is_desired(observed: Workload, move: ReplicaMove) -> bool:
+    """Whether the old PVC is still to be replaced, and by a PVC like the staging one."""
+    listed = any(pvc.uid == move.record.source_uid for _, pvc in replicas_to_move(observed))
+    return listed and move.record.spec_digest == objects.spec_digest(observed) and not move.staging.terminating
+
+
+def _stop(observed: Workload, move: ReplicaMove) -> Plan | None:
+    """Return None once neither the pod nor its StatefulSet exists."""
+    namespace, pod = observed.meta.namespace, move.record.pod
+    for shard in (shard for shard in observed.shards if shard.name == move.record.stateful_set):
+        why = f"Deleting StatefulSet {shard.name} while {pod} is moved; its other pods keep running"
+        return _moving(why) if shard.deleting else _moving(why, orphan_stateful_set(namespace, shard.name, shard.uid))
+    if not move.pod_uid:
+        return None
+    delete = () if move.pod_terminating else (Delete(POD.api_version, POD.kind, namespace, pod, move.pod_uid),)
+    return _moving(f"Stopping {pod} to move its volume", *delete)
+
+
+def _run(observed: Workload, move: ReplicaMove, task: Task) -> Plan | None:
+    """Return None once the Job has succeeded. It starts when no pod of another Job is left."""
+    name, jobs, progress = move_job_name(move, task), observed.move_jobs, _PROGRESS[task].format(move.record.pod)
+    if (job := jobs.get(name)) is None:
+        if jobs.jobs or jobs.with_pods:
+            return combine_plans(_moving(progress), _delete_jobs(observed))
+        stopped = () if task == "check" else (_confirm_stopped(move),)
+        return _moving(progress, *stopped, Apply(objects.move_job(observed, move, task)))
+    if not job.ended:
+        return _moving(f"{progress}: Job {name} has not started: {job.start_error}" if job.start_error else progress)
+    return _failure(observed, move, task)
+
+
+def _failure(observed: Workload, move: ReplicaMove, task: Task) -> Plan | None:
+    """A failed Job is kept, so that it does not stop the pod again and again."""
+    job = observed.move_jobs.get(move_job_name(move, task))
+    if job is None or job.succeeded or not job.ended:
+        return None
+    pod, too_small = move.record.pod, job.result.reason == VOLUME_TOO_SMALL
+    state = f"stays stopped, with its data on PVC {move.staging.name}" if task == "restore" else "keeps its old volume"
+    remedy = "Raise the size in spec.storage" if too_small else "Change spec.storage"
+    message = f"{pod} {state}: {job.result.message or job.result.reason}. {remedy}, or delete Job {job.name} to retry"
+    return wait(DATA_DOES_NOT_FIT if too_small else MOVE_FAILED, message, None)
+
+
+def _conflict(move: ReplicaMove, alternative: str) -> Plan:
+    message = (
+        f"PVC {move.record.pvc} was deleted or used by something else during its move. The earlier data of "
+        f"{move.record.pod} is on PVC {move.staging.name}; delete that PVC if you do not need it. {alternative}"
+    )
+    return wait(MOVE_FAILED, message, None)
+
+
+def _await_window(pod: str) -> Plan:
+    return Plan(reasons=(pending(f"the move of the volume of {pod}"),))
+
+
+def _await_stateful_set(observed: Workload, pod: str) -> Plan | None:
+    name = pod.rpartition("-")[0]
+    shard = next((shard for shard in observed.shards if shard.name == name), None)
+    if shard and not shard.deleting and name not in (*immutable_changes(observed), *observed.blocked_stateful_sets):
+        held_back = is_on_delete(shard.update_strategy) or shard.partition
+        if shard.replaced or (shard.generation_observed and held_back):
+            return None
+    return _moving(f"Waiting for StatefulSet {name} to be up to date before moving the volume of {pod}")
+
+
+def _await_others(observed: Workload, pod: str) -> Plan | None:
+    """The other replicas must be ready, unless stopping this one makes nothing worse."""
+    ready = _ready_pods(observed)
+    usable = ready if pod in ready else {other.name for other in observed.pods}
+    down = next((other for other in _other_pods(observed, pod) if other not in usable), None)
+    return None if down is None else _moving(f"Waiting for {down} to be ready before moving the volume of {pod}")
+
+
+def _other_pods(observed: Workload, pod: str) -> Iterator[str]:
+    names = (f"{pod.rpartition('-')[0]}-{ordinal}" for ordinal in range(observed.spec.replicas))
+    return (name for name in names if name != pod)
+
+
+def _ready_pods(observed: Workload) -> set[str]:
+    return {pod.name for pod in observed.pods if pod.ready}
+
+
+def _is_failing(observed: Workload, pod: str) -> bool:
+    return any(found.failing and f"{s.name}-{found.ordinal}" == pod for s in observed.shards for found in s.pods)
+
+
+def _record(move: ReplicaMove, phase: Phase, why: str, *checks: Action) -> Plan:
+    record = replace(move.record, phase=phase, attempt=move.record.attempt + (phase == "Copying"))
+    return _moving(why, *checks, calls.RecordMove(move.staging.name, move.staging.resource_version, record.encode()))
+
+
+def _confirm_stopped(move: ReplicaMove) -> Action:
+    return calls.ConfirmUnused(move.record.pvc, stateful_set=move.record.stateful_set)
+
+
+def _delete_current(observed: Workload, move: ReplicaMove, pvc: ObservedPVC, why: str) -> Plan:
+    """The Jobs go first: the pod of one that has not finished would still use the PVC."""
+    if observed.move_jobs.jobs or observed.move_jobs.with_pods:
+        return combine_plans(_moving(why), _delete_jobs(observed))
+    copied = calls.ConfirmClaim(move.staging.name, move.staging.uid, move.record.encode())
+    return _moving(why, _confirm_stopped(move), copied, _delete_pvc(observed, pvc))
+
+
+def _delete_staging(observed: Workload, move: ReplicaMove, why: str, *checks: Action) -> Plan:
+    """Its resourceVersion is a precondition, so the phase cannot have changed."""
+    delete = () if move.staging.terminating else (*checks, _delete_pvc(observed, move.staging))
+    return combine_plans(_delete_jobs(observed), _moving(f"{why}; deleting PVC {move.staging.name}", *delete))
+
+
+def _delete_pvc(observed: Workload, pvc: ObservedPVC) -> Delete:
+    return Delete(PVC.api_version, PVC.kind, observed.meta.namespace, pvc.name, pvc.uid, pvc.resource_version)
+
+
+def _delete_jobs(observed: Workload, *then: Step) -> Plan:
+    """Even a finished pod keeps its PVCs from being deleted."""
+    namespace, jobs = observed.meta.namespace, observed.move_jobs.jobs
+    deletions = (Delete(JOB.api_version, JOB.kind, namespace, job.state.name, job.uid) for job in jobs)
+    return Plan((*(Step(delete, f"Deleting Job {delete.name}", quiet=True) for delete in deletions), *then))
+
+
+def _moving(message: str, *actions: Action) -> Plan:
+    """No watch reports the pods of the Jobs to the server, so a wait is polled."""
+    return proceed(MOVING_VOLUMES, message, *actions) if actions else wait(MOVING_VOLUMES, message)

@@ -109,7 +109,7 @@ rules:
     resources: [jobs, cronjobs]
     verbs: [get, list, watch, create, patch, delete]
   # Annotate pods so that the kubelet refreshes their configuration immediately, and delete those that block a rollout
-  # or cannot write.
+  # or cannot write, or must stop for a volume move or for rebalancing.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
@@ -120,6 +120,13 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]
+  # Find out whether a replica that shares its node with all others could run elsewhere.
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list]
   # Namespace selectors match the labels of namespaces.
   - apiGroups: [""]
     resources: [namespaces]

@@ -27,7 +27,13 @@ from prom_operator.cli.forecast_notes import (
     shortened_retention,
     storage_notes,
 )
-from prom_operator.cli.forecast_pods import Running, predict_hibernation, predict_pods, with_moves
+from prom_operator.cli.forecast_pods import (
+    Running,
+    predict_hibernation,
+    predict_pods,
+    with_moves,
+    with_rebalancing_restart,
+)
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
@@ -84,7 +90,7 @@ async def forecast(edit: Edit) -> Forecast:
     before, after = await _baseline(edit), build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
     result = predict_hibernation(running, after) if observed.hibernates else predict_pods(running, before, after)
-    result = with_moves(result, observed)
+    result = with_rebalancing_restart(with_moves(result, observed), edit.plan, observed)
     if observed.operations.hibernation.requested and observed.stop_blocker is not None:
         result = replace(result, blocked=observed.stop_blocker)
     notes, losses = [*result.notes, *storage_notes(before, after)], list(result.data_loss)

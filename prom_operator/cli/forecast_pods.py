@@ -15,9 +15,10 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
-from common.control.plan import Reason
+from common.control.plan import Plan, Reason
 from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.resource import POD, PVC
+from common.operations import balance
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
@@ -109,6 +110,15 @@ def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
         data_loss=(*forecast.data_loss, *losses),
         notes=(*forecast.notes, note),
     )
+
+
+def with_rebalancing_restart(forecast: Forecast, plan: Plan, observed: Workload) -> Forecast:
+    """Add the restart for which the first plan records an attempt."""
+    imbalance, attempt = observed.imbalance, plan.annotations.get(balance.ANNOTATION)
+    if imbalance is None or not attempt:
+        return forecast
+    pods = (pod for pod in imbalance.movable if attempt in balance.attempt_annotation(imbalance, pod).values())
+    return replace(forecast, restarts=tuple(Restart(pod, f"It is moved off node {imbalance.node}", 1) for pod in pods))
 
 
 @dataclass

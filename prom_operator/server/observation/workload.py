@@ -12,6 +12,7 @@ from common.control.key import Key
 from common.control.plan import Condition, Reason
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import QuantityError, to_bytes
+from common.operations.balance import Imbalance
 from common.operations.hibernation import stop_blocker
 from common.operations.settings import Operations
 from common.workload.names import KIND
@@ -211,6 +212,10 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     status_of_0_1_0: bool = False
     """Release 0.1.0 was the last to apply the spec."""
     operations: Operations = Operations()
+    crowded: bool = False
+    """All replicas of some shard run on one node."""
+    imbalance: Imbalance | None = None
+    """One such shard for which another node is free."""
     previous: Workload | None = None
     """While the window is closed: the same for the last accepted spec, with the submitted replica counts."""
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from typing import Any
 
 from msgspec.structs import replace
@@ -9,8 +10,9 @@ from msgspec.structs import replace
 from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.resource import STATEFUL_SET
-from common.operations.observe import observe_operations
+from common.kube.objects import Pod
+from common.kube.resource import POD, STATEFUL_SET
+from common.operations.observe import observe_imbalance, observe_operations
 from common.operations.window import Window
 from common.resources.kind import CustomResource
 from common.workload.pvc_expansion import allows_expansion
@@ -29,7 +31,7 @@ def with_routine_operations(observe: Observe) -> Observe:
         observed = observe_moves(await observe(key, resource, world), resource, world)
         classes = {pvc.storage_class for pvc in observed.claims if operations.max_size}
         fixed = frozenset([name for name in classes if await allows_expansion(name, world.lookup) is False])
-        observed = replace(observed, operations=operations, fixed_classes=fixed)
+        observed = await _observe_balance(replace(observed, operations=operations, fixed_classes=fixed), world)
         accepted = accepted_spec.fallback(resource) if resource.submitted is None else None
         if accepted is None or not operations.window.is_closed:
             return observed
@@ -38,6 +40,18 @@ def with_routine_operations(observe: Observe) -> Observe:
         return replace(observed, previous=previous)
 
     return observe_all
+
+
+async def _observe_balance(observed: Workload, world: World) -> Workload:
+    """One attempt is recorded for the whole server, so the shards take their turns in order."""
+    shards: dict[str, list[Pod]] = defaultdict(list)
+    for pod in world.owned(observed.key, POD):
+        shards[pod.metadata.name.rpartition("-")[0]].append(pod)
+    complete = [pods for name in observed.stateful_sets if len(pods := shards[name]) == observed.spec.replicas > 1]
+    crowded = [pods for pods in complete if pods[0].spec.node_name and len({pod.spec.node_name for pod in pods}) == 1]
+    found = [await observe_imbalance(pods, len(pods), world, world.lookup) for pods in crowded]
+    first = min(filter(None, found), key=lambda imbalance: not imbalance.movable, default=None)
+    return replace(observed, crowded=bool(crowded), imbalance=first)
 
 
 def _without_scale_down(key: Key, fallback: CustomResource, world: World) -> CustomResource:

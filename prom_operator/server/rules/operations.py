@@ -13,15 +13,15 @@ from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
 from prom_operator.server.rules.growth import ROOM, room_conditions, volume_metrics
 from prom_operator.server.rules.hibernation import with_hibernation_status
 from prom_operator.server.rules.moves import MOVE_FAILED
+from prom_operator.server.rules.rebalancing import BALANCED, with_rebalancing
 from prom_operator.server.rules.status import combine_plans
 
-_CONDITIONS = frozenset({BUDGETED, HIBERNATED, MAINTENANCE_PENDING, ROOM, "AnnotationsValid"})
+_CONDITIONS = frozenset({BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, ROOM, "AnnotationsValid"})
 
 
 def with_routine_status(observed: Workload, plan: Plan) -> Plan:
     """Complete a plan that has its other conditions. A preliminary one keeps the reported conditions."""
-    deferred = [reason.message for reason in plan.reasons if reason.code == MAINTENANCE_PENDING]
-    if observed.spec.paused or (plan.provisional and not deferred):
+    if observed.spec.paused or (plan.provisional and not _deferred(plan)):
         return plan
     budgets = reconcile_budgets(observed)
     conditions = (
@@ -31,8 +31,13 @@ def with_routine_status(observed: Workload, plan: Plan) -> Plan:
     )
     metrics = {**plan.metrics, **volume_metrics(observed)}
     plan = replace(combine_plans(plan, budgets), conditions=conditions, metrics=metrics)
-    plan = with_hibernation_status(observed, _with_failed_move(plan))
+    plan = with_rebalancing(observed, _with_failed_move(plan))
+    deferred, plan = _deferred(plan), with_hibernation_status(observed, plan)
     return _with_opening_time(with_operations(plan, observed.operations, observed.now, deferred))
+
+
+def _deferred(plan: Plan) -> list[str]:
+    return [reason.message for reason in plan.reasons if reason.code == MAINTENANCE_PENDING]
 
 
 def _with_failed_move(plan: Plan) -> Plan:

@@ -10,7 +10,7 @@ from functools import partial
 import pytest
 
 from deploy.install.cluster import Cluster
-from deploy.install.waiting import State
+from deploy.install.waiting import State, eventually
 from tests.e2e.nodes.remote_write import RemoteWriter
 from tests.e2e.nodes.scenarios import Application, Clients, Scenarios, installed, writing
 from tests.e2e.nodes.workers import Workers
@@ -70,6 +70,27 @@ def test_a_worker_is_partitioned(scenarios: Scenarios) -> None:
 
 def test_every_worker_is_drained(scenarios: Scenarios) -> None:
     scenarios.drain_in_turn()
+
+
+def test_a_replica_leaves_the_worker_that_runs_both(scenarios: Scenarios) -> None:
+    server, workers = scenarios.application, scenarios.workers
+    assert isinstance(server, PrometheusReplicas)
+    first, second = server.pods()
+    others = [name for name in workers.names() if name != first["spec"]["nodeName"]]
+    workers.kubectl("cordon", *others)
+    server.cluster.delete("v1", "Pod", server.namespace, second["metadata"]["name"])
+    eventually(lambda: State(scenarios.members_by_worker()[first["spec"]["nodeName"]] == REPLICAS, "spread"), 120)
+    server.wait_until_healthy()
+    workers.kubectl("uncordon", *others)
+
+    def crowded() -> bool:
+        return any(condition["type"] == "Balanced" for condition in server.resource()["status"]["conditions"])
+
+    eventually(lambda: State(crowded(), "not reported"), 300, "the Balanced condition")
+    with scenarios.under_load("rebalancing"):
+        server.annotate({"triad.dev/rebalancing": "Move"})
+        eventually(lambda: State(len(set(scenarios.members_by_worker()) - {None}) == REPLICAS, "on one worker"), 180)
+    assert not crowded()
 
 
 def test_the_replica_of_a_removed_worker_moves_with_its_volume(scenarios: Scenarios) -> None:

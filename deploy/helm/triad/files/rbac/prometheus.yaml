@@ -17,6 +17,12 @@ clusterScoped:
     resources: [storageclasses]
     verbs: [get]
   - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list]
+  - apiGroups: [""]
     resources: [namespaces]
     verbs: [get, list, watch]
 namespaced:

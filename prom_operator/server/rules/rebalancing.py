@@ -1,0 +1,54 @@
+"""Restart one replica of a shard whose replicas all run on one node, so that the scheduler can place it elsewhere."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.control.outcome import REQUEUE_SOON_SECONDS
+from common.control.plan import Delete, Plan, Reason, Step
+from common.kube.resource import POD
+from common.operations.api import REBALANCING_ANNOTATION
+from common.operations.balance import REBALANCING, attempt_annotation, pod_to_move, with_balance
+from prom_operator.server.observation.calls import ConfirmClaims
+from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.status import PODS_KEPT, combine_plans
+from prom_operator.server.rules.windows import pending
+
+BALANCED = "Balanced"
+REQUEUE_CROWDED_SECONDS = 120.0
+"""No watch reports a new or uncordoned node."""
+
+
+def with_rebalancing(observed: Workload, plan: Plan) -> Plan:
+    """Add the Balanced condition, and the restart if the plan has nothing else to do."""
+    ready = sum(pod.ready for pod in observed.pods) >= observed.spec.replicas * observed.shard_count
+    settled = ready and observed.replaced and all(shard.stable for shard in observed.shards) and not observed.hibernates
+    # ConfirmClaims precedes every step that can stop a pod.
+    stops_pods = any(isinstance(step.action, ConfirmClaims) for step in plan.steps)
+    idle = settled and not stops_pods and all(reason.code == PODS_KEPT for reason in plan.reasons)
+    moves, setting = observed.operations.rebalances, f"the annotation {REBALANCING_ANNOTATION}"
+    plan = with_balance(plan, observed.imbalance, settled=settled, moves=moves, setting=setting)
+    if observed.crowded:
+        plan = combine_plans(plan, Plan(requeue_after=REQUEUE_CROWDED_SECONDS))
+    if not (moves and idle) or (restart := _restart(observed)) is None:
+        return plan
+    return replace(combine_plans(plan, restart), annotations={**plan.annotations, **restart.annotations})
+
+
+def _restart(observed: Workload) -> Plan | None:
+    imbalance = observed.imbalance
+    if imbalance is None or (pod := pod_to_move(imbalance, observed.meta.annotations, imbalance.pods[::-1])) is None:
+        return None
+    if observed.operations.window.is_closed:
+        return Plan(reasons=(pending(f"moving {pod} off node {imbalance.node}"),))
+    attempt = attempt_annotation(imbalance, pod)
+    if not attempt.items() <= observed.meta.annotations.items():
+        return Plan(annotations=attempt, requeue_after=REQUEUE_SOON_SECONDS)
+    why = f"Restarting {pod} to move it off node {imbalance.node}"
+    steps = (
+        Step(
+            ConfirmClaims((observed.pvc_name(pod),)), f"Checking that the PVC of {pod} is not being deleted", quiet=True
+        ),
+        Step(Delete(POD.api_version, POD.kind, observed.meta.namespace, pod, imbalance.movable[pod]), why),
+    )
+    return Plan(steps, reasons=(Reason(REBALANCING, why),), annotations=attempt)

@@ -33,8 +33,8 @@
       them among several instances.
     WouldDeleteVolumes: A new volume name would recreate the StatefulSet and delete its PVCs. | First set
       `spec.persistentVolumeClaimRetentionPolicy.whenDeleted` to `Retain` in a separate edit.
-    VolumeMoveInProgress: The edit removes or renames the PVC template while a replica's data is between two volumes. |
-      Wait until that replica runs again.
+    VolumeMoveInProgress: The edit removes the shard or the PVC template of a replica whose volume is being moved. |
+      Wait. The edit takes effect when that replica runs again.
     OutdatedSpec: The last accepted spec is older than the one that prometheus-operator applied, so it is not used as a
       fallback. | Correct the current spec.
 - title: Prometheus workloads
@@ -161,6 +161,13 @@
     NotBlocks: The object is not an archive of Prometheus blocks. | Check the key.
     RestoreFailed: The PrometheusRestore for the annotation `triad.dev/restore-from` failed, so no pod starts. | Read its
       status, fix the cause and delete it. The operator creates it again.
+- title: Prometheus volume moves
+  text: The annotation `triad.dev/move` of a staging PVC has the phase. A failed Job reports a reason.
+  entries:
+    Copying: The pod is stopped, and its data is copied to the staging PVC.
+    Copied: The staging PVC has a verified copy. The old PVC may be gone.
+    SourceChanged: The files changed while they were copied. | Stop whatever else writes to the volume, and delete the
+      Job.
 - title: Prometheus steps
   column: Step
   entries:

@@ -19,7 +19,7 @@ from prom_operator.server.rules.disks import restart_failing_pods
 from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import hibernate
 from prom_operator.server.rules.move_record import desired_moves
-from prom_operator.server.rules.moves import move_volumes, refuse_abandoning_data
+from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import RECREATING, ROLLING_SHARDS, recreate
@@ -92,7 +92,7 @@ def run_rules(
         return plan
     refuse_outdated_fallback(observed)
     refuse_invalid(observed)
-    refuse_abandoning_data(observed)
+    refuse_interrupting_move(observed)
     plan = _reconcile(observed, observed, apply)  # also if it waits, so that an invalid edit is refused at once
     if plan.provisional or observed.previous is None or not edit_must_wait(observed, apply):
         return plan

@@ -1,5 +1,200 @@
-"""Execute the calls of a server's plan."""
+"""Execute the calls of a plan. Every call is safe to interrupt and to repeat."""
 
-from prom_operator.server.act.server import BindingsStatus, BoundResource, act, write_binding
+from __future__ import annotations
 
-__all__ = ["BindingsStatus", "BoundResource", "act", "write_binding"]
+import asyncio
+from collections import defaultdict
+from contextlib import suppress
+from typing import Any
+
+import msgspec
+from msgspec import field
+
+from common.control.condition import timestamp
+from common.control.events import event_manifest
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Call, Tolerated
+from common.control.storage import GrowClaim
+from common.kube.client import Client, annotate_pod
+from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
+from common.kube.objects import HIBERNATED_REPLICAS, Object
+from common.kube.resource import CONFIG_MAP, PVC, SECRET, STATEFUL_SET, Resource
+from common.workload.pvc_expansion import expand_pvc
+from prom_operator.api import v1_restore
+from prom_operator.config.errors import ResourceRef
+from prom_operator.config.references import Reference
+from prom_operator.server import names
+from prom_operator.server.act.moves import act_on_move
+from prom_operator.server.observation import calls
+from prom_operator.server.observation.bindings import Binding, BindingState, binding_state, with_binding
+from prom_operator.server.observation.selectors import SELECTABLE_KINDS
+from prom_operator.server.observation.workload import ADOPTION_ANNOTATION
+from prom_operator.server.observe.references import ObjectId, ReferenceCache, ReferencedData
+from prom_operator.server.observe.views import find_referenced
+
+_RESOURCES = {kind.resource.kind: kind.resource for kind in SELECTABLE_KINDS}
+
+
+async def act(call: Call, key: Key, world: World, client: Client, cache: ReferenceCache) -> None:
+    """Execute one call."""
+    match call:
+        case calls.ReadReferences(references=references):
+            await _read_references(references, world, client, cache)
+        case calls.RefreshPods(pods=pods, told=refresh):
+            note = {names.CONFIG_ANNOTATION: str(refresh)}
+            await asyncio.gather(*(annotate_pod(client, key.namespace, name, uid, note) for name, uid in pods))
+        case GrowClaim(claim=pvc, uid=uid, size=size):
+            await expand_pvc(client, world.store(PVC), key.namespace, pvc, uid, size)
+        case calls.CreateConfiguration(secret=secret):
+            with suppress(Conflict):
+                await client.create(secret)
+        case calls.CreateRestore(manifest=manifest):
+            with suppress(Conflict):
+                await client.create(msgspec.json.decode(manifest), v1_restore.KIND.resource)
+        case calls.TellVerdicts(verdicts=states):
+            await asyncio.gather(*(write_binding(key, ref, state, client, cache, world.now) for ref, state in states))
+        case calls.DropKeys(kind=kind, name=name, uid=uid, keys=keys):
+            resource = SECRET if kind == SECRET.kind else CONFIG_MAP
+            dropped = {"metadata": {"uid": uid}, "data": dict.fromkeys(keys)}
+            await _patch(resource, name, dropped, key, world, client)
+        case calls.RemoveFinalizer(finalizer=finalizer):
+            await _remove_finalizer(finalizer, key, world, client)
+        case calls.ConfirmClaims(claims=pvcs):
+            await _confirm_pvcs(pvcs, key, client)
+        case calls.KeepPods() | calls.RetainShard() | calls.ScaleShard() | calls.PauseRollout() | calls.ResumeRollout():
+            await _patch(STATEFUL_SET, call.stateful_set, _stateful_set_patch(call), key, world, client)
+        case _ if isinstance(call, calls.MoveCall):
+            await act_on_move(call, key.namespace, world, client)
+        case _:
+            raise TypeError(f"Unknown call: {type(call).__name__}")
+
+
+async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Client) -> None:
+    cached = world.resource(key)
+    raw = None if cached is None else await client.get(cached.kind.resource, key.namespace, key.name)
+    live = {} if raw is None else msgspec.json.decode(raw)["metadata"]
+    if cached is not None and finalizer in live.get("finalizers", ()):
+        others = [name for name in live["finalizers"] if name != finalizer]
+        patch = {"metadata": {"resourceVersion": live["resourceVersion"], "finalizers": others}}
+        try:
+            await client.merge_patch(cached.kind.resource, key.namespace, key.name, patch)
+        except Forbidden as error:  # the role of 0.1.0; adoption does not depend on this
+            raise Tolerated from error
+
+
+async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None:
+    for live in await asyncio.gather(*(client.get_as(PVC, key.namespace, name, Object) for name in pvcs)):
+        if live is not None and live.metadata.deletion_timestamp is not None:
+            raise Conflict(409, "Changed", f"PVC {live.metadata.name} is being deleted, so its pod is not restarted")
+
+
+def _stateful_set_patch(
+    call: calls.KeepPods | calls.RetainShard | calls.ScaleShard | calls.PauseRollout | calls.ResumeRollout,
+) -> dict[str, Any]:
+    match call:
+        case calls.KeepPods(uid=uid, resource_version=version, note=note, replicas=replicas):
+            metadata = {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: note}}
+            return {"metadata": metadata, **({} if replicas is None else {"spec": {"replicas": replicas}})}
+        case calls.RetainShard(uid=uid, note=note):
+            return {"metadata": {"uid": uid, "annotations": {names.RETAINED_ANNOTATION: note}}}
+        case calls.ScaleShard(uid=uid, replicas=replicas, resumed_replicas=resumed):
+            record = {HIBERNATED_REPLICAS: None if resumed is None else str(resumed)}
+            policy = {} if resumed is None else {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Retain"}}
+            return {"metadata": {"uid": uid, "annotations": record}, "spec": {"replicas": replicas, **policy}}
+        case calls.PauseRollout(partition=partition, previous=previous):
+            return _rollout_patch(call, partition, str(previous))
+        case calls.ResumeRollout(partition=partition):
+            return _rollout_patch(call, partition, None)
+
+
+def _rollout_patch(
+    call: calls.PauseRollout | calls.ResumeRollout, partition: int | None, annotation: str | None
+) -> dict[str, Any]:
+    annotations = {names.PAUSED_ROLLOUT: annotation}
+    patch: dict[str, Any] = {
+        "metadata": {"uid": call.uid, "resourceVersion": call.resource_version, "annotations": annotations}
+    }
+    if partition is not None:
+        patch["spec"] = {"updateStrategy": {"rollingUpdate": {"partition": partition}}}
+    return patch
+
+
+async def _patch(resource: Resource, name: str, patch: Any, key: Key, world: World, client: Client) -> None:
+    """Send a merge patch and cache the response, because the next reconcile depends on it."""
+    world.remember(resource, await client.merge_patch(resource, key.namespace, name, patch))
+
+
+async def _read_references(
+    references: tuple[Reference, ...], world: World, client: Client, cache: ReferenceCache
+) -> None:
+    by_object: dict[ObjectId, list[Reference]] = defaultdict(list)
+    for reference in references:
+        by_object[reference.source, reference.namespace, reference.name].append(reference)
+    await asyncio.gather(
+        *(_read_object(object_id, desired, world, client, cache) for object_id, desired in by_object.items())
+    )
+
+
+async def _read_object(
+    object_id: ObjectId, references: list[Reference], world: World, client: Client, cache: ReferenceCache
+) -> None:
+    source, namespace, name = object_id
+    resource, observed = SECRET if source == "Secret" else CONFIG_MAP, find_referenced(source, namespace, name, world)
+    cache.store(references, await client.get_as(resource, namespace, name, ReferencedData), observed)
+
+
+class BindingsStatus(msgspec.Struct):
+    """Undecoded bindings, so that those of other servers are written back unchanged."""
+
+    bindings: list[dict[str, Any]] | None = None
+
+
+class BoundResource(Object, kw_only=True):
+    """The live state of a selected resource."""
+
+    status: BindingsStatus = field(default_factory=BindingsStatus)
+
+
+async def write_binding(
+    key: Key, ref: ResourceRef, state: BindingState | None, client: Client, cache: ReferenceCache, now: float
+) -> None:
+    """Write the binding unless it is up to date. `now` is in seconds since the epoch."""
+    resource = _RESOURCES[ref.kind]
+    live = await client.get_as(resource, ref.namespace, ref.name, BoundResource)
+    remembered = cache.bindings.get(key, {})
+    if live is None:
+        remembered.pop(ref, None)
+        return
+    bindings = live.status.bindings or []
+    if binding_state(key, msgspec.convert(bindings, list[Binding])) == state and ref not in remembered:
+        return
+    status = {"bindings": with_binding(key, state, bindings, live.metadata.generation, timestamp(now))}
+    patch = {"metadata": {"resourceVersion": live.metadata.resource_version}, "status": status}
+    try:
+        await client.merge_patch(resource, ref.namespace, ref.name, patch, "status")
+    except (NotFound, Forbidden, Invalid):  # no status subresource or no permission: a retry would fail too
+        _cache_binding(key, ref, state, cache)
+    else:
+        remembered.pop(ref, None)
+    if state is not None and not state.accepted:
+        await _record_event(key, resource, live, state, client, now)
+
+
+def _cache_binding(key: Key, ref: ResourceRef, state: BindingState | None, cache: ReferenceCache) -> None:
+    reported = cache.bindings.setdefault(key, {})
+    if state is None:
+        reported.pop(ref, None)
+    else:
+        reported[ref] = state
+
+
+async def _record_event(
+    key: Key, resource: Resource, live: BoundResource, state: BindingState, client: Client, now: float
+) -> None:
+    note = f"Skipped by {names.SELECTING_RESOURCES[key.kind].kind} {key.namespace}/{key.name}: {state.message}"
+    written = event_manifest(names.OPERATOR, resource, live.metadata, "Warning", state.reason, "Configure", note, now)
+    try:
+        await client.create(written)
+    except ApiError:
+        return  # the status has the same information

@@ -6,10 +6,10 @@ copied twice: to a staging PVC, and from there to a new PVC with the original na
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import Annotated, Literal
 
 import msgspec
-from msgspec import Struct
+from msgspec import Meta, Struct
 
 from common.snapshot.observation import ObservedJob
 from common.snapshot.result import BaseResult
@@ -34,7 +34,7 @@ def staging_name(pvc: str) -> str:
 class MoveRecord(Struct, frozen=True, kw_only=True, rename="camel"):
     """How far the move of one replica has come."""
 
-    pod: str
+    pod: Annotated[str, Meta(pattern=r"-[0-9]+$")]
     pvc: str
     source_uid: str
     spec_digest: str

@@ -35,14 +35,21 @@ _PROGRESS = {
 }
 
 
-def refuse_abandoning_data(observed: Workload) -> None:
-    """Raise Refused if an edit removes or renames the PVC template while only the staging PVC has a replica's data."""
-    move = observed.move
-    if move is None or move.record.phase != "Copied" or move.source is not None:
+def refuse_interrupting_move(observed: Workload) -> None:
+    """Raise Refused if an edit would leave a replica's data on the staging PVC, or pods without a StatefulSet."""
+    if (move := observed.move) is None:
         return
-    if observed.pvc_template is None or observed.pvc_name(move.record.pod) != move.record.pvc:
-        message = f"spec.storage: the edit takes effect once the data of {move.record.pod} is on its new volume"
-        raise Refused("VolumeMoveInProgress", message, REQUEUE_WAIT_SECONDS)
+    pod, name, field = move.record.pod, move.record.stateful_set, ""
+    has_volume = observed.pvc_template is not None and observed.pvc_name(pod) == move.record.pvc
+    if move.record.phase == "Copied" and move.source is None and not has_volume:
+        field = "spec.storage"
+    elif name not in observed.stateful_sets:
+        controlled = any(shard.name == name for shard in observed.shards)
+        orphans = not controlled and any(other.name.rpartition("-")[0] == name for other in observed.pods)
+        field = "spec.shards" if move.stops_pod or orphans else ""
+    if field:
+        message = f"{field}: the edit takes effect once the data of {pod} is on its new volume"
+        raise Refused("VolumeMoveInProgress", message, REQUEUE_WAIT_SECONDS, field=field)
 
 
 def replicas_to_move(observed: Workload) -> list[tuple[str, ObservedPVC]]:

@@ -121,14 +121,14 @@ def test_what_runs_overrules_an_outdated_record(value):
     world = running()
     world.annotations = {VERSIONS_ANNOTATION: value}
     plan = world.edit()
-    assert (tags(plan), plan.annotations) == ({"v3.2.1"}, {VERSIONS_ANNOTATION: "prometheus=v3.2.1"})
+    assert (tags(plan), plan.annotations[VERSIONS_ANNOTATION]) == ({"v3.2.1"}, "prometheus=v3.2.1")
 
 
 def test_named_version_wins_and_removes_the_record():
     world = running()
     record(world)
     plan = world.edit(version="v3.14.0")
-    assert (tags(plan), plan.annotations) == ({"v3.14.0"}, {VERSIONS_ANNOTATION: None})
+    assert (tags(plan), plan.annotations[VERSIONS_ANNOTATION]) == ({"v3.14.0"}, None)
 
 
 def test_interrupted_upgrade_continues_while_its_first_shard_is_recreated():

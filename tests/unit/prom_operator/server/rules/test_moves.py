@@ -190,6 +190,14 @@ def test_storage_cannot_be_removed_while_only_the_staging_pvc_has_the_data():
     assert condition(world.edit(storage=None), "Accepted").reason == "VolumeMoveInProgress"
 
 
+def test_a_shard_is_removed_only_when_it_has_a_stateful_set_again():
+    world, pod = moving(shards=2), "prometheus-x-shard-1-1"
+    world.run(until=lambda: pod not in world.running())
+    assert condition(world.edit(shards=1), "Accepted").reason == "VolumeMoveInProgress"
+    world.run(until=lambda: "prometheus-x-shard-1" in world.names("StatefulSet"))
+    assert "prometheus-x-shard-1" in [item.name for item in actions(world.next_plan(), Delete)]
+
+
 def test_an_unbound_pvc_is_replaced_without_a_copy():
     world = moving()
     world.put({**world.pvcs[POD], "spec": storage()["volumeClaimTemplate"]["spec"], "status": {"phase": "Pending"}})

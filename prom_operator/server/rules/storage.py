@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from common.control.plan import Apply, Delete, Plan, Reason, Refused, Step
 from common.control.storage import await_expansion, expansion_unsupported, start_expansion
 from common.kube.resource import POD, STATEFUL_SET
+from common.operations.moves import recorded_moves
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Shard, Workload, requested_bytes
@@ -34,7 +35,9 @@ def refuse_shrinking(observed: Workload) -> None:
     if requested is None:
         path = "spec.storage.volumeClaimTemplate.spec.resources.requests.storage"
         raise Refused("InvalidSpec", f"{path}: Required; set a size such as 50Gi")
-    if observed.accepted_pvc_template is not None and not observed.shrinking_refused:
+    # The accepted spec is recorded in two writes, and is unknown between them. The move is recorded before both.
+    recorded = any(move.target.size == requested for move in recorded_moves(observed.meta.annotations).values())
+    if recorded or (observed.accepted_pvc_template is not None and not observed.shrinking_refused):
         return
     if any(pvc.capacity == 0 or pvc.requested <= requested for pvc in observed.claims):
         return

@@ -198,6 +198,17 @@ def test_a_shard_is_removed_only_when_it_has_a_stateful_set_again():
     assert "prometheus-x-shard-1" in [item.name for item in actions(world.next_plan(), Delete)]
 
 
+def test_a_move_starts_although_the_operator_stopped_while_it_recorded_the_edit():
+    world = moving()
+    status = world.status
+    world.annotate(dict(world.next_plan().annotations))
+    world.accept()
+    world.status = status  # with the digest of the previous spec
+    world.write_resource()
+    world.run()
+    assert_settled(world, NEW)
+
+
 def test_an_unbound_pvc_is_replaced_without_a_copy():
     world = moving()
     world.put({**world.pvcs[POD], "spec": storage()["volumeClaimTemplate"]["spec"], "status": {"phase": "Pending"}})

@@ -27,7 +27,7 @@ def storage(size, **more):
 class DataVolume(Volume):
     def allocate(self, path, size):
         with (self._ballast.parent / path).open("ab") as file:
-            os.posix_fallocate(file.fileno(), 0, size)
+            os.posix_fallocate(file.fileno(), file.tell(), size - file.tell())
 
 
 class Replicas(Server):

@@ -18,6 +18,7 @@ from common.control.plan import (
     refused_with_steps,
     remediation_steps,
 )
+from common.operations.settings import with_operations
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from common.snapshot.search import IGNORED_METRIC, with_search
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
@@ -203,7 +204,7 @@ def _secret_owner_steps(observed: Observation) -> tuple[Step, ...]:
 
 def _with_status(observed: Observation, plan: Plan) -> Plan:
     ignored_data = {IGNORED_METRIC: 1.0} if unmigrated_eck_data(observed) is not None else {}
-    return Plan(
+    reported = Plan(
         steps=plan.steps,
         conditions=tuple(status.cluster_conditions(observed, plan)),
         status=status.cluster_status(observed, plan),
@@ -213,3 +214,4 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         events=snapshot_events(observed.snapshots, backup.describe_snapshot),
         metrics={**snapshot_metrics(observed.snapshots), **ignored_data},
     )
+    return with_operations(reported, observed.operations, observed.now, tuple(status.deferred_work(observed)))

@@ -8,6 +8,7 @@ from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
+from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
 from common.resources.fields import (
     CertificatesExpire,
     Conditions,
@@ -185,6 +186,9 @@ class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
         list[ExtraService], doc("More Services that select the nodes."), keyed("name"), Meta(max_length=64)
     ] = []
     takeover: Takeover | None = None
+    maintenance_windows: MaintenanceWindows = []
+    hibernated: Hibernated = False
+    rebalancing: Rebalancing = "Report"
 
 
 NewestVersion = Annotated[
@@ -257,7 +261,8 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=14,
+    revision=15,
+    operations="spec",
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",
         "Deployment": "spec.kibana.resources or spec.exporter.resources",

@@ -24,6 +24,7 @@ from es_operator.observation import calls
 from es_operator.observation.workloads import Pod, Workload
 from es_operator.observe.workloads import parse_companion, parse_deployment, parse_stateful_set
 from es_operator.rules.backup import pre_upgrade_snapshot
+from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.overrides import SKIP_ANNOTATION, is_skipped
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, role_rank
 from es_operator.rules.upgrade import target_release
@@ -63,7 +64,7 @@ class Projection:
     def _unfinished(self) -> bool:
         observed = self._observed
         uncreated = any(observed.pod(name) is None for name in observed.layout.nodes)
-        return bool(observed.outdated or observed.leaving or uncreated)
+        return bool(is_rolling(observed) or observed.leaving or uncreated)
 
     def _blocker(self, plan: Plan) -> Reason | None:
         if plan.refused or self._unfinished():

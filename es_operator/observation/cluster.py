@@ -9,6 +9,7 @@ from msgspec import Struct, field
 from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
+from common.operations.settings import Operations
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.search import BackupSearch
 from es_operator.api.v1 import ElasticsearchClusterSpec
@@ -79,6 +80,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     full_disks: FullDisks = FullDisks()
     reported_full: bool = False
     source: Source = Source()
+    operations: Operations = Operations()
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""

@@ -41,3 +41,5 @@ class Release(Struct, frozen=True, kw_only=True):
     """A step that has to run before the upgrade, once nothing else is pending."""
     imminent: bool = False
     """Whether the upgrade only waits for preparations that are going well, so that other restarts can wait for it."""
+    deferred: bool = False
+    """Whether the upgrade waits for a maintenance window."""

@@ -11,6 +11,7 @@ from common.control.key import Key
 from common.control.operator import World, oldest_resource, resource_keys
 from common.kube import objects as kube
 from common.kube import resource as kinds
+from common.operations.observe import observe_operations
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
 from common.snapshot.observe import observe_snapshot_jobs
@@ -96,6 +97,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         reported_version=max(
             parse_versions(str(resource.status.get(name, "")) for name in ("version", "newestVersion")), default=None
         ),
+        operations=observe_operations(resource, world.owned(key, kinds.STATEFUL_SET), world),
     )
 
 

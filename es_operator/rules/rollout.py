@@ -8,6 +8,7 @@ from es_operator.observation.calls import EnableAllocation, ExcludeFromVoting, F
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node
 from es_operator.observation.workloads import Pod
+from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order
 from es_operator.rules.shutdown_readiness import missing_restart_record, restart_not_prepared, restarts_by_record
 from es_operator.rules.upgrade import UPGRADE_POLL_SECONDS, prepare_upgrade
@@ -28,7 +29,7 @@ def rolling_restart(observed: Observation) -> Plan | None:
     API, allocation is limited to primaries until `enable_allocation` resets it. Source: Elasticsearch, "Rolling
     upgrades"; ECK, upgrade predicates.
     """
-    if observed.cluster is None or not observed.outdated:
+    if observed.cluster is None or not is_rolling(observed):
         return None
     free = next_to_restart(observed)
     if isinstance(free, Reason):

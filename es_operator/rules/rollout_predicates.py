@@ -13,6 +13,7 @@ from es_operator.observation.layout import NodeGroup
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules.drain import drain_blocker, role_pending
+from es_operator.rules.maintenance import window_closed
 from es_operator.rules.overrides import is_skipped, unless_skipped
 from es_operator.rules.remediation import (
     describe_unassigned_primaries,
@@ -319,7 +320,7 @@ def _missing_former_masters(observed: Observation) -> list[str]:
 
 
 CLUSTER_PREDICATES: tuple[Callable[[Observation], Reason | None], ...] = (
-    terminating_pvc_blocker, restart_in_progress, node_missing, health_red, shards_recovering,
+    window_closed, terminating_pvc_blocker, restart_in_progress, node_missing, health_red, shards_recovering,
     allocation_disabled, snapshot_running, pods_not_ready, stateful_set_pending, upgrade_imminent,
 )  # fmt: skip
 POD_PREDICATES: tuple[Callable[[Observation, Pod], Reason | None], ...] = (

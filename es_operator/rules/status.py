@@ -23,11 +23,13 @@ from es_operator.rules.companions import companion_conditions, kibana_status
 from es_operator.rules.conditions import advisory_conditions
 from es_operator.rules.disks import flood_stage, volume_full
 from es_operator.rules.drain import await_termination, terminating_drained_nodes
+from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.overrides import skipped_rules_condition
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
 from es_operator.rules.shutdown_readiness import restart_not_prepared
 from es_operator.rules.takeover import takeover_condition
 from es_operator.rules.tls import handshake_failure
+from es_operator.rules.upgrade import target_release
 
 UNKNOWN = "unknown"
 MAX_PENDING_NODES = 50  # otherwise a large rolling restart would rewrite a long list at every step
@@ -51,7 +53,7 @@ def cluster_phase(observed: Observation) -> str:
         return "Rolling"
     if observed.leaving:
         return "Draining"
-    if observed.outdated:
+    if is_rolling(observed):
         return "Rolling"
     if len(observed.joined) < observed.layout.size:
         return "WaitingForNodes"
@@ -133,6 +135,16 @@ def _pending_change(observed: Observation, pod: Pod) -> str:
     node, workload = observed.cluster.node(pod.name) if observed.cluster else None, observed.workload(pod.group)
     same = node is None or workload is None or node.version == str(workload.version)
     return "Restart" if same else "Upgrade"
+
+
+def deferred_work(observed: Observation) -> Iterator[str]:
+    """Yield what waits for the next maintenance window."""
+    if not observed.operations.window.is_closed:
+        return
+    if target_release(observed).deferred:
+        yield f"the upgrade to {observed.version}"
+    if observed.outdated and not is_rolling(observed):
+        yield f"a restart of {format_names([pod.name for pod in restart_order(observed)])}"
 
 
 def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]:

@@ -18,6 +18,7 @@ from es_operator.objects.tls import desired_certificates
 from es_operator.observation.calls import CopyCertificate
 from es_operator.observation.cluster import Observation
 from es_operator.observation.tls import HTTP, TRANSPORT
+from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.validation import check_name_lengths, check_name_syntax, check_unique_node_sets
 from es_operator.rules.validation_security import SECURITY_CHECKS
 
@@ -125,6 +126,6 @@ def _rotation_state(observed: Observation) -> RotationContext:
         all_trust=formed
         and not observed.tls.untrusting_pods
         and (removal_requested or observed.now >= began + CLIENT_TRUST_DELAY_SECONDS),
-        at_rest=formed and not observed.outdated and not observed.leaving and not observed.missing,
+        at_rest=formed and not is_rolling(observed) and not observed.leaving and not observed.missing,
         trust_before=max(trusts, key=int, default=""),
     )

@@ -16,7 +16,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.upgrade import Release
 from es_operator.rules.overrides import is_skipped, unless_skipped, with_hint
 from es_operator.rules.remediation import is_stuck_pending
-from es_operator.rules.upgrade_checks import UPGRADE_CHECKS, UpgradeBlocker
+from es_operator.rules.upgrade_checks import UPGRADE_CHECKS, UPGRADE_WAITS, UpgradeBlocker
 
 UPGRADE_REFUSED, DOWNGRADE_REFUSED = "UpgradeRefused", "DowngradeRefused"
 UPGRADE_POLL_SECONDS = 30.0  # the pre-upgrade checks ask every node for its settings
@@ -39,12 +39,25 @@ def target_release(observed: Observation) -> Release:
     # This applies even without a known cluster, because a node writes its version to its volume before it joins.
     if (refusal := _refusal(observed, newest, desired)) is not None:
         return _blocked_release(observed, newest, refusal)
-    if not observed.cluster_uuid or _upgrade_started(observed, desired) or desired[:2] == newest[:2]:
-        return requested  # a patch upgrade does not wait, because it may be what fixes the cluster
-    blockers = (blocker for check in UPGRADE_CHECKS if (blocker := check(observed, desired)) is not None)
-    found = next((blocker for blocker in blockers if not _is_skipped(observed, blocker)), None)
-    if found is None:
+    if not observed.cluster_uuid or _upgrade_started(observed, desired):
         return requested
+    return _postponed_release(observed, newest, desired) or requested
+
+
+def _postponed_release(observed: Observation, newest: Version, desired: Version) -> Release | None:
+    """Stay on the current version until the checks pass and a window is open.
+
+    The template must not change earlier, or an evicted pod would start the upgrade. What the user has to fix is
+    reported before the window.
+    """
+    checks = () if desired[:2] == newest[:2] else UPGRADE_CHECKS  # a patch upgrade may be what fixes the cluster
+    blockers = (blocker for check in checks if (blocker := check(observed, desired)) is not None)
+    found = next((blocker for blocker in blockers if not _is_skipped(observed, blocker)), None)
+    if observed.operations.window.is_closed:
+        problem = None if found is None or found.code == UPGRADE_WAITS else _describe_blocker(found, desired)
+        return replace(_blocked_release(observed, newest, problem), deferred=True)
+    if found is None:
+        return None
     blocked = _blocked_release(observed, newest, _describe_blocker(found, desired))
     return replace(blocked, prerequisite=found.prerequisite, imminent=found.imminent)
 
@@ -102,7 +115,7 @@ def _upgrade_started(observed: Observation, desired: Version) -> bool:
     return any(w.version == desired for w in observed.workloads if w.kind == "StatefulSet")
 
 
-def _blocked_release(observed: Observation, version: Version, why: Reason) -> Release:
+def _blocked_release(observed: Observation, version: Version, why: Reason | None) -> Release:
     """Stay on the newest version that a node has started on."""
     return Release(version=version, image=image_for_version(observed, version), blocker=why)
 

@@ -7,7 +7,8 @@ from typing import Any
 import msgspec
 
 from common.control.key import Key
-from common.control.plan import Call, Plan
+from common.control.plan import Call, Condition, Plan
+from common.operations.settings import read_operations
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from es_operator.analyze import analyze
@@ -29,6 +30,9 @@ KEYSTORE = KeystoreState(formats=frozenset({4, 5, 6, 7}))
 UUID = "b0s2nPz-RbqvXyLQmE0TNw"
 OLD, NEW = "rev-1", "rev-2"
 NOW = 1_700_000_000.0
+OPEN_WINDOW = {"maintenanceWindows": [{"schedule": "0 22 * * *", "duration": "1h"}]}
+CLOSED_WINDOW = {"maintenanceWindows": [{"schedule": "0 2 * * *", "duration": "1h"}]}
+"""Fields of a spec. NOW is at 22:13 UTC."""
 KINDS = {"v1": v1.KIND, "2017": enterprises_v1.KIND}
 
 
@@ -63,6 +67,7 @@ def new(spec: dict[str, Any] | None = None, kind: str = "v1", name: str = "c", *
         version=parse_version(hub.version),
         notes=observe_legacy_options(found, layout_of(key, found, hub), ()),
         now=NOW,
+        operations=read_operations(found, (), NOW),
         **more,
     )
 
@@ -109,7 +114,8 @@ def replaced(observed: Observation, **changes: Any) -> Observation:
 def asks_for(observed: Observation, spec: dict[str, Any], kind: str = "v1") -> Observation:
     """Return the same cluster with an edited spec."""
     desired = new(spec, kind)
-    return replaced(observed, hub=desired.hub, layout=desired.layout, version=desired.version, notes=desired.notes)
+    fields = ("hub", "layout", "version", "notes", "operations")
+    return replaced(observed, **{name: getattr(desired, name) for name in fields})
 
 
 def with_cluster(observed: Observation, **changes: Any) -> Observation:
@@ -150,6 +156,11 @@ def calls(plan: Plan) -> list[Call]:
 
 def next_calls(observed: Observation) -> list[Call]:
     return calls(analyze(observed))
+
+
+def condition(observed: Observation, type_: str) -> Condition | None:
+    """Return the planned condition of this type."""
+    return next((found for found in analyze(observed).conditions if found.type == type_), None)
 
 
 def waits_for(observed: Observation) -> str:

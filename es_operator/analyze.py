@@ -18,6 +18,7 @@ from common.control.plan import (
     refused_with_steps,
     remediation_steps,
 )
+from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
 from common.operations.settings import with_operations
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from common.snapshot.search import IGNORED_METRIC, with_search
@@ -33,6 +34,7 @@ from es_operator.rules import (
     bootstrap,
     cluster_settings,
     companions,
+    hibernation,
     keystore,
     master_handover,
     node_shutdown,
@@ -99,7 +101,19 @@ REMEDIATION_RULES = (
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one cluster, or raise Refused if manual action is required."""
     plan = _plan_cluster(observed)
-    return with_search(plan, observed.backup_search, restore.ELASTICSEARCH, restore.data_origin(observed))
+    plan = with_search(plan, observed.backup_search, restore.ELASTICSEARCH, restore.data_origin(observed))
+    state = observed.operations.hibernation
+    if observed.hub.paused or plan.refused:
+        return plan
+    if (blocker := hibernation.hibernation_blocker(observed)) is not None:
+        return with_stop_blocker(plan, blocker)
+    return with_hibernation(plan, state, [pod.name for pod in observed.pods]) if _hibernates(observed) else plan
+
+
+def _hibernates(observed: Observation) -> bool:
+    """Whether the cluster is stopping, stopped or about to resume."""
+    state = observed.operations.hibernation
+    return (state.requested or state.stopped) and hibernation.hibernation_blocker(observed) is None
 
 
 def _plan_cluster(observed: Observation) -> Plan:
@@ -134,6 +148,8 @@ def _plan_cluster(observed: Observation) -> Plan:
     prepare = partial(_mounted_object_steps, observed, release, "Taking over the cluster")
     if (adoption := takeover.adopt_source(observed, release, prepare)) is not None:
         return msgspec.structs.replace(_with_status(observed, adoption), provisional=adoption.provisional)
+    if _hibernates(observed):
+        return _with_status(observed, _plan_hibernation(observed, release))
 
     independent = [plan for rule in INDEPENDENT_RULES if (plan := rule(observed)) is not None]
     independent += filter(None, [takeover.commit(observed, release)])
@@ -142,18 +158,33 @@ def _plan_cluster(observed: Observation) -> Plan:
     if release.blocker is not None:
         plan = with_reason(plan, release.blocker, upgrade.UPGRADE_POLL_SECONDS)
     next_steps = remediation_steps(outcome) if rule in REMEDIATION_RULES else outcome.steps
-    jobs = takeover.jobs_blocker(observed) is None
     steps = (
         *apply_objects(observed, release),
         *storage.retention_policy_steps(observed, outcome),
         *next_steps,
-        # A snapshot of the empty cluster would be the newest one that the next optional restore finds.
-        *(backup.snapshot_steps(observed) if jobs and not restore.awaits_optional_restore(observed) else ()),
-        *(repositories.volume_probe_steps(observed) if jobs else ()),
-        *(restore.drill_steps(observed, release) if jobs else ()),
+        *_job_steps(observed, release),
     )
     steps += tuple(step for one in independent for step in one.steps)
     return _with_status(observed, Plan(steps, reasons=plan.reasons, requeue_after=plan.requeue_after))
+
+
+def _plan_hibernation(observed: Observation, release: Release) -> Plan:
+    """Apply the objects, with or without their pods. No rule runs, because the nodes are missing on purpose."""
+    steps = (*apply_objects(observed, release), *_job_steps(observed, release))
+    if not hibernation.stays_stopped(observed):
+        return Plan(steps)
+    return Plan((*hibernation.preparation_steps(observed), *stopped_steps(steps)))
+
+
+def _job_steps(observed: Observation, release: Release) -> tuple[Step, ...]:
+    if takeover.jobs_blocker(observed) is not None:
+        return ()
+    return (
+        # A snapshot of the empty cluster would be the newest one that the next optional restore finds.
+        *(() if restore.awaits_optional_restore(observed) else backup.snapshot_steps(observed)),
+        *repositories.volume_probe_steps(observed),
+        *restore.drill_steps(observed, release),
+    )
 
 
 def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:

@@ -23,7 +23,13 @@ from es_operator.act.auth import FileRealmWriter, set_secret_owners
 from es_operator.act.keystore import act_on_keystore
 from es_operator.act.node_shutdown import delete_own_record, register_shutdown
 from es_operator.act.preconditions import node_versions, ready_addresses, refresh_cache, require_resource
-from es_operator.act.rollout import replace_broken_pod, replace_rejected_node, restart_node, resume_bootstrap
+from es_operator.act.rollout import (
+    confirm_stop,
+    replace_broken_pod,
+    replace_rejected_node,
+    restart_node,
+    resume_bootstrap,
+)
 from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
 from es_operator.act.security_index import load_users
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record
@@ -74,6 +80,8 @@ async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) 
         await adopt_nodes(kubernetes, key, world, call)
     elif isinstance(call, AdoptClientObjects):
         await adopt_client_objects(kubernetes, key, world, call)
+    elif isinstance(call, calls.ConfirmStop):
+        await confirm_stop(kubernetes, key, world)
     elif isinstance(call, SecurityCall):
         await _act_on_security(call, key, require_resource(key, world), world, kubernetes)
     else:

@@ -22,6 +22,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.workloads import Pod as ObservedPod
 from es_operator.observe.elasticsearch import observe_elasticsearch
 from es_operator.observe.workloads import parse_pod
+from es_operator.rules.hibernation import pvcs_lost_by_stopping
 from es_operator.rules.rollout import restart_batch
 from es_operator.rules.rollout_predicates import restart_blockers
 from es_operator.rules.shutdown_readiness import missing_restart_record, restart_not_prepared
@@ -50,6 +51,12 @@ async def restart_node(client: Client, kubernetes: Kubernetes, key: Key, world: 
 
 def _is_prepared(observed: Observation, pod: ObservedPod) -> bool:
     return missing_restart_record(observed, pod) is None and restart_not_prepared(observed, pod) is None
+
+
+async def confirm_stop(kubernetes: Kubernetes, key: Key, world: World) -> None:
+    """Raise PreconditionFailed if a PVC is terminating, which the cache may not show yet."""
+    if lost := pvcs_lost_by_stopping(await read_pods_and_pvcs(kubernetes, key, world)):
+        raise PreconditionFailed(f"Cannot hibernate: PVC {lost[0].name} is being deleted and would be lost")
 
 
 async def replace_rejected_node(

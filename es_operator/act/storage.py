@@ -43,7 +43,7 @@ async def delete_drained_pvc(
     pvc = next((c for c in observed.claims if c.uid == call.uid and c.drained), None)
     if pvc is not None:
         owner = await kubernetes.get_as(STATEFUL_SET, key.namespace, pvc.group, StatefulSet)
-        scaled_up = owner is not None and int(call.node.rpartition("-")[2]) < owner.replicas
+        scaled_up = owner is not None and int(call.node.rpartition("-")[2]) < owner.resumed_replicas
         if observed.pod(call.node) is not None or scaled_up:
             raise PreconditionFailed(f"Cannot delete PVC {call.claim}: {call.node} is running again")
         blocked = terminating_pvc_blocker(observed) is not None

@@ -217,7 +217,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
 
     observed_generation: ObservedGeneration = 0
     phase: Annotated[
-        str, doc("Phase of the cluster: Creating, WaitingForNodes, Running, Draining, Rolling, Paused or Refused.")
+        str, doc("Phase: Creating, WaitingForNodes, Running, Draining, Rolling, Paused, Hibernated or Refused.")
     ] = ""
     health: Annotated[str, doc("Cluster health: green, yellow or red, or unknown if the cluster is unreachable.")] = ""
     version: Annotated[str, doc("Lowest version among the running nodes.")] = ""

@@ -27,7 +27,7 @@ ObjectCall = (
 InertCall = (
     calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
     | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
-    | calls.CreateKibanaKeys | SyncItems | AdoptNodes | AdoptClientObjects
+    | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
     | LoadUsers | tls.MakeAuthority | tls.DropAuthority | tls.Trust
 )  # fmt: skip
 """These change nothing in the model."""

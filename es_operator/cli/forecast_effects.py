@@ -29,6 +29,7 @@ class Effects:
         self._restarts: list[Restart] = []
         self._together = ""
         self._added: list[str] = []
+        self._stopped: list[str] = []
         self._losses: list[DataLoss] = []
         self._notes: list[str] = []
         self._emptied: set[str] = set()
@@ -98,6 +99,11 @@ class Effects:
         self._added += [f"{name}-*"] * (desired - replicas)
         self.removed += [f"{name}-*"] * (replicas - desired)
 
+    def stop(self, pods: list[str]) -> None:
+        """Record the pods that hibernation stops."""
+        self._stopped += pods
+        self.note("The cluster is unavailable until it is resumed. Its PVCs are kept, and its schedules are suspended.")
+
     def delete_pvc(self, name: str, why: str) -> None:
         """Record the deletion of a PVC, which the operator allows only once the other nodes hold all shards."""
         self._losses.append(DataLoss(PVC.kind, name, why, replicated=True))
@@ -105,13 +111,14 @@ class Effects:
     def forecast(self, final: Observation, blocked: Reason | None, *unknown: str) -> Forecast:
         """Return the forecast, given the model's state at the end."""
         first = self._start.observed
-        existing = {w.node(i) for w in first.workloads for i in range(w.replicas)} | {pod.name for pod in first.pods}
+        existing = {w.node(i) for w in first.workloads if not w.stopped for i in range(w.replicas)}
+        existing.update(pod.name for pod in first.pods)
         added = [name for name in final.layout.nodes if name not in existing and final.pod(name) is not None]
         notes = (*self._notes, *self._availability_notes(), *self._volume_notes(final, added))
         return Forecast(
             restarts=tuple(self._restarts),
             added=(*added, *self._added),
-            removed=tuple(self.removed),
+            removed=(*self.removed, *self._stopped),
             data_loss=tuple(self._losses),
             notes=tuple(dict.fromkeys(notes)),
             blocked=blocked,

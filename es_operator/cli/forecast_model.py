@@ -79,7 +79,8 @@ def without_obstacles(observed: Observation) -> Observation:
 
 def with_pods(observed: Observation) -> Observation:
     """Run the StatefulSet controller: create the missing pods and PVCs, and delete the pods beyond `replicas`."""
-    sets = [workload for workload in observed.workloads if workload.kind == "StatefulSet"]
+    observed = _with_stopped_pods(observed)
+    sets = [workload for workload in observed.workloads if workload.kind == "StatefulSet" and not workload.stopped]
     surplus = [p.name for w in sets for p in observed.pods if p.group == w.name and p.ordinal >= w.replicas]
     present, volumes = {pod.name for pod in observed.pods}, {pvc.node for pvc in observed.claims}
     new = [(w, w.node(i)) for w in sets for i in range(w.replicas) if w.node(i) not in present]
@@ -97,6 +98,15 @@ def with_pods(observed: Observation) -> Observation:
         return observed
     empty = (settings.Disk(pvc.node, 0, 0, 0, pvc.capacity) for pvc in pvcs)
     return _with_cluster(observed, disks=(*observed.cluster.disks, *empty))
+
+
+def _with_stopped_pods(observed: Observation) -> Observation:
+    """Delete the pods of hibernated StatefulSets."""
+    stopped = {workload.name for workload in observed.workloads if workload.stopped}
+    hibernation = replace(observed.operations.hibernation, stopped=bool(stopped))
+    observed = replace(observed, operations=replace(observed.operations, hibernation=hibernation))
+    running = tuple(pod for pod in observed.pods if pod.group not in stopped)
+    return replace(observed, pods=running, cluster=None) if stopped else observed
 
 
 def _new_pvc(observed: Observation, workload: Workload, node: str) -> Pvc:

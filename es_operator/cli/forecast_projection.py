@@ -24,6 +24,7 @@ from es_operator.observation import calls
 from es_operator.observation.workloads import Pod, Workload
 from es_operator.observe.workloads import parse_companion, parse_deployment, parse_stateful_set
 from es_operator.rules.backup import pre_upgrade_snapshot
+from es_operator.rules.hibernation import hibernation_blocker
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.overrides import SKIP_ANNOTATION, is_skipped
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, role_rank
@@ -64,12 +65,12 @@ class Projection:
     def _unfinished(self) -> bool:
         observed = self._observed
         uncreated = any(observed.pod(name) is None for name in observed.layout.nodes)
-        return bool(is_rolling(observed) or observed.leaving or uncreated)
+        return not observed.is_hibernated and bool(is_rolling(observed) or observed.leaving or uncreated)
 
     def _blocker(self, plan: Plan) -> Reason | None:
         if plan.refused or self._unfinished():
             return next(iter(plan.reasons), None)
-        return target_release(self._observed).blocker
+        return hibernation_blocker(self._observed) or target_release(self._observed).blocker
 
     def _take_pre_upgrade_snapshot(self) -> bool:
         """Let an upgrade go ahead that waits for a snapshot. Return whether there was one."""
@@ -156,6 +157,8 @@ class Projection:
             revision = reverted or f"{existing.update_revision}-{EDITED}"
         else:
             revision = existing.update_revision or EDITED
+        if new.stopped and existing is not None and not existing.stopped:
+            self._effects.stop([pod.name for pod in self._observed.pods if pod.group == new.name])
         self._put(replace(new, uid=existing.uid if existing else new.name, update_revision=revision))
 
     def _apply_deployment(self, new: Workload, changed: bool) -> None:

@@ -42,6 +42,8 @@
     RoleIncomplete: A node set has the role `voting_only` without `master`. | Add the role `master`.
     DataRoleStays: Nodes that have held data would not start without the role `data` or `master`. | Revert the roles,
       add a new node set, then remove the old one.
+    NodesHibernated: The edit removes a hibernated node set or its data role, which needs a drain. | Revert the edit,
+      resume the cluster, then repeat it.
     NamesCollide: Two node sets or zones result in the same name. | Rename one of them.
     NameInvalid: A field does not contain a valid name. | Correct the field that the message names.
     AmountInvalid: A resource quantity is invalid. | Use a value such as `512Mi`, `10Gi` or `500m`.
@@ -259,6 +261,7 @@
     MigrateFeatures: Migrates system indices for the next major version.
     LetWriteAgain: Removes the read-only block that a full disk caused.
     Flush: Flushes the indices before a restart.
+    ConfirmStop: Checks that no PVC is being deleted before the pods stop for hibernation.
     RestartNode: Deletes a pod so that it starts from the current template.
     ReplaceBrokenPod: Deletes a pod that never started successfully.
     ReplaceShutOutNode: Deletes the pod of a node that the cluster does not admit.

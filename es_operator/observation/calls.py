@@ -75,6 +75,10 @@ class Flush(Call, frozen=True):
     """Flush all indices, so that a restarted node has less translog to replay."""
 
 
+class ConfirmStop(Call, frozen=True):
+    """Check with a live read that stopping all pods deletes no volume."""
+
+
 class RestartNode(Call, frozen=True):
     """Delete a pod so that it is recreated from the latest template, if the restart is still safe."""
 

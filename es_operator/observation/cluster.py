@@ -74,6 +74,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     """The phase of the ElasticsearchRestore for spec.restoreFrom; empty if there is none."""
     was_restored: bool = False
     """Whether an ElasticsearchRestore into this cluster has succeeded."""
+    is_restoring: bool = False
+    """Whether one is running."""
     backup_search: BackupSearch = BackupSearch()
     reported_version: Version | None = None
     """The newest version in the status."""
@@ -109,6 +111,11 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         """Whether a takeover has been requested and is not final yet."""
         record = self.takeover_record
         return self.hub.takeover is not None if record is None else not record.committed
+
+    @property
+    def is_hibernated(self) -> bool:
+        """Whether hibernation has stopped the cluster, and its last pod is gone."""
+        return self.operations.hibernation.stopped and not self.pods
 
     def workload_for(self, group: NodeGroup) -> Workload | None:
         """The existing workload of a node group."""

@@ -47,6 +47,8 @@ class Workload(Struct, frozen=True):
     """Whether its template has the master role."""
     claims: tuple[str, ...] | None = None
     """The names of its volume claim templates; None if they are not known."""
+    stopped: bool = False
+    """Whether hibernation has scaled it to zero. `replicas` is then the count that it resumes with."""
 
     def node(self, ordinal: int) -> str:
         """Return the name of the node and its pod."""

@@ -33,11 +33,15 @@ def observe_backup_search(
 
 def was_restored(cluster: ObjectMeta, world: World) -> bool:
     """Whether a restore into this cluster, and not into an earlier one of its name, has succeeded."""
+    succeeded = (restore for restore in _restores(cluster, world) if restore.status.get("phase") == "Succeeded")
+    return any(restore.status.get("completionTime", "") >= cluster.creation_timestamp for restore in succeeded)
+
+
+def is_restoring(cluster: ObjectMeta, world: World) -> bool:
+    """Whether a restore into this cluster is running."""
+    return any(restore.status.get("phase") == "Restoring" for restore in _restores(cluster, world))
+
+
+def _restores(cluster: ObjectMeta, world: World) -> list[CustomResource]:
     restores = world.custom[v1_restore.KIND.key].of(cluster.namespace) if v1_restore.KIND.key in world.custom else []
-    return any(
-        restore.spec is not None
-        and restore.spec.cluster_name == cluster.name
-        and restore.status.get("phase") == "Succeeded"
-        and restore.status.get("completionTime", "") >= cluster.creation_timestamp
-        for restore in restores
-    )
+    return [restore for restore in restores if restore.spec is not None and restore.spec.cluster_name == cluster.name]

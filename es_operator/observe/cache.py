@@ -32,7 +32,7 @@ from es_operator.observation.environment import CSI_DRIVER, AuxiliaryObject, Env
 from es_operator.observation.key_sources import key_source
 from es_operator.observation.layout import Layout
 from es_operator.observation.workloads import Pvc
-from es_operator.observe.backup_search import observe_backup_search, was_restored
+from es_operator.observe.backup_search import is_restoring, observe_backup_search, was_restored
 from es_operator.observe.defaults import effective_spec
 from es_operator.observe.jobs import SNAPSHOT_JOBS, observe_drills
 from es_operator.observe.legacy import observe_legacy_options
@@ -93,6 +93,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         now=world.now,
         initial_restore_phase=_initial_restore_phase(resource.metadata, world) if hub.restore_from else "",
         was_restored=was_restored(resource.metadata, world),
+        is_restoring=is_restoring(resource.metadata, world),
         backup_search=observe_backup_search(key, resource, hub, world),
         reported_version=max(
             parse_versions(str(resource.status.get(name, "")) for name in ("version", "newestVersion")), default=None

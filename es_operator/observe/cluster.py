@@ -67,6 +67,9 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
     if legacy_workload := await _legacy_operator_workload(observed, world):
         environment = msgspec.structs.replace(observed.around, legacy_workload=legacy_workload)
         return msgspec.structs.replace(observed, around=environment)
+    if observed.operations.hibernation.stopped:
+        HEALTH_METRICS.forget(key)
+        return observed
     addresses = ready_addresses(observed, world)
     if world.offline or not addresses:
         HEALTH_METRICS.record(key, world, None)

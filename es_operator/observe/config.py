@@ -50,6 +50,8 @@ async def config_client(resource: CustomResource, world: World) -> AsyncIterator
         raise _NotReady("does not exist in this namespace" if found is None else "has an invalid spec")
     cluster = observe_cached(*found, world)
     addresses = ready_addresses(cluster, world)
+    if cluster.operations.hibernation.stopped:
+        raise _NotReady("is hibernated")
     if cluster.hub.paused or not addresses or not cluster.cluster_uuid:
         raise _NotReady("is paused" if cluster.hub.paused else "is not running yet")
     if world.offline:

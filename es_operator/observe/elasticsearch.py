@@ -57,7 +57,8 @@ async def _with_rollout_state(client: Client, cluster: ClusterState, observed: O
     current = msgspec.structs.replace(observed, cluster=cluster)
     shutdowns = await shutdown_records(client, cluster.nodes)
     disrupts = observed.outdated or upgrade_pending(current) or (observed.leaving and shutdowns is not None)
-    snapshots = await client.running_snapshots() if disrupts else ()
+    stops = observed.operations.hibernation.requested
+    snapshots = await client.running_snapshots() if disrupts or stops else ()
     unassigned = any(copy.state == "UNASSIGNED" for copy in cluster.copies or ())
     tiers = await client.tiers() if observed.outdated and unassigned else {}
     majors = pending_major_upgrade(current)

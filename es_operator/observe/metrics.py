@@ -35,6 +35,10 @@ class ClusterHealthCollector(Collector):
         """Record a cluster's health, or None if it did not respond."""
         self._health[key] = (world, health)
 
+    def forget(self, key: Key) -> None:
+        """Export nothing for a cluster that is stopped on purpose, so that no alert fires."""
+        self._health.pop(key, None)
+
     def collect(self) -> Iterator[Metric]:
         """Yield the metrics, and forget deleted clusters, which are no longer reconciled."""
         self._health = {key: entry for key, entry in self._health.items() if entry[0].resource(key) is not None}

@@ -83,11 +83,13 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
     current = found.status.observed_generation >= found.metadata.generation
     claim = spec.volume_claim_templates[0].spec if spec.volume_claim_templates else _ClaimSpec()
     policy = spec.persistent_volume_claim_retention_policy.when_scaled
+    stopped = kube.HIBERNATED_REPLICAS in found.metadata.annotations
     return Workload(
         name=found.metadata.name,
         uid=found.metadata.uid,
         resource_version=found.metadata.resource_version,
-        replicas=spec.replicas,
+        replicas=found.resumed_replicas if stopped else spec.replicas,
+        stopped=stopped,
         update_revision=found.status.update_revision if current else "",
         storage_size=claim.resources.requests.get("storage", ""),
         storage_class=claim.storage_class_name,

@@ -20,7 +20,7 @@ from es_operator.observation.workloads import Pod
 from es_operator.rules import remediation
 from es_operator.rules.backup import schedules_condition
 from es_operator.rules.companions import companion_conditions, kibana_status
-from es_operator.rules.conditions import advisory_conditions
+from es_operator.rules.conditions import advisory_conditions, encryption
 from es_operator.rules.disks import flood_stage, volume_full
 from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.maintenance import is_rolling
@@ -49,6 +49,8 @@ def cluster_phase(observed: Observation) -> str:
         return "Paused"
     if not observed.cluster_uuid:
         return "Creating"
+    if observed.operations.hibernation.stopped:
+        return "Hibernated"
     if observed.source.stateful_sets:
         return "Rolling"
     if observed.leaving:
@@ -158,6 +160,9 @@ def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]
         yield _paused(observed)
     if (skipped := skipped_rules_condition(observed)) is not None:
         yield skipped
+    if observed.operations.hibernation.stopped:
+        yield encryption(observed)
+        return
     schedules = schedules_condition(observed)
     if schedules is not None:
         yield schedules

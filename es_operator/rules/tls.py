@@ -69,6 +69,11 @@ def can_remove_previous_ca(observed: Observation) -> bool:
     return rules.may_remove_previous_ca(needed, observed.tls, _rotation_state(observed))
 
 
+def expires_before_start(observed: Observation) -> bool:
+    """Whether a hibernated cluster has a certificate that does not last until clients have loaded a new CA."""
+    return observed.is_hibernated and 0 < observed.tls.expires <= observed.now + CLIENT_TRUST_DELAY_SECONDS
+
+
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the nodes to pick up the new CA and their new certificates."""
     if not observed.tls.rotating:
@@ -120,12 +125,13 @@ def _rotation_state(observed: Observation) -> RotationContext:
     began = ca.not_before + BACKDATE_SECONDS if ca is not None else 0.0
     formed = observed.cluster is not None and observed.cluster.formed
     trusts = [leaf.trust for leaf in observed.tls.leaves.values() if leaf.trust.isdecimal()]
+    clients_had_time = removal_requested or observed.now >= began + CLIENT_TRUST_DELAY_SECONDS
+    nodes_trust = observed.is_hibernated or (formed and not observed.tls.untrusting_pods)
+    idle = formed and not is_rolling(observed) and not observed.leaving and not observed.missing
     return RotationContext(
         now=observed.now,
         notes=observed.meta.annotations,
-        all_trust=formed
-        and not observed.tls.untrusting_pods
-        and (removal_requested or observed.now >= began + CLIENT_TRUST_DELAY_SECONDS),
-        at_rest=formed and not is_rolling(observed) and not observed.leaving and not observed.missing,
+        all_trust=nodes_trust and (clients_had_time or expires_before_start(observed)),
+        at_rest=idle or observed.is_hibernated,
         trust_before=max(trusts, key=int, default=""),
     )

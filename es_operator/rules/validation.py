@@ -19,6 +19,7 @@ from es_operator.objects.names import duplicate_group_name, settings_file
 from es_operator.objects.settings import cluster_security_settings, is_reserved_setting, uniform_settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
+from es_operator.observation.workloads import Workload
 from es_operator.rules.validation_names import NAME_CHECKS
 from es_operator.rules.validation_security import SECURITY_CHECKS, check_security_plugin
 
@@ -99,18 +100,34 @@ def check_data_role_removal(observed: Observation) -> None:
     Masters are drained and then restarted (`data_role_not_drained`). Source: Elasticsearch, "Change the role of a
     node"; elastic/cloud-on-k8s#1755.
     """
-    files = observed.record.files if observed.record is not None else {}
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
         if existing is None or not existing.replicas or not group.count or group.node_set.data or group.node_set.master:
             continue
-        settings = files.get(settings_file(group.name, existing.config), "")
-        if settings and not _NO_DATA_ROLE.search(settings):
+        if _has_data_role(observed, existing):
             raise Refused(
                 "DataRoleStays",
                 f"{group.node_set.name}: nodes that have held data cannot start without the data or master role. "
                 "Revert the roles, add a node set with the new roles, and then remove this one.",
             )
+
+
+def check_hibernated_nodes(observed: Observation) -> None:
+    """Reject edits that need a drain before the stopped nodes can start with them."""
+    for workload in (w for w in observed.workloads if w.stopped and w.replicas):
+        group = observed.layout.group(workload.name)
+        if group is None or (not group.node_set.data and _has_data_role(observed, workload)):
+            message = (
+                f"The nodes of {workload.name} are hibernated, so they cannot be drained to be removed or to lose the "
+                "data role. Revert that, resume the cluster, and then repeat the edit."
+            )
+            raise Refused("NodesHibernated", message, field="spec.nodeSets")
+
+
+def _has_data_role(observed: Observation, workload: Workload) -> bool:
+    files = observed.record.files if observed.record is not None else {}
+    settings = files.get(settings_file(workload.name, workload.config), "")
+    return bool(settings) and not _NO_DATA_ROLE.search(settings)
 
 
 def check_name_syntax(observed: Observation) -> None:
@@ -265,6 +282,7 @@ CHECKS: tuple[Callable[[Observation], None], ...] = (
     check_secrets_exist,
     check_storage_size,
     check_data_role_removal,
+    check_hibernated_nodes,
     *SECURITY_CHECKS,
     check_security_plugin,
 )

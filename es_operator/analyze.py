@@ -243,6 +243,6 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         reasons=plan.reasons,
         requeue_after=plan.requeue_after,
         events=snapshot_events(observed.snapshots, backup.describe_snapshot),
-        metrics={**snapshot_metrics(observed.snapshots), **ignored_data},
+        metrics={**snapshot_metrics(observed.snapshots), **storage.volume_metrics(observed), **ignored_data},
     )
     return with_operations(reported, observed.operations, observed.now, tuple(status.deferred_work(observed)))

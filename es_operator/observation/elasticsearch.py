@@ -130,11 +130,13 @@ class ShardCopy(Struct, frozen=True):
 
 
 class FullDisks(Struct, frozen=True):
-    """The names of the nodes that are short of disk space."""
+    """The disk space of the nodes, and the names of those that are short of it."""
 
     exhausted: tuple[str, ...] = ()
     flooded: tuple[str, ...] = ()
     """Data nodes above the flood-stage watermark."""
+    space: dict[str, tuple[int, int]] = field(default_factory=dict)
+    """The used and the total bytes of each node that responded."""
 
 
 class ClusterState(Struct, frozen=True, kw_only=True, dict=True):

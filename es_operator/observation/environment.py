@@ -30,7 +30,7 @@ class Environment(Struct, frozen=True, kw_only=True):
     csi_drivers: frozenset[str] | None = frozenset()
     storage_classes: frozenset[str] | None = frozenset()
     unexpandable_classes: frozenset[str] = frozenset()
-    """The StorageClasses of undersized PVCs that do not allow expansion."""
+    """The StorageClasses that do not allow expansion, of PVCs below their size or its limit."""
     missing_secrets: tuple[str, ...] = ()
     secure_settings: tuple[tuple[str, str], ...] = ()
     """The name and resourceVersion of each existing Secret in `spec.secureSettings`."""

@@ -11,7 +11,7 @@ from common.control.operator import World
 from common.control.ownership import find_unmanaged
 from common.control.plan import Reason
 from common.kube.address import pod_address
-from common.kube.quantity import QuantityError
+from common.kube.quantity import QuantityError, to_bytes
 from common.kube.resource import SECRET, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.workload.names import MANAGED_BY
@@ -41,7 +41,6 @@ from es_operator.observe.tls import observe_ca_rotation, with_handshake_errors
 from es_operator.observe.tls import observe_tls as certificates_of
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
-from es_operator.rules.storage import nearly_full_pvcs
 from es_operator.rules.tls_mode import effective_tls_config
 
 
@@ -168,10 +167,10 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
 
 
 async def with_volume_expansion(observed: Observation, world: World) -> Observation:
-    """Add the StorageClasses that prevent undersized PVCs from expanding."""
+    """Add the StorageClasses that prevent PVCs from expanding to their size or its limit."""
     try:
-        sizes = {node: volume_bytes(group) for group in observed.layout.groups for node in group.nodes}
-        sizes |= {pvc.node: size for pvc, size in nearly_full_pvcs(observed)}
+        limits = ((g, max(volume_bytes(g), to_bytes(g.node_set.storage.max_size or 0))) for g in observed.layout.groups)
+        sizes = {node: limit for group, limit in limits for node in group.nodes}
     except QuantityError:
         return observed  # a validation rule reports this
     small = {c.storage_class for c in observed.claims if c.may_grow(sizes.get(c.node, 0))}

@@ -39,4 +39,4 @@ async def observe_full_disks(
             watermark = await client.watermark("flood_stage")
             flooded = [node for node in holders if not watermark.free_bytes(*space[node])]
     exhausted = (node for node, (used, total) in space.items() if total and total - used < MIN_FREE_BYTES)
-    return FullDisks(tuple(sorted(exhausted)), tuple(sorted(flooded)))
+    return FullDisks(tuple(sorted(exhausted)), tuple(sorted(flooded)), space)

@@ -6,10 +6,11 @@ from collections.abc import Collection
 
 from common.control.outcome import format_names
 from common.control.plan import Condition, Reason
+from common.operations.growth import exhausted
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation
-from es_operator.rules.storage import pvcs_at_max_size
+from es_operator.rules.storage import volume_usages
 
 
 def volume_full(observed: Observation) -> Reason | None:
@@ -37,7 +38,7 @@ def disk_condition(observed: Observation) -> Condition | None:
     """Return DisksHaveRoom if it is False."""
     if (reason := volume_full(observed) or flood_stage(observed)) is not None:
         return Condition("DisksHaveRoom", "False", reason.code, reason.message)
-    if not (pvcs := pvcs_at_max_size(observed)):
+    if not (pvcs := [usage.pvc.name for usage in exhausted(volume_usages(observed))]):
         return None
     return Condition(
         "DisksHaveRoom", "False", "LowWatermark",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 
 import msgspec
 
@@ -10,9 +10,11 @@ from common.control.outcome import format_names, step
 from common.control.plan import Plan, Reason, Step
 from common.control.storage import GrowClaim, await_expansion
 from common.kube.quantity import to_bytes
+from common.operations.growth import VolumeUsage, grow_volumes, usage_metrics
 from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
+from es_operator.observation.elasticsearch import ClusterState
 from es_operator.observation.workloads import Pod, Pvc, Workload
 from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
@@ -20,9 +22,7 @@ from es_operator.rules.upgrade import target_release
 EXPANSION_POLL_SECONDS = 15.0  # a finished expansion triggers a reconcile immediately
 _RESIZE_ERROR = "ResizeError"
 """Suffix of the PVC condition types that report a failure. Other conditions appear during every expansion."""
-GROWTH_FACTOR = 1.5  # some clouds allow only a few expansions of a volume per day
 MIN_FILESYSTEM_RATIO = 0.8  # a file system below this share of its volume has not caught up with the last expansion
-MIB = 1 << 20
 PVC_TERMINATING = "PVCTerminating"
 
 
@@ -125,39 +125,32 @@ def expand_full_volumes(observed: Observation) -> Plan | None:
 
     Source: Elasticsearch, "Disk-based shard allocation settings".
     """
-    steps = tuple(
-        Step(GrowClaim(pvc.name, pvc.uid, f"{size // MIB}Mi"), f"Expanding nearly full PVC {pvc.name}", alone=True)
-        for pvc, size in nearly_full_pvcs(observed)
-        if _can_expand(observed, pvc, size) and not pvc.growing
-    )
-    return Plan(steps, requeue_after=EXPANSION_POLL_SECONDS) if steps else None
+    return grow_volumes(volume_usages(observed))
 
 
-def pvcs_at_max_size(observed: Observation) -> list[str]:
-    """Return the names of nearly full PVCs that cannot be expanded further."""
+def volume_usages(observed: Observation) -> list[VolumeUsage]:
+    """Return how full each PVC is. One that is still smaller than the spec is left to `expand_volumes`."""
+    cluster = observed.cluster or ClusterState(uuid="")
+    full = {disk.node: disk.total for disk in cluster.disks if not cluster.watermark.free_bytes(disk.used, disk.total)}
     return [
-        pvc.name for pvc, size in nearly_full_pvcs(observed) if not pvc.growing and not _can_expand(observed, pvc, size)
+        VolumeUsage(
+            pvc=pvc,
+            used=observed.full_disks.space.get(pvc.node, (0, 0))[0],
+            nearly_full=full.get(pvc.node, 0) > MIN_FILESYSTEM_RATIO * pvc.capacity
+            and pvc.requested >= volume_bytes(group),
+            max_size=to_bytes(group.node_set.storage.max_size or 0),
+            expandable=pvc.storage_class not in observed.around.unexpandable_classes,
+        )
+        for group in observed.layout.groups
+        for pvc in group_pvcs(observed, group)
     ]
 
 
-def nearly_full_pvcs(observed: Observation) -> Iterator[tuple[Pvc, int]]:
-    """Yield each PVC that has a `maxSize` and is above the low watermark, with its next size in bytes."""
-    if observed.cluster is None:
-        return
-    full = {
-        d.node: d.total for d in observed.cluster.disks if not observed.cluster.watermark.free_bytes(d.used, d.total)
-    }
-    for group in observed.layout.groups:
-        max_size = group.node_set.storage.max_size
-        if max_size is None:
-            continue
-        for pvc in group_pvcs(observed, group):
-            if full.get(pvc.node, 0) > MIN_FILESYSTEM_RATIO * pvc.capacity and pvc.requested >= volume_bytes(group):
-                yield pvc, min(int(pvc.capacity * GROWTH_FACTOR), to_bytes(max_size)) // MIB * MIB
-
-
-def _can_expand(observed: Observation, pvc: Pvc, size: int) -> bool:
-    return size > pvc.capacity and pvc.may_grow(size) and pvc.storage_class not in observed.around.unexpandable_classes
+def volume_metrics(observed: Observation) -> dict[str, float]:
+    """Return the usage metric. A file system that is larger than its PVC is shared, and says nothing about it."""
+    totals = {node: total for node, (_, total) in observed.full_disks.space.items()}
+    own = {pvc.name for pvc in observed.claims if 0 < totals.get(pvc.node, 0) * MIN_FILESYSTEM_RATIO <= pvc.capacity}
+    return usage_metrics([usage for usage in volume_usages(observed) if usage.pvc.name in own])
 
 
 def terminating_pvc_blocker(observed: Observation) -> Reason | None:

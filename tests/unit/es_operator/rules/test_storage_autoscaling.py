@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.control.storage import GrowClaim
 from es_operator.analyze import analyze
 from es_operator.observation.cluster import Observation
+from es_operator.observation.elasticsearch import FullDisks
 from es_operator.observation.environment import Environment
 from tests.support.es.observations import asks_for, disk, next_calls, node_set, replaced, spec_of, with_cluster
 from tests.unit.es_operator.rules.test_storage import GI, growing
@@ -32,3 +33,11 @@ def test_volume_that_cannot_grow_is_reported() -> None:
     for observed in (filled(9, most="10Gi"), rigid):
         assert next_calls(observed) == []
         assert [c.reason for c in analyze(observed).conditions if c.type == "DisksHaveRoom"] == ["LowWatermark"]
+
+
+def test_usage_is_exported_as_a_share_of_the_limit_unless_the_file_system_is_shared() -> None:
+    def ratio(observed: Observation, total: int) -> float | None:
+        space = FullDisks(space={"c-es-all-0": (8 * GI, total * GI), "c-es-all-1": (GI, total * GI)})
+        return analyze(replaced(observed, full_disks=space)).metrics.get("volume_usage_ratio")
+
+    assert [ratio(filled(8, most=None), 10), ratio(filled(8), 10), ratio(filled(8), 500)] == [0.8, 0.08, None]

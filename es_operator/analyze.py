@@ -37,6 +37,7 @@ from es_operator.rules import (
     hibernation,
     keystore,
     master_handover,
+    move_progress,
     node_shutdown,
     remediation,
     repositories,
@@ -49,6 +50,7 @@ from es_operator.rules import (
     tls,
     upgrade,
     validation,
+    volume_move,
 )
 from es_operator.rules.conditions import unmigrated_eck_data
 from es_operator.rules.drain import drain
@@ -62,12 +64,15 @@ INDEPENDENT_RULES = (
     storage.record_cluster_on_pvcs,
     storage.delete_drained_pvcs,
     auth.load_users,
+    move_progress.report_move,
 )
 """Rules that neither wait for nor block any other. Their steps come last, so that a volume expansion that a quota keeps
 rejecting cannot prevent a node from being replaced.
 """
 RULES = (
     remediation.replace_broken_pods,
+    volume_move.recreate_for_move,
+    volume_move.replace_unbound_pvcs,
     remediation.await_ready_pod,
     bootstrap.await_bootstrap,
     auth.await_password,
@@ -80,6 +85,8 @@ RULES = (
     cluster_settings.reconcile_allocation_exclusions,
     node_shutdown.reconcile_shutdown_records,
     cluster_settings.reconcile_awareness,
+    volume_move.drop_surplus_copies,
+    volume_move.replace_volume,
     drain,
     scaling.delete_empty_workloads,
     master_handover.hand_over_votes,
@@ -244,5 +251,6 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         requeue_after=plan.requeue_after,
         events=snapshot_events(observed.snapshots, backup.describe_snapshot),
         metrics={**snapshot_metrics(observed.snapshots), **storage.volume_metrics(observed), **ignored_data},
+        annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
     )
     return with_operations(reported, observed.operations, observed.now, tuple(status.deferred_work(observed)))

@@ -35,6 +35,7 @@ from es_operator.act.security_index import load_users
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record
 from es_operator.act.takeover import adopt_client_objects, adopt_nodes
 from es_operator.act.tls import certificate_issuer, copy_certificate
+from es_operator.act.volume_move import drop_surplus_copies, replace_volume
 from es_operator.api.v1_restore import KIND as RESTORE
 from es_operator.client.cluster import Client, connect
 from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
@@ -102,6 +103,10 @@ async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kuber
                 await scale_down(client, kubernetes, key, world, call)
             case calls.DeleteDrainedClaim():
                 await delete_drained_pvc(client, kubernetes, key, world, call)
+            case calls.ReplaceVolume():
+                await replace_volume(client, kubernetes, key, world, call)
+            case calls.DropSurplusCopies():
+                await drop_surplus_copies(client, kubernetes, key, world, call)
             case LoadUsers():
                 await load_users(client, kubernetes, key.namespace, call)
             case calls.RegisterShutdown():

@@ -5,10 +5,12 @@ from common.resources.kind import Readiness
 CLUSTER_READINESS = Readiness(
     stalled=frozenset(
         {
+            "DataDoesNotFit",
             "DeprecationsCritical",
             "DowngradeRefused",
             "FeatureMigrationFailed",
             "IndicesTooOld",
+            "MoveImpossible",
             "NothingToFormFrom",
             "RestoreFailed",
             "UpgradeRefused",

@@ -62,12 +62,12 @@ class DefaultRoles(list[Role]):
 class Storage(Struct, rename="camel", kw_only=True):
     """Persistent volume of each master or data node."""
 
-    size: Annotated[Quantity, doc("Volume size. It can only be increased. Defaults to 10Gi.")] = "10Gi"
+    size: Annotated[Quantity, doc("Volume size. A smaller one moves the data. Defaults to 10Gi.")] = "10Gi"
     max_size: Annotated[
         Quantity | None, doc("Limit for automatic expansion, which grows a nearly full volume by 50%. Off if unset.")
     ] = None
     storage_class_name: Annotated[
-        ObjectName | None, doc("StorageClass of the volumes. If unset, the default class.")
+        ObjectName | None, doc("StorageClass of the volumes; the default class if unset. Another one moves the data.")
     ] = None
     when_scaled_down: Annotated[
         Literal["Delete", "Retain"], doc("Whether to delete a node's PVC after it is drained. Defaults to Delete.")

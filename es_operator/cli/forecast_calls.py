@@ -11,7 +11,7 @@ from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes
 
 DisruptiveCall = (
     calls.RestartNode | calls.ReplaceBrokenPod | calls.ReplaceShutOutNode | calls.ResumeBootstrap
-    | calls.GiveUpMasters | calls.LowerReplicas | calls.DeleteDrainedClaim
+    | calls.GiveUpMasters | calls.LowerReplicas | calls.DeleteDrainedClaim | calls.ReplaceVolume
 )  # fmt: skip
 """These delete pods or PVCs."""
 ClusterCall = (
@@ -28,7 +28,7 @@ InertCall = (
     calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
     | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
-    | LoadUsers | tls.MakeAuthority | tls.DropAuthority | tls.Trust
+    | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.DropAuthority | tls.Trust
 )  # fmt: skip
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

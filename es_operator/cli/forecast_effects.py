@@ -99,6 +99,13 @@ class Effects:
         self._added += [f"{name}-*"] * (desired - replicas)
         self.removed += [f"{name}-*"] * (replicas - desired)
 
+    def replace_volume(self, pvc: str, node: str) -> None:
+        """Record that a node starts again on a new volume. Whichever master is elected at that point goes last."""
+        group = node.rpartition("-")[0]
+        self.restart(node, "new volume", together=f"move of {group}")
+        self.delete_pvc(pvc, "its node is drained and gets a new volume")
+        self.note(f"{group} has an extra node while its volumes are replaced, one at a time.")
+
     def stop(self, pods: list[str]) -> None:
         """Record the pods that hibernation stops."""
         self._stopped += pods
@@ -114,6 +121,7 @@ class Effects:
         existing = {w.node(i) for w in first.workloads if not w.stopped for i in range(w.replicas)}
         existing.update(pod.name for pod in first.pods)
         added = [name for name in final.layout.nodes if name not in existing and final.pod(name) is not None]
+        added += [name for name in self.removed if name not in existing and not name.endswith("*")]
         notes = (*self._notes, *self._availability_notes(), *self._volume_notes(final, added))
         return Forecast(
             restarts=tuple(self._restarts),

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
+from functools import partial
 from typing import Any, assert_never
 
 from msgspec.structs import replace
@@ -12,11 +13,13 @@ from common.control.storage import GrowClaim
 from common.kube.quantity import to_bytes
 from es_operator.api.v1 import ALL_ROLES
 from es_operator.cli.forecast_calls import ClusterCall, InertCall, ObjectCall
+from es_operator.objects.storage import desired_volume
 from es_operator.observation import calls, settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import CLOSED, TIER_LETTERS, ClusterState, Health, Node, VotingConfiguration
 from es_operator.observation.node_shutdown import ShutdownRecord, shutdown_reason
 from es_operator.observation.tls import HTTP
+from es_operator.observation.volume_move import decode_progress, with_extra_node
 from es_operator.observation.workloads import Pod, Pvc, Workload
 from es_operator.rules.remediation import not_joined_reason, stuck_terminating_reason
 
@@ -72,9 +75,36 @@ def without_obstacles(observed: Observation) -> Observation:
         rejected=False,
     )
     observed = _started(observed, [p.name for p in observed.pods if not (p.ready and p.name in observed.joined)])
+    disks = empty_disks(observed)
     return _with_cluster(
-        observed, health=Health("green"), copies=(), disks=(), settings={}, explanation="", survey=None, shutdowns=None
+        observed,
+        health=Health("green"),
+        copies=(),
+        disks=disks,
+        settings={},
+        explanation="",
+        survey=None,
+        shutdowns=None,
     )
+
+
+def empty_disks(observed: Observation) -> tuple[settings.Disk, ...]:
+    """Return a disk without data for each PVC."""
+    return tuple(settings.Disk(pvc.node, 0, 0, 0, pvc.capacity) for pvc in observed.claims)
+
+
+def with_annotations(observed: Observation, changes: Mapping[str, str | None]) -> Observation:
+    """Record annotations on the resource."""
+    annotations = {name: text for name, text in {**observed.meta.annotations, **changes}.items() if text is not None}
+    layout = with_extra_node(observed.layout, decode_progress(annotations))
+    return replace(observed, meta=replace(observed.meta, annotations=annotations), layout=layout)
+
+
+def without_volume(observed: Observation, pvc: str, node: str) -> Observation:
+    """Delete a PVC and its pod."""
+    disks = tuple(disk for disk in observed.cluster.disks if disk.node != node) if observed.cluster else ()
+    observed = replace(observed, claims=tuple(claim for claim in observed.claims if claim.name != pvc))
+    return _with_cluster(without_pods(observed, [node]), disks=disks)
 
 
 def with_pods(observed: Observation) -> Observation:
@@ -178,8 +208,9 @@ def _after_object_call(observed: Observation, call: ObjectCall) -> Observation:
             claims = (replace(pvc, drained=False) if pvc.name == claim else pvc for pvc in observed.claims)
             return replace(observed, claims=tuple(claims))
         case calls.RenewStatefulSet(name) if group := observed.layout.group(name):
-            size = str(group.node_set.storage.size)
-            workloads = (replace(w, storage_size=size) if w.name == name else w for w in observed.workloads)
+            size, volume = str(group.node_set.storage.size), desired_volume(group)
+            renewed = partial(replace, storage_size=size, storage_class=group.storage_class, created_for=volume)
+            workloads = (renewed(w) if w.name == name else w for w in observed.workloads)
             return replace(observed, workloads=tuple(workloads))
         case Certify(parts=parts) if HTTP in parts:
             return _with_http_certificate(observed, fingerprint=EDITED)

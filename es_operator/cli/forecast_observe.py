@@ -18,7 +18,7 @@ from common.resources.kind import CustomResource
 from es_operator.act.keystore import stored_entries
 from es_operator.act.keystore_file import SEED_ENTRY
 from es_operator.api.snapshots import IndexSchedule
-from es_operator.cli.forecast_model import EDITED, joined_node
+from es_operator.cli.forecast_model import EDITED, empty_disks, joined_node
 from es_operator.cli.forecast_templates import Templates, desired_templates
 from es_operator.objects.keystore import secure_settings_entries
 from es_operator.objects.s3_needs import destinations
@@ -28,6 +28,7 @@ from es_operator.observation.state import KeystoreState, SecureSettingsState
 from es_operator.observe.cluster import observe_security, with_cluster_state, with_volume_expansion
 from es_operator.observe.s3 import with_s3
 from es_operator.rules.keystore import s3_plugin_is_bundled
+from es_operator.rules.move_records import has_moves
 
 
 class Start(Struct, frozen=True, kw_only=True):
@@ -120,15 +121,19 @@ def _reported_state(observed: Observation, resource: CustomResource) -> ClusterS
     if health not in ("green", "yellow", "red") or not ready or not observed.cluster_uuid:
         return None
     nodes = tuple(joined_node(observed, pod) for pod in ready)
-    return ClusterState(uuid=observed.cluster_uuid, health=Health(health), nodes=nodes, copies=())
+    return ClusterState(
+        uuid=observed.cluster_uuid, health=Health(health), nodes=nodes, copies=(), disks=empty_disks(observed)
+    )
 
 
 def _unknown(before: Observation | None, after: Observation, *, queried: bool) -> Iterator[str]:
-    """Yield the restarts that may be missing from the forecast."""
+    """Yield what may be missing from the forecast."""
     if orphans := [pod.name for pod in after.pods if after.workload(pod.group) is None]:
         yield f"Whether {format_names(orphans)} restart: their StatefulSet does not exist at the moment."
     if not after.workloads:
         return
+    if not queried and has_moves(after):
+        yield "Whether the data fits on the new volumes: the nodes could not be asked."
     if before is None:
         yield "Whether pods restart for a field that was removed: the spec that is in effect is not recorded."
         return

@@ -21,11 +21,13 @@ from es_operator.cli.forecast_observe import Start
 from es_operator.cli.forecast_templates import data_loss_cause, describe_change
 from es_operator.objects.names import AUXILIARY_LABEL
 from es_operator.observation import calls
-from es_operator.observation.workloads import Pod, Workload
+from es_operator.observation.cluster import Observation
+from es_operator.observation.workloads import Pod, Pvc, Workload
 from es_operator.observe.workloads import parse_companion, parse_deployment, parse_stateful_set
 from es_operator.rules.backup import pre_upgrade_snapshot
 from es_operator.rules.hibernation import hibernation_blocker
 from es_operator.rules.maintenance import is_rolling
+from es_operator.rules.move_progress import move_problems, report_move
 from es_operator.rules.overrides import SKIP_ANNOTATION, is_skipped
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, role_rank
 from es_operator.rules.upgrade import target_release
@@ -33,6 +35,10 @@ from es_operator.rules.upgrade_checks import UPGRADE_WAITS
 
 RECONCILES_PER_NODE = 12  # several times what a node needs that is restarted twice, drained and removed
 PRE_UPGRADE_SNAPSHOT = "PreUpgradeSnapshot"
+
+
+def _unbound_pvc(observed: Observation, name: str) -> Pvc | None:
+    return next((pvc for pvc in observed.claims if pvc.name == name and pvc.waits), None)
 
 
 class Projection:
@@ -65,12 +71,14 @@ class Projection:
     def _unfinished(self) -> bool:
         observed = self._observed
         uncreated = any(observed.pod(name) is None for name in observed.layout.nodes)
-        return not observed.is_hibernated and bool(is_rolling(observed) or observed.leaving or uncreated)
+        moving = report_move(observed) is not None
+        return not observed.is_hibernated and bool(is_rolling(observed) or observed.leaving or uncreated or moving)
 
     def _blocker(self, plan: Plan) -> Reason | None:
         if plan.refused or self._unfinished():
             return next(iter(plan.reasons), None)
-        return hibernation_blocker(self._observed) or target_release(self._observed).blocker
+        observed = self._observed
+        return hibernation_blocker(observed) or target_release(observed).blocker or next(move_problems(observed), None)
 
     def _take_pre_upgrade_snapshot(self) -> bool:
         """Let an upgrade go ahead that waits for a snapshot. Return whether there was one."""
@@ -96,6 +104,7 @@ class Projection:
                 break
             self._take(step)
         self._observed = model.with_shards_moved(model.with_pods(self._observed))
+        self._observed = model.with_annotations(self._observed, plan.annotations)
 
     def _take(self, step: Step) -> None:
         observed, action = self._observed, step.action
@@ -118,6 +127,12 @@ class Projection:
             case calls.DeleteDrainedClaim(claim=name):
                 self._effects.delete_pvc(name, "its node is drained and removed")
                 self._observed = replace(observed, claims=tuple(c for c in observed.claims if c.name != name))
+            case calls.ReplaceVolume(claim=name, node=node):
+                self._effects.replace_volume(name, node)
+                self._observed = model.without_volume(observed, name, node)
+            case Delete(kind="PersistentVolumeClaim", name=name) if pvc := _unbound_pvc(observed, name):
+                self._effects.delete_pvc(name, "it was never bound")
+                self._observed = model.without_volume(observed, name, pvc.node)
             case Delete(kind="Pod" | "PersistentVolumeClaim"):
                 self._effects.unknown.append(unknown_effect(step))
             case _ if not isinstance(action, Apply | Delete):

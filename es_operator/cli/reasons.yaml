@@ -14,7 +14,7 @@
     VersionTested: Set to `False` when the version is older than the oldest tested one.
     ZonesFound: Set to `False` when a zone has no Kubernetes node.
     StorageAsAsked: Reports that the requested StorageClass is not in use, or cannot be checked.
-    VolumesAsAsked: Set to `False` when a volume cannot be expanded to the requested size.
+    VolumesAsAsked: Set to `False` when a volume cannot be expanded or moved as requested.
     VolumesInUse: Set to `False` when an unused PVC may hold data that the cluster lacks.
     EckDataMigrated: Set to `False` when a new cluster started empty next to the PVCs of an ECK cluster of the same name.
     DisksHaveRoom: Set to `False` when disks are nearly full.
@@ -149,8 +149,10 @@
     FloodStage: Indices are read-only because a disk was nearly full. | Raise `storage.size`, add nodes, or delete
       indices. Writes then resume automatically.
     VolumesDoNotGrow: A volume expansion failed. | Check the events of the PVC.
-    StorageClassStays: The StorageClass of existing volumes cannot change. | Rename the node set too, which moves its
-      shards to new volumes.
+    StorageClassStays: Volumes have another StorageClass than the spec, and no move is in progress. | Follow the message
+      to start one. A legacy resource cannot move.
+    MoveImpossible: Before 7.0, the volume of the only master cannot be replaced. | Add masters, upgrade, or revert the
+      edit.
     StorageClassInvalid: The provisioner rejects a parameter of a zone's StorageClass, so its PVCs stay Pending. | Delete
       the class, and recreate it if the operator does not.
     ZoneClassMissing: Only some zones have a StorageClass of their name, so the others use the default class. | Create
@@ -270,6 +272,8 @@
     ResumeBootstrap: Restarts an initial master so that it can form the cluster.
     RenewStatefulSet: Deletes a StatefulSet in order to recreate it. Its pods keep running.
     DeleteDrainedClaim: Deletes the PVC of a node that was drained and removed.
+    ReplaceVolume: Deletes the PVC and the pod of a drained node, which then starts on a new volume.
+    DropSurplusCopies: Unassigns the shard copies that exist only because a volume move added a node.
     KeepClaim: Removes the mark that allows a PVC to be deleted.
     KeepVolumes: Resets the `whenScaled` PVC retention policy of a StatefulSet, so that a scale-down deletes no PVC.
     RecordOnClaims: Copies the cluster record to the PVCs, which outlive its ConfigMap.

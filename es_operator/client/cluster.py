@@ -225,6 +225,12 @@ class Client:
         """Retry the shard allocations that have exceeded their retry limit."""
         await self.request("POST", "/_cluster/reroute?retry_failed=true&metric=none", timeout=LONG_TIMEOUT_SECONDS)
 
+    async def cancel_copies(self, copies: Sequence[ShardCopy]) -> None:
+        """Unassign shard copies. A replica takes over from a primary; without one, the primary starts again."""
+        places = ({"index": c.index, "shard": int(c.shard), "node": c.node, "allow_primary": True} for c in copies)
+        body = {"commands": [{"cancel": place} for place in places]}
+        await self.request("POST", "/_cluster/reroute?filter_path=acknowledged", body, LONG_TIMEOUT_SECONDS)
+
     async def running_snapshots(self) -> tuple[str, ...]:
         """Return the snapshots in progress in any repository."""
         path = "/_snapshot/_status?filter_path=snapshots.snapshot,snapshots.state"

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from common.kube.quantity import to_bytes
+from common.operations.moves import VolumeSpec
 from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import OPERATOR
 from es_operator.observation.cluster import Observation
@@ -94,6 +95,11 @@ def missing_zone_classes(observed: Observation) -> list[tuple[str, str]]:
 def volume_bytes(group: NodeGroup) -> int:
     """Return the desired size of each volume in a group."""
     return to_bytes(group.node_set.storage.size)
+
+
+def desired_volume(group: NodeGroup) -> VolumeSpec:
+    """Return the StorageClass and size that the spec asks for."""
+    return VolumeSpec(group.storage_class or "", volume_bytes(group))
 
 
 def group_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:

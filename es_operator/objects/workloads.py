@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
+import msgspec
 from msgspec.structs import replace
 
 from common.control.pvc_protection import PRUNE_PROTECTION
+from common.operations.moves import VolumeSpec
 from common.workload.manifests import container_security, json_digest, pod_security
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.distribution import DISTRIBUTIONS
@@ -28,7 +30,7 @@ from es_operator.objects.names import (
 from es_operator.objects.s3_access import plugin_installer, with_s3_access
 from es_operator.objects.security_plugin import enable_security_plugin
 from es_operator.objects.settings import java_options, node_settings, settings_hash
-from es_operator.objects.storage import storage_class_for
+from es_operator.objects.storage import desired_volume, storage_class_for
 from es_operator.objects.tls import tls_mounts, tls_volumes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
@@ -46,6 +48,8 @@ DEFAULTS_ANNOTATION = "triad.dev/pod-defaults"
 """Annotation of pods that have the preStop hook and the node attribute, which 0.1.0 did not set."""
 TEMPLATE_HASH_ANNOTATION = "triad.dev/template-hash"
 """Annotation of workloads that still have the pod defaults of an earlier release."""
+VOLUME_ANNOTATION = "triad.dev/created-for-volume"
+"""Records the StorageClass and size that a StatefulSet was created for."""
 
 
 def workload_manifest(observed: Observation, group: NodeGroup, release: Release, replicas: int) -> dict[str, Any]:
@@ -57,6 +61,8 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
         annotations[IMAGE_ANNOTATION] = effective.image
     if group.workload == "StatefulSet":
         annotations[WHEN_SCALED_DOWN_ANNOTATION] = group.node_set.storage.when_scaled_down
+    if (volume := _created_for(observed, group)) is not None:
+        annotations[VOLUME_ANNOTATION] = msgspec.json.encode(volume).decode()
     defaults = pod_defaults(observed, group, effective)
     if defaults.template_hash:
         annotations[TEMPLATE_HASH_ANNOTATION] = defaults.template_hash
@@ -69,6 +75,12 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
     if group.workload == "Deployment":
         return TEMPLATES.render("deployment", **common)
     return TEMPLATES.render("stateful_set", **common, **_volume_values(observed, group))
+
+
+def _created_for(observed: Observation, group: NodeGroup) -> VolumeSpec | None:
+    if (existing := observed.workload_for(group)) is not None:
+        return existing.created_for
+    return None if group.ephemeral or observed.layout.role_label else desired_volume(group)
 
 
 def group_release(observed: Observation, group: NodeGroup, release: Release) -> Release:

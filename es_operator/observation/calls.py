@@ -154,6 +154,20 @@ class DeleteDrainedClaim(Call, frozen=True):
     node: str
 
 
+class ReplaceVolume(Call, frozen=True):
+    """Delete a node's PVC and its pod, which the StatefulSet recreates, if the node still has no shard and no vote."""
+
+    claim: str
+    uid: str
+    node: str
+
+
+class DropSurplusCopies(Call, frozen=True):
+    """Unassign the shard copies of a draining node that cannot move because every other node still has one."""
+
+    node: str
+
+
 class KeepClaim(Call, frozen=True):
     """Remove the mark that allows a PVC to be deleted."""
 

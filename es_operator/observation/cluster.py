@@ -9,6 +9,7 @@ from msgspec import Struct, field
 from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
+from common.operations.moves import Move, recorded_moves
 from common.operations.settings import Operations
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.search import BackupSearch
@@ -29,6 +30,7 @@ from es_operator.observation.s3 import S3Observation
 from es_operator.observation.state import ClusterRecord, KeystoreState, TakeoverRecord
 from es_operator.observation.takeover import Source
 from es_operator.observation.tls import NO_TLS, TlsObservation
+from es_operator.observation.volume_move import MoveProgress, decode_progress
 from es_operator.observation.workloads import Pod, Pvc, Workload
 
 
@@ -83,6 +85,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     reported_full: bool = False
     source: Source = Source()
     operations: Operations = Operations()
+    edited: bool = False
+    """Whether the spec has changed since the status was last written."""
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""
@@ -166,7 +170,42 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     @cached_property
     def draining(self) -> tuple[str, ...]:
         """The nodes whose shards have to be relocated."""
-        return (*self.leaving, *self.losing_data_role)
+        return (*self.leaving, *self.losing_data_role, *(pvc.node for pvc in self.replacing))
+
+    @cached_property
+    def moves(self) -> dict[str, Move]:
+        """The recorded volume moves, by StatefulSet."""
+        return recorded_moves(self.meta.annotations)
+
+    @cached_property
+    def move(self) -> MoveProgress:
+        """How far a volume move has come."""
+        return decode_progress(self.meta.annotations)
+
+    @cached_property
+    def pvcs_to_replace(self) -> tuple[Pvc, ...]:
+        """The PVCs of desired nodes that an edit has given another StorageClass or a smaller size."""
+        listed = {uid for move in self.moves.values() for uid in move.pvcs}
+        return tuple(c for c in self.claims if c.uid in listed and c.node in self.layout.nodes and not c.terminating)
+
+    @cached_property
+    def replacing(self) -> tuple[Pvc, ...]:
+        """The PVC whose node is being drained for a move, or was deleted for one and is still in use."""
+        deleted = (c for c in self.claims if c.drained and c.terminating and c.node in self.layout.nodes)
+        chosen = (c for c in self.pvcs_to_replace if c.uid == self.move.pvc)
+        return tuple(c for c in deleted if self.pod(c.node) is not None) or tuple(chosen)
+
+    @property
+    def departing(self) -> tuple[str, ...]:
+        """The nodes that leave the cluster for good. One that gets a new volume comes back with another ID."""
+        return (*self.leaving, *(pvc.node for pvc in self.replacing))
+
+    @property
+    def drains_for_move(self) -> bool:
+        """Whether nodes are drained only for a volume move, so that as many remain as the spec asks for."""
+        group = self.layout.group(self.move.group) if self.move.finishing else None
+        own = {*(pvc.node for pvc in self.replacing), *([group.node(group.count)] if group else [])}
+        return bool(self.draining) and own.issuperset(self.draining)
 
     @cached_property
     def joined(self) -> frozenset[str]:
@@ -188,7 +227,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         return tuple(pvc for pvc in deleted if self.pod(pvc.node) is not None)
 
     def _is_removed(self, pvc: Pvc) -> bool:
-        return pvc.drained and pvc.node not in self.layout.nodes
+        pod = self.pod(pvc.node)
+        return pvc.drained and (pvc.node not in self.layout.nodes or (pod is not None and pod.leaving))
 
     def has_terminating_pvc(self, pod: Pod) -> bool:
         """Whether deleting this pod would delete its volume."""

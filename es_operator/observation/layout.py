@@ -19,6 +19,13 @@ class NodeGroup(Struct, frozen=True):
     count: int
     workload: Literal["StatefulSet", "Deployment"] = "StatefulSet"
     storage_class: str | None = None
+    extra: bool = False
+    """Whether `count` includes the extra node of a volume move."""
+
+    @property
+    def spec_count(self) -> int:
+        """The number of nodes that the spec asks for."""
+        return self.count - self.extra
 
     def node(self, ordinal: int) -> str:
         """Return the name of the node and its pod."""

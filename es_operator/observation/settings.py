@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 from typing import Any, Literal
@@ -78,6 +79,11 @@ class Watermark(Struct, frozen=True):
             most = _parse_bytes(self.headroom)
             kept_free = kept_free if most is None else min(kept_free, most)
         return max(0, free - kept_free)
+
+    def size_for(self, used: int) -> int:
+        """Return the size of the smallest disk on which this many bytes stay below the watermark."""
+        sizes = range(used, 1 << 62)
+        return used + bisect_left(sizes, True, key=lambda total: self.free_bytes(used, total) > 0)
 
 
 def watermark_setting(level: WatermarkLevel) -> str:

@@ -6,6 +6,8 @@ from typing import Literal
 
 from msgspec import Struct, field
 
+from common.kube.quantity import to_bytes
+from common.operations.moves import VolumeSpec
 from common.workload.pvc import ObservedPVC
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.api.versions import Version
@@ -49,6 +51,13 @@ class Workload(Struct, frozen=True):
     """The names of its volume claim templates; None if they are not known."""
     stopped: bool = False
     """Whether hibernation has scaled it to zero. `replicas` is then the count that it resumes with."""
+    created_for: VolumeSpec | None = None
+    """The volumes that the spec asked for when it was created, which an admission policy may have changed."""
+
+    @property
+    def volume(self) -> VolumeSpec:
+        """The volumes that it was created for or, if it does not record that, those of its template."""
+        return self.created_for or VolumeSpec(self.storage_class or "", to_bytes(self.storage_size or 0))
 
     def node(self, ordinal: int) -> str:
         """Return the name of the node and its pod."""

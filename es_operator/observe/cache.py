@@ -31,6 +31,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import CSI_DRIVER, AuxiliaryObject, Environment, zone_of
 from es_operator.observation.key_sources import key_source
 from es_operator.observation.layout import Layout
+from es_operator.observation.volume_move import decode_progress, with_extra_node
 from es_operator.observation.workloads import Pvc
 from es_operator.observe.backup_search import is_restoring, observe_backup_search, was_restored
 from es_operator.observe.defaults import effective_spec
@@ -47,7 +48,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
     workloads = [parse_stateful_set(s) for s in world.owned(key, kinds.STATEFUL_SET)]
     deployments = world.owned(key, kinds.DEPLOYMENT)
     workloads += [parse_deployment(d) for d in deployments if names.AUXILIARY_LABEL not in d.metadata.labels]
-    layout = names.layout_of(key, resource, hub)
+    layout = with_extra_node(names.layout_of(key, resource, hub), decode_progress(resource.metadata.annotations))
     return Observation(
         key=key,
         resource=resource.kind.resource,
@@ -99,6 +100,8 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
             parse_versions(str(resource.status.get(name, "")) for name in ("version", "newestVersion")), default=None
         ),
         operations=observe_operations(resource, world.owned(key, kinds.STATEFUL_SET), world),
+        edited=resource.submitted is None
+        and 0 < (resource.status.get("observedGeneration") or 0) < resource.metadata.generation,
     )
 
 

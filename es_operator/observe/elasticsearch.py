@@ -13,6 +13,7 @@ from es_operator.client.node_shutdown import shutdown_records
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, ShardCopy
 from es_operator.observe.upgrade import observe_upgrade
+from es_operator.rules.move_records import has_moves
 from es_operator.rules.upgrade_checks import pending_major_upgrade, upgrade_pending
 
 
@@ -34,7 +35,7 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
         versions = parse_versions(n.version for n in cluster.nodes)
         if state.full and not all(v.releases_read_only_blocks for v in versions):
             cluster = msgspec.structs.replace(cluster, has_room_again=await _below_high_watermark(client))
-        if observed.leaving or observed.outdated or observed.source.stateful_sets or health.status == "red":
+        if observed.departing or observed.outdated or observed.source.stateful_sets or health.status == "red":
             cluster = await _with_shards(client, cluster, msgspec.structs.replace(observed, cluster=cluster).draining)
         elif health.status == "yellow" and health.settled:
             with suppress(Unreachable, RequestFailed):  # one hung node must not fail the observation
@@ -45,8 +46,9 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
 
 
 async def _with_disks(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
-    """Add the disk usage if storage autoscaling is enabled. One hung node must not fail the observation."""
-    if not cluster.disks and any(s.storage.max_size is not None for s in observed.hub.node_sets):
+    """Add the disk usage if volumes may grow or have to move. One hung node must not fail the observation."""
+    grows = any(s.storage.max_size is not None for s in observed.hub.node_sets)
+    if not cluster.disks and (grows or has_moves(observed)):
         with suppress(Unreachable, RequestFailed):
             return msgspec.structs.replace(cluster, disks=await client.disks(), watermark=await client.watermark())
     return cluster
@@ -58,9 +60,9 @@ async def _with_rollout_state(client: Client, cluster: ClusterState, observed: O
     shutdowns = await shutdown_records(client, cluster.nodes)
     disrupts = observed.outdated or upgrade_pending(current) or (observed.leaving and shutdowns is not None)
     stops = observed.operations.hibernation.requested
-    snapshots = await client.running_snapshots() if disrupts or stops else ()
+    snapshots = await client.running_snapshots() if disrupts or stops or current.drains_for_move else ()
     unassigned = any(copy.state == "UNASSIGNED" for copy in cluster.copies or ())
-    tiers = await client.tiers() if observed.outdated and unassigned else {}
+    tiers = await client.tiers() if (observed.outdated and unassigned) or current.drains_for_move else {}
     majors = pending_major_upgrade(current)
     found = await observe_upgrade(client, *majors) if majors is not None else None
     return msgspec.structs.replace(cluster, snapshots=snapshots, tiers=tiers, survey=found, shutdowns=shutdowns)

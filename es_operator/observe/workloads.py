@@ -10,8 +10,10 @@ import msgspec
 from common.control.condition import epoch
 from common.control.pvc_protection import template_annotations
 from common.kube import objects as kube
+from common.operations.moves import VolumeSpec
 from common.workload import volume_refresh
 from common.workload.full_volumes import exited_on_full_volume
+from common.workload.manifests import decode_or
 from es_operator.api.versions import image_tag, parse_version
 from es_operator.objects import workloads
 from es_operator.objects.names import ADOPTED_ANNOTATION, CONTAINER, FILES_ANNOTATION, GROUP_LABEL, MASTER_LABEL
@@ -90,6 +92,7 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
         resource_version=found.metadata.resource_version,
         replicas=found.resumed_replicas if stopped else spec.replicas,
         stopped=stopped,
+        created_for=_created_for(found.metadata),
         update_revision=found.status.update_revision if current else "",
         storage_size=claim.resources.requests.get("storage", ""),
         storage_class=claim.storage_class_name,
@@ -100,6 +103,12 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
         claims=tuple(template.metadata.name for template in spec.volume_claim_templates),
         **_template_fields(found.metadata, spec.template),
     )
+
+
+def _created_for(meta: kube.ObjectMeta) -> VolumeSpec | None:
+    text = meta.annotations.get(workloads.VOLUME_ANNOTATION)
+    recorded = None if text is None else decode_or(text, VolumeSpec("", 0))
+    return recorded if recorded is not None and recorded.size else None
 
 
 def parse_deployment(found: kube.Deployment) -> Workload:

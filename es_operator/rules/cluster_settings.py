@@ -88,7 +88,7 @@ def clear_voting_exclusions(observed: Observation) -> Plan | None:
         return None
     if is_handing_over(observed, observed.cluster.votes.names):
         return None
-    leaving = set(observed.leaving)
+    leaving = set(observed.departing)
     desired = set(observed.layout.nodes)
     for name in observed.cluster.votes.names:
         still_there = name in observed.joined or observed.pod(name) is not None

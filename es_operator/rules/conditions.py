@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from common.control.condition import timestamp
 from common.control.outcome import format_names
 from common.control.plan import Condition, SpecFinding
+from common.control.verdict import failing
 from common.snapshot.search import DISMISS_ANNOTATION
 from es_operator.api import v1
 from es_operator.api.enterprises_v1 import DEFAULT_IMAGE
@@ -19,6 +20,7 @@ from es_operator.observation.environment import ECK_CONDITION
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.rules.bootstrap import initial_masters
 from es_operator.rules.disks import disk_condition
+from es_operator.rules.move_progress import move_problems
 from es_operator.rules.storage import unexpandable_pvc
 from es_operator.rules.storage_classes import unavailable_storage_class
 from es_operator.rules.tls import handshake_failure
@@ -45,7 +47,7 @@ def advisory_conditions(observed: Observation) -> Iterator[Condition]:
         unavailable_storage_class,
         disk_condition,
         manual_exclusions,
-        unexpandable_volumes,
+        unmet_volume_spec,
         unbounded_memory,
         mmap_disabled,
         untested_version,
@@ -160,8 +162,10 @@ def manual_exclusions(observed: Observation) -> Condition | None:
     )  # fmt: skip
 
 
-def unexpandable_volumes(observed: Observation) -> Condition | None:
-    """Report a PVC whose StorageClass does not allow expansion."""
+def unmet_volume_spec(observed: Observation) -> Condition | None:
+    """Report volumes that cannot move, or a PVC whose StorageClass does not allow expansion."""
+    if problems := [SpecFinding(found.code, found.message, found.field) for found in move_problems(observed)]:
+        return failing("VolumesAsAsked", problems)
     pvc = unexpandable_pvc(observed)
     if pvc is None:
         return None

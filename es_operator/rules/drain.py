@@ -8,7 +8,7 @@ from typing import Literal
 
 from common.control.outcome import format_names, step, wait
 from common.control.plan import Plan, Reason
-from es_operator.api.versions import Version, parse_version
+from es_operator.api.versions import parse_version
 from es_operator.observation.calls import ExcludeFromVoting, LowerReplicas
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import CLOSED, ClusterState
@@ -23,6 +23,7 @@ from es_operator.rules.remediation import (
 from es_operator.rules.shutdown_readiness import SHUTDOWN_STALLED, shutdown_blocker
 from es_operator.rules.storage import terminating_pvc_blocker
 from es_operator.rules.upgrade import target_release
+from es_operator.rules.voting import is_master_eligible, release_vote
 
 DRAIN_POLL_SECONDS = 3.0  # no watch reports shard movement
 DRAIN_IMPOSSIBLE = "DrainImpossible"
@@ -41,7 +42,8 @@ def nodes_to_drain(observed: Observation) -> tuple[str, ...]:
     ):
         return ()
     begun = (n for n in observed.draining if blocker is None or n in observed.cluster.excluded)
-    return tuple(sorted(n for n in begun if _may_hold_shards(observed.cluster, n)))
+    replacing = {pvc.node for pvc in observed.replacing}  # even an absent one, which may start at any moment
+    return tuple(sorted(n for n in begun if n in replacing or _may_hold_shards(observed.cluster, n)))
 
 
 def terminating_drained_nodes(observed: Observation) -> tuple[str, ...]:
@@ -51,7 +53,7 @@ def terminating_drained_nodes(observed: Observation) -> tuple[str, ...]:
     """
     if observed.cluster is None:
         return ()
-    terminating = {p.name for p in observed.pods if p.leaving}
+    terminating = {p.name for p in observed.pods if p.leaving} | {c.node for c in observed.replacing if c.terminating}
     kept = {w.node(i) for w in observed.workloads for i in range(w.replicas)} - terminating
     return tuple(n for n in sorted(observed.cluster.excluded - kept) if observed.cluster.node(n) or observed.pod(n))
 
@@ -90,16 +92,20 @@ def drain_blocker(observed: Observation) -> Reason | None:
             "delete the rest."
         )
     present, pending = _available_targets(observed), _pending_targets(observed)
+    if observed.drains_for_move:
+        return _await_targets(observed, pending) if pending else None
     shortfall = _replica_shortfall(observed, cluster, len(present) + len(pending))
     if shortfall is not None:
         return _impossible(shortfall)
     shortfall = _replica_shortfall(observed, cluster, len(present)) or _disk_shortfall(observed, present)
     if shortfall is None:
         return None
-    if pending:
-        absent = not_joined_reason(observed, pending)
-        return Reason(absent.code, f"{absent.message}; the drain needs it to take shards")
-    return _impossible(shortfall)
+    return _await_targets(observed, pending) if pending else _impossible(shortfall)
+
+
+def _await_targets(observed: Observation, pending: tuple[str, ...]) -> Reason:
+    absent = not_joined_reason(observed, pending)
+    return Reason(absent.code, f"{absent.message}; the drain needs it to take shards")
 
 
 def _impossible(why: str) -> Reason:
@@ -109,7 +115,8 @@ def _impossible(why: str) -> Reason:
 def _pending_targets(observed: Observation) -> tuple[str, ...]:
     """Return the desired data nodes that have not joined."""
     data_groups = (group for group in observed.layout.groups if group.node_set.data)
-    return tuple(name for group in data_groups for name in group.nodes if name not in observed.joined)
+    absent = (name for group in data_groups for name in group.nodes if name not in observed.joined)
+    return tuple(name for name in absent if name not in observed.departing)
 
 
 def _available_targets(observed: Observation) -> set[str]:
@@ -168,11 +175,11 @@ def drain(observed: Observation) -> Plan | None:
     masters_first = role_pending(observed, "master")
     for workload in observed.workloads:
         names = _removable_nodes(observed, workload)
-        waits = names and masters_first and _is_master_eligible(observed, workload, names[0])
+        waits = names and masters_first and is_master_eligible(observed, names[0])
         if names and not (waits and not _blocks_restarts(observed, workload, names[0])):
             return _remove_nodes(observed, workload, names)
     others_first = masters_first or _drain_needs_upgrade(observed) or _drain_needs_master_restart(observed)
-    return None if others_first else _await_drain(observed)
+    return None if others_first else await_drain(observed)
 
 
 def await_termination(observed: Observation, going: Sequence[str]) -> Plan:
@@ -228,20 +235,24 @@ def _removable_nodes(observed: Observation, workload: Workload) -> tuple[str, ..
 
     Masters are removed one at a time, because each removal changes the quorum.
     """
-    cluster = observed.cluster
-    if cluster is None or cluster.copies is None:
-        return ()
     free: list[str] = []
     for name in (n for n in observed.leaving if n.rpartition("-")[0] == workload.name):
-        node = cluster.node(name)
-        if cluster.copies_on(name) or (node is None and not _will_not_join(observed, name)):
+        if not is_drained(observed, name):
             break
-        if cluster.may_hold_missing_shard(name) or joined_twice(cluster, name) or shutdown_blocker(observed, name):
-            break
-        if _is_master_eligible(observed, workload, name):
+        if is_master_eligible(observed, name):
             return tuple(free) or (name,)
         free.append(name)
     return tuple(free)
+
+
+def is_drained(observed: Observation, name: str) -> bool:
+    """Whether a node is known to hold no shard that the cluster needs, and has handed over its tasks."""
+    cluster = observed.cluster
+    if cluster is None or cluster.copies is None or cluster.copies_on(name):
+        return False
+    if cluster.node(name) is None and not will_not_join(observed, name):
+        return False
+    return not (cluster.may_hold_missing_shard(name) or joined_twice(cluster, name) or shutdown_blocker(observed, name))
 
 
 def joined_twice(cluster: ClusterState, name: str) -> bool:
@@ -252,7 +263,7 @@ def joined_twice(cluster: ClusterState, name: str) -> bool:
     return sum(node.name == name for node in cluster.nodes) > 1
 
 
-def _will_not_join(observed: Observation, name: str) -> bool:
+def will_not_join(observed: Observation, name: str) -> bool:
     """Whether an absent node is not worth waiting for: it cannot start, or never had a pod or a volume."""
     pod = observed.pod(name)
     if pod is None:
@@ -265,72 +276,26 @@ def _blocks_restarts(observed: Observation, workload: Workload, first: str) -> b
 
     A running master is removed for that purpose only if a remaining master has joined.
     """
-    lost = any(_will_not_join(observed, name) for name in observed.leaving if name.rpartition("-")[0] == workload.name)
+    lost = any(will_not_join(observed, name) for name in observed.leaving if name.rpartition("-")[0] == workload.name)
     return lost and (
         first not in observed.joined or not set(observed.layout.masters).isdisjoint(observed.masters_joined)
     )
 
 
-def _is_master_eligible(observed: Observation, workload: Workload, name: str) -> bool:
-    """Whether a node is or may be master-eligible. For an absent node, its node set decides."""
-    node = observed.cluster.node(name) if observed.cluster else None
-    if node is not None:
-        return node.master
-    group = observed.layout.group(workload.name)
-    return group is None or group.node_set.master
-
-
 def _remove_nodes(observed: Observation, workload: Workload, names: tuple[str, ...]) -> Plan:
+    fewer, volumes_go = workload.replicas - len(names), workload.volumes_go or observed.drains_for_move
+    call = LowerReplicas(workload.name, workload.uid, workload.resource_version, fewer, names, volumes_go)
+    remove = step(call, why=f"Removing {format_names(names)}: no shards are left there")
+    return release_vote(observed, names[0]) or remove
+
+
+def await_drain(observed: Observation) -> Plan:
+    """Wait for the departing nodes to become empty, and say what keeps them from it."""
     cluster = observed.cluster
     assert cluster is not None  # noqa: S101 - checked by drain
-    first = names[0]
-    if _is_master_eligible(observed, workload, first):
-        if not set(observed.masters_joined) - {first}:
-            return wait("LastMaster", f"Cannot remove {first}: no other master has joined", DRAIN_POLL_SECONDS * 10)
-        absent = [m for m in observed.missing if m in observed.layout.masters]
-        if absent:
-            message = f"Waiting for {format_names(absent)} to join before removing another master"
-            return wait("MastersMissing", message, DRAIN_POLL_SECONDS * 2)
-        node = cluster.node(first)
-        votes = observed.has_voting_configuration and cluster.votes.may_vote(first, node.node_id if node else None)
-        if votes and (node is not None or _can_exclude_absent_node(observed)):
-            return step(ExcludeFromVoting(first), why=f"Excluding {first} from voting before removing it")
-        abstains = _extra_voting_exclusion(observed, cluster) if node is None else ""
-        if abstains:
-            why = f"Excluding {abstains} from voting so that {first} loses its vote"
-            return step(ExcludeFromVoting(abstains), why=why)
-    fewer = workload.replicas - len(names)
-    call = LowerReplicas(workload.name, workload.uid, workload.resource_version, fewer, names, workload.volumes_go)
-    return step(call, why=f"Removing {format_names(names)}: no shards are left there")
-
-
-def _can_exclude_absent_node(observed: Observation) -> bool:
-    """Whether an absent node can be excluded from voting. Before 7.8 the request fails with status 400."""
-    return bool(observed.running_versions) and observed.running_versions[0].api >= Version(7, 8, 0)
-
-
-def _extra_voting_exclusion(observed: Observation, cluster: ClusterState) -> str:
-    """Return a master to exclude temporarily, so that an absent master loses its vote.
-
-    An absent master is excluded by name, but its vote is recorded under an ID that cannot be looked up. Elasticsearch
-    does not shrink three voters to two, so the vote would outlive the volume and the next failure would cost the
-    quorum. `clear_voting_exclusions` ends the exclusion. Source: Elasticsearch, Reconfigurator.
-    """
-    if cluster.votes.voters <= {n.node_id for n in cluster.nodes}:
-        return ""
-    voting = [n for n in cluster.nodes if n.master and n.name not in cluster.votes.names]
-    for one in sorted(voting, key=lambda n: (n.name not in observed.leaving, n.elected)):
-        if any(n.electable for n in voting if n is not one):
-            return one.name
-    return ""
-
-
-def _await_drain(observed: Observation) -> Plan:
-    cluster = observed.cluster
-    assert cluster is not None  # noqa: S101 - checked by drain
-    blocker = {name: len(cluster.copies_on(name)) for name in observed.leaving}
+    blocker = {name: len(cluster.copies_on(name)) for name in observed.departing}
     full = [f"{name} ({count} shards)" for name, count in blocker.items() if count]
-    shutdowns = [reason for name in observed.leaving if (reason := shutdown_blocker(observed, name)) is not None]
+    shutdowns = [reason for name in observed.departing if (reason := shutdown_blocker(observed, name)) is not None]
     stalled = next((reason for reason in shutdowns if reason.code == SHUTDOWN_STALLED), None)
     if cluster.explanation:
         elected = _leaving_elected_master(observed)
@@ -343,7 +308,7 @@ def _await_drain(observed: Observation) -> Plan:
         return wait("Red", f"{describe_unassigned_primaries(observed)}. No node is removed.", DRAIN_POLL_SECONDS * 5)
     if (unprepared := stalled or (shutdowns[0] if shutdowns and not full else None)) is not None:
         return wait(unprepared.code, unprepared.message, DRAIN_POLL_SECONDS)
-    return wait("Draining", f"Moving shards off {format_names(full or list(observed.leaving))}", DRAIN_POLL_SECONDS)
+    return wait("Draining", f"Moving shards off {format_names(full or list(observed.departing))}", DRAIN_POLL_SECONDS)
 
 
 def _leaving_elected_master(observed: Observation) -> str:

@@ -37,7 +37,7 @@ def _keeps_data(observed: Observation, group: NodeGroup) -> bool:
     mounts = as_mappings(find_container(group.node_set.pod_template, CONTAINER).get("volumeMounts"))
     claim = observed.layout.claim_of(group)
     at_data_path = (mount for mount in mounts if mount.get("mountPath") == observed.layout.data_path)
-    return not group.ephemeral and all(mount.get("name", claim) == claim for mount in at_data_path)
+    return all(mount.get("name", claim) == claim for mount in at_data_path)
 
 
 def _operation_to_finish(observed: Observation) -> str:

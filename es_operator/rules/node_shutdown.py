@@ -54,7 +54,7 @@ def _is_being_removed(observed: Observation, cluster: ClusterState, node: Node) 
     A data node is excluded by name as well, which still applies if it comes back on a new volume with a new ID. From
     8.13 a record pauses snapshots of the node's shards until they have moved, so a stuck drain would hang the snapshot.
     """
-    if node.name not in observed.leaving or (cluster.snapshots and cluster.copies_on(node.name)):
+    if node.name not in observed.departing or (cluster.snapshots and cluster.copies_on(node.name)):
         return False
     return node.name in cluster.excluded if node.data else drain_blocker(observed) is None
 

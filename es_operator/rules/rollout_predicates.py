@@ -187,7 +187,7 @@ def node_draining(observed: Observation, pod: Pod) -> Reason | None:
     """Block a node that is being drained, because a restart would strand shards on it. Source: ECK #9732, #3861."""
     if observed.cluster is None or pod.name in observed.losing_data_role:
         return None  # it is excluded too, but restarts once it is empty
-    if pod.name in observed.leaving or pod.name in observed.cluster.excluded:
+    if pod.name in observed.departing or pod.name in observed.cluster.excluded:
         return Reason("Draining", f"Moving shards off {pod.name}")
     if not observed.cluster.exclusions.is_manual(pod.name) or not observed.cluster.copies_on(pod.name):
         return None

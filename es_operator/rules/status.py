@@ -24,6 +24,7 @@ from es_operator.rules.conditions import advisory_conditions, encryption
 from es_operator.rules.disks import flood_stage, volume_full
 from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.maintenance import is_rolling
+from es_operator.rules.move_progress import deferred_pvcs
 from es_operator.rules.overrides import skipped_rules_condition
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
 from es_operator.rules.shutdown_readiness import restart_not_prepared
@@ -36,7 +37,7 @@ MAX_PENDING_NODES = 50  # otherwise a large rolling restart would rewrite a long
 _EXPECTED_REASONS = frozenset({
     "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
     "RotatingAuthority", "SnapshotRuns", "UpgradeWaits", "Recovering", "PodsNotReady", "OthersFirst", "GrowingVolumes",
-    "PreparingShutdown", "Restoring", "StatefulSetPending", "TakingOver",
+    "PreparingShutdown", "Restoring", "StatefulSetPending", "TakingOver", "MovingVolumes",
 })  # fmt: skip
 """Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
 HEALTH_POLL_SECONDS = 40.0  # so that a full disk is reported within a minute; a poll makes up to seven requests
@@ -53,7 +54,7 @@ def cluster_phase(observed: Observation) -> str:
         return "Hibernated"
     if observed.source.stateful_sets:
         return "Rolling"
-    if observed.leaving:
+    if observed.departing:
         return "Draining"
     if is_rolling(observed):
         return "Rolling"
@@ -145,6 +146,8 @@ def deferred_work(observed: Observation) -> Iterator[str]:
         return
     if target_release(observed).deferred:
         yield f"the upgrade to {observed.version}"
+    if pvcs := deferred_pvcs(observed):
+        yield f"the replacement of PVC {format_names(pvcs)}"
     if observed.outdated and not is_rolling(observed):
         yield f"a restart of {format_names([pod.name for pod in restart_order(observed)])}"
 

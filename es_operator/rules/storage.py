@@ -15,7 +15,9 @@ from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
+from es_operator.observation.layout import NodeGroup
 from es_operator.observation.workloads import Pod, Pvc, Workload
+from es_operator.rules.move_records import desired_move
 from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
 
@@ -32,7 +34,7 @@ def expand_volumes(observed: Observation) -> Plan | None:
     This waits for no other rule, because a full disk may be what keeps the cluster red. A stuck expansion is no longer
     waited for once the previous size is restored.
     """
-    claims = ((c, volume_bytes(group)) for group in observed.layout.groups for c in group_pvcs(observed, group))
+    claims = ((c, volume_bytes(group)) for group in observed.layout.groups for c in _staying_pvcs(observed, group))
     growing = [c for c, desired in claims if c.growing and c.capacity < desired]
     if growing:
         failed = any(_RESIZE_ERROR in c.complaint for c in growing)
@@ -40,15 +42,21 @@ def expand_volumes(observed: Observation) -> Plan | None:
     steps: list[Step] = []
     for group in observed.layout.groups:
         desired = volume_bytes(group)
-        small = [c for c in group_pvcs(observed, group) if c.may_grow(desired)]
+        small = [c for c in _staying_pvcs(observed, group) if c.may_grow(desired)]
         if not small or small[0].storage_class in observed.around.unexpandable_classes:
             continue
-        proven = any(c.capacity >= desired for c in group_pvcs(observed, group))
+        proven = any(c.capacity >= desired for c in _staying_pvcs(observed, group))
         size = str(group.node_set.storage.size)
         for pvc in small if proven else small[:1]:
             why = f"Expanding PVC {pvc.name} to {size}"
             steps.append(Step(GrowClaim(pvc.name, pvc.uid, size), why, alone=True))
     return Plan(tuple(steps), requeue_after=EXPANSION_POLL_SECONDS) if steps else None
+
+
+def _staying_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
+    """Return the PVCs that no move replaces. Expanding another would cost money, and prevent a revert."""
+    move = desired_move(observed, group)
+    return [pvc for pvc in group_pvcs(observed, group) if move is None or not move.replaces(pvc)]
 
 
 def retention_policy_steps(observed: Observation, after: Plan) -> tuple[Step, ...]:
@@ -80,41 +88,43 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
     Volume claim templates are immutable. This waits until every PVC requests the new size and nothing else is in
     progress, because no pod is recreated in the meantime. Source: Kubernetes, "Delete a StatefulSet", --cascade=orphan.
     """
-    if observed.leaving or observed.outdated or observed.missing or any(not p.ready for p in observed.pods):
-        return None
-    if any(pvc.drained for pvc in observed.claims):
-        return None  # the next StatefulSet would start a node for each PVC that it finds
-    for group in observed.layout.groups:
+    for group in observed.layout.groups if may_recreate(observed) else ():
         existing, desired = observed.workload_for(group), volume_bytes(group)
         if (
             existing is None
             or existing.leaving
             or not existing.storage_size
-            or to_bytes(existing.storage_size) >= desired
+            or existing.volume.size >= desired
+            or desired_move(observed, group) is not None
             or not existing.update_revision
         ):
             continue
         if existing.replicas == group.count and all(c.requested >= desired for c in group_pvcs(observed, group)):
-            renew = calls.RenewStatefulSet(
-                existing.name, existing.uid, existing.resource_version, _replacement_manifest(observed, existing)
-            )
+            renew = renew_stateful_set(observed, existing)
             return step(renew, why=f"Recreating StatefulSet {existing.name} for the new size; its pods keep running")
     return None
 
 
-def _replacement_manifest(observed: Observation, existing: Workload) -> str:
-    """Return the manifest to apply once the StatefulSet is deleted."""
+def may_recreate(observed: Observation) -> bool:
+    """Whether nothing depends on a StatefulSet now. Its successor would start a node for each drained PVC."""
+    busy = observed.leaving or observed.outdated or observed.missing or any(pvc.drained for pvc in observed.claims)
+    return not busy and all(pod.ready for pod in observed.pods)
+
+
+def renew_stateful_set(observed: Observation, existing: Workload) -> calls.RenewStatefulSet:
+    """Return the call that deletes a StatefulSet, with the manifest to apply afterwards."""
     after = msgspec.structs.replace(observed, workloads=tuple(w for w in observed.workloads if w is not existing))
     manifest = next(
         m for m in desired_workloads(after, target_release(observed)) if m["metadata"]["name"] == existing.name
     )
-    return msgspec.json.encode(observed.around.registry.manifest(manifest), order="sorted").decode()
+    successor = msgspec.json.encode(observed.around.registry.manifest(manifest), order="sorted").decode()
+    return calls.RenewStatefulSet(existing.name, existing.uid, existing.resource_version, successor)
 
 
 def unexpandable_pvc(observed: Observation) -> Pvc | None:
     """Return the first PVC that is too small and whose StorageClass does not allow expansion."""
     for group in observed.layout.groups:
-        for pvc in group_pvcs(observed, group):
+        for pvc in _staying_pvcs(observed, group):
             if pvc.may_grow(volume_bytes(group)) and pvc.storage_class in observed.around.unexpandable_classes:
                 return pvc
     return None
@@ -159,7 +169,7 @@ def terminating_pvc_blocker(observed: Observation) -> Reason | None:
     Its volume is deleted as soon as its pod stops, so it must not restart or receive the last copy of a shard or of the
     cluster state.
     """
-    names = [pvc.name for pvc in observed.terminating_pvcs if pvc.node not in observed.leaving]
+    names = [pvc.name for pvc in observed.terminating_pvcs if pvc.node not in observed.departing]
     if not names:
         return None
     return Reason(
@@ -192,7 +202,9 @@ def delete_drained_pvcs(observed: Observation) -> Plan | None:
     were never drained.
     """
     steps: list[Step] = []
-    for pvc in (pvc for pvc in observed.claims if pvc.drained and not pvc.terminating):
+    for pvc in (
+        pvc for pvc in observed.claims if pvc.drained and not pvc.terminating and pvc not in observed.replacing
+    ):
         if pvc.node in observed.layout.nodes:
             why = f"Keeping PVC {pvc.name}: its node is back in the spec"
             steps.append(Step(calls.KeepClaim(pvc.name, pvc.uid), why))

@@ -10,6 +10,7 @@ from es_operator.api.enterprises_v1_storage import REJECTS_ENCRYPTED
 from es_operator.objects.storage import (
     LEGACY_DEFAULT_CLASS,
     desired_storage_class,
+    group_pvcs,
     missing_csi_driver,
     storage_classes_unreadable,
     zone_class,
@@ -17,13 +18,21 @@ from es_operator.objects.storage import (
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import ZoneClass
 from es_operator.observation.layout import NodeGroup
+from es_operator.rules.move_records import START_MOVE_ADVICE, desired_move
 
 _TYPE = "StorageAsAsked"
 
 
 def unavailable_storage_class(observed: Observation) -> Condition | None:
     """Report a StorageClass that cannot be created, used or changed."""
-    checks = (_rejected_parameter, _classes_not_created, _changed_class, _zone_without_class, _class_differs)
+    checks = (
+        _rejected_parameter,
+        _classes_not_created,
+        _changed_class,
+        _pvc_in_other_class,
+        _zone_without_class,
+        _class_differs,
+    )
     return next(filter(None, (check(observed) for check in checks)), None)
 
 
@@ -74,24 +83,36 @@ def _classes_not_created(observed: Observation) -> Condition | None:
 
 
 def _changed_class(observed: Observation) -> Condition | None:
-    """Report a changed StorageClass. It is immutable in a StatefulSet, so the edit would silently have no effect."""
+    """Report a changed StorageClass that starts no move, and so would silently have no effect."""
     for group in observed.layout.groups:
         existing, desired = observed.workload_for(group), desired_storage_class(observed, group)
-        if existing is None or not existing.storage_size or existing.storage_class == desired:
+        if existing is None or existing.leaving or not existing.storage_size:
+            continue
+        used = existing.volume.storage_class
+        if used == (desired or "") or desired_move(observed, group) is not None:
             continue
         legacy = observed.layout.role_label
         if legacy and desired is None:
             continue  # a recreated StatefulSet names the class that was the default
-        current = f"StorageClass {existing.storage_class}" if existing.storage_class else "the default StorageClass"
-        remedy = (
-            f"To use {desired}, restore a snapshot into a new cluster."
-            if legacy
-            else "Rename the node set as well, so that its shards move to new volumes."
-        )
+        current = f"StorageClass {used}" if used else "the default StorageClass"
+        remedy = f"To use {desired}, {'restore a snapshot into a new cluster' if legacy else START_MOVE_ADVICE}."
         if desired is None:
-            remedy += f" If an admission policy chose it, set storageClassName to {existing.storage_class}."
-        message = f"The volumes of {group.name} use {current}, which cannot be changed. {remedy}"
-        return Condition(_TYPE, "False", "StorageClassStays", message)
+            remedy = f"Set storageClassName to {used}, or to the class that they should move to."
+        return Condition(_TYPE, "False", "StorageClassStays", f"The volumes of {group.name} use {current}. {remedy}")
+    return None
+
+
+def _pvc_in_other_class(observed: Observation) -> Condition | None:
+    """Report a PVC that was retained, restored or left by a move whose record is lost."""
+    for group in () if observed.layout.role_label else observed.layout.groups:
+        others = (pvc for pvc in group_pvcs(observed, group) if pvc.storage_class not in ("", group.storage_class))
+        pvc = next(others, None) if group.storage_class and group.name != observed.move.group else None
+        if pvc is not None and desired_move(observed, group) is None:
+            message = (
+                f"PVC {pvc.name} uses StorageClass {pvc.storage_class}. To move it, set storageClassName to that "
+                f"class, and back to {group.storage_class} once the status reports the move."
+            )
+            return Condition(_TYPE, "False", "StorageClassStays", message)
     return None
 
 

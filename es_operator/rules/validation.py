@@ -20,6 +20,7 @@ from es_operator.objects.settings import cluster_security_settings, is_reserved_
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
 from es_operator.observation.workloads import Workload
+from es_operator.rules.move_records import START_MOVE_ADVICE, desired_move
 from es_operator.rules.validation_names import NAME_CHECKS
 from es_operator.rules.validation_security import SECURITY_CHECKS, check_security_plugin
 
@@ -239,17 +240,15 @@ def check_reserved_settings(observed: Observation) -> None:
 
 
 def check_storage_size(observed: Observation) -> None:
-    """Reject a smaller volume size, because a PVC cannot shrink."""
+    """Reject a smaller volume size that starts no move, because a PVC cannot shrink."""
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
-        if existing is None or not existing.storage_size:
+        if existing is None or existing.leaving or not existing.storage_size:
             continue
-        if to_bytes(group.node_set.storage.size) < to_bytes(existing.storage_size):
-            raise Refused(
-                "StorageShrinks",
-                f"{group.node_set.name}: the volumes are {existing.storage_size} and cannot shrink. Revert the "
-                "size, or add a node set with smaller volumes and then remove this one.",
-            )
+        if to_bytes(group.node_set.storage.size) < existing.volume.size and desired_move(observed, group) is None:
+            remedy = "restore a snapshot into a new cluster" if observed.layout.role_label else START_MOVE_ADVICE
+            problem = f"{group.node_set.name}: the volumes are {existing.storage_size} and cannot shrink"
+            raise Refused("StorageShrinks", f"{problem}. Revert the size, or {remedy}.")
 
 
 def check_secrets_exist(observed: Observation) -> None:

@@ -1,0 +1,160 @@
+"""Decides the next step of a volume move: add an extra node, replace each volume in turn, and remove that node."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from common.control.outcome import format_names
+from common.control.plan import Plan, Reason
+from common.operations.moves import MOVING_VOLUMES, fit_problem, moves_annotation
+from es_operator.objects.storage import desired_volume
+from es_operator.observation.cluster import Observation
+from es_operator.observation.layout import NodeGroup
+from es_operator.observation.volume_move import MoveProgress, encode_progress
+from es_operator.observation.workloads import Pvc
+from es_operator.rules.drain import DRAIN_POLL_SECONDS, will_not_join
+from es_operator.rules.maintenance import is_rolling
+from es_operator.rules.move_records import desired_move, desired_moves
+
+MOVE_IMPOSSIBLE = "MoveImpossible"
+
+
+def move_annotations(observed: Observation) -> dict[str, str | None]:
+    """Return the changes to the records of the moves. They take effect with the next reconcile."""
+    records = moves_annotation(desired_moves(observed)) | encode_progress(next_progress(observed))
+    return {name: value for name, value in records.items() if observed.meta.annotations.get(name) != value}
+
+
+def next_progress(observed: Observation) -> MoveProgress:
+    """Return the progress to record. Only one group has an extra node at a time."""
+    group = observed.layout.group(observed.move.group)
+    if group is None or not group.spec_count:
+        due = (g for g in observed.layout.groups if remaining_pvcs(observed, g) and _may_begin_step(observed, g))
+        first = next(due, None) if is_stable(observed) and not any(c.drained for c in observed.claims) else None
+        return MoveProgress(first.name) if first is not None else MoveProgress()
+    existing = observed.workload_for(group)
+    if observed.move.finishing and existing is not None and existing.replicas <= group.spec_count:
+        return MoveProgress()
+    if not has_current_template(observed, group) or any(pvc.terminating for pvc in observed.replacing):
+        return MoveProgress(group.name, finishing=observed.move.finishing)
+    if not remaining_pvcs(observed, group):
+        return MoveProgress(group.name, finishing=True)
+    pvc = None if observed.move.finishing else _pvc_to_replace(observed, group)
+    return MoveProgress(group.name, pvc.uid if pvc is not None else "")
+
+
+def _pvc_to_replace(observed: Observation, group: NodeGroup) -> Pvc | None:
+    """Keep draining a node unless a restart or a scale-down is due. The elected master goes last."""
+    for pvc in observed.replacing:
+        return pvc if pvc.node not in observed.joined or not (observed.leaving or is_rolling(observed)) else None
+    if not _may_begin_step(observed, group):
+        return None
+    if not is_stable(observed):
+        return next((pvc for pvc in stuck_pvcs(observed, group) if _is_dispensable(observed, group, pvc)), None)
+    elected = {node.name for node in observed.cluster.nodes if node.elected} if observed.cluster else set()
+    return min(remaining_pvcs(observed, group), key=lambda pvc: (pvc.node in elected, -group.nodes.index(pvc.node)))
+
+
+def _is_dispensable(observed: Observation, group: NodeGroup, pvc: Pvc) -> bool:
+    """Whether the volume of an absent node adds no redundancy to what the spec asks for."""
+    health = observed.cluster.health if observed.cluster else None
+    extra = pvc.node == group.node(group.spec_count)
+    return not pvc.waits and health is not None and health.status in (("green", "yellow") if extra else ("green",))
+
+
+def remaining_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
+    """Return the PVCs that a group's move has yet to replace. That of the extra node is deleted anyway."""
+    extra = group.node(group.spec_count)
+    return [pvc for pvc in observed.pvcs_to_replace if pvc.group == group.name and pvc.node != extra]
+
+
+def stuck_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
+    """Return the PVCs to replace whose nodes cannot start, as after a move to a StorageClass that does not work."""
+    absent = (pvc for pvc in observed.pvcs_to_replace if pvc.group == group.name and pvc.node not in observed.joined)
+    return [pvc for pvc in absent if pvc.waits or will_not_join(observed, pvc.node)]
+
+
+def has_current_template(observed: Observation, group: NodeGroup) -> bool:
+    """Whether the record matches the spec, and a new PVC of the group would too."""
+    existing, move = observed.workload_for(group), desired_move(observed, group)
+    if existing is None or existing.leaving:
+        return False
+    recorded = observed.moves.get(group.name)
+    return move is None or (recorded is not None and recorded.target == move.target == existing.volume)
+
+
+def is_stable(observed: Observation) -> bool:
+    """Whether all nodes have joined, their shards have recovered, and nothing else is in progress."""
+    health = observed.cluster.health if observed.cluster else None
+    complete = observed.joined.issuperset(observed.layout.nodes) and all(
+        p.ready and not p.leaving for p in observed.pods
+    )
+    busy = observed.draining or observed.outdated or observed.terminating_pvcs or observed.taking_over
+    return health is not None and health.settled and complete and not busy
+
+
+def _may_begin_step(observed: Observation, group: NodeGroup) -> bool:
+    if observed.operations.window.is_closed or observed.operations.hibernation.requested:
+        return False
+    return has_current_template(observed, group) and is_known_to_fit(observed, group)
+
+
+def is_known_to_fit(observed: Observation, group: NodeGroup) -> bool:
+    """Whether the nodes have reported their disks, and nothing rules the move out."""
+    reported = {disk.node for disk in observed.cluster.disks} if observed.cluster else set()
+    data = {node.name for node in observed.cluster.nodes if node.data} if observed.cluster else set(group.nodes)
+    return reported.issuperset(data.intersection(group.nodes)) and move_problem(observed, group) is None
+
+
+def move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
+    """Return why a group's volumes cannot move until the user changes something."""
+    if observed.cluster is None or not remaining_pvcs(observed, group):
+        return None
+    if (
+        group.node_set.master
+        and not observed.has_voting_configuration
+        and len(observed.layout.masters) - group.extra < 2
+    ):
+        message = (
+            f"Not moving the volume of {group.name}: before 7.0, the only master cannot be replaced without losing "
+            "the quorum. Add masters, upgrade, or revert the edit"
+        )
+        return Reason(MOVE_IMPOSSIBLE, message, "spec.nodeSets")
+    index = [node_set.name for node_set in observed.hub.node_sets].index(group.node_set.name)
+    return fit_problem(_needed_bytes(observed, group), desired_volume(group), f"spec.nodeSets[{index}].storage.size")
+
+
+def _needed_bytes(observed: Observation, group: NodeGroup) -> int:
+    """Return a volume size that keeps a node's shards below the low watermark.
+
+    Before the move the fullest node counts, which also covers the largest shard. During it the nodes are uneven.
+    """
+    assert observed.cluster is not None  # noqa: S101 - checked by move_problem
+    used = {disk.node: disk.used_by_shards for disk in observed.cluster.disks if disk.node in group.nodes}.values()
+    shards = sum(used) // group.spec_count if group.extra else max(used, default=0)
+    return observed.cluster.watermark.size_for(shards) if shards else 0
+
+
+def move_problems(observed: Observation) -> Iterator[Reason]:
+    """Yield the problems of all groups."""
+    return filter(None, (move_problem(observed, group) for group in observed.layout.groups))
+
+
+def deferred_pvcs(observed: Observation) -> list[str]:
+    """Return the names of the PVCs whose replacement waits for a maintenance window."""
+    groups = observed.layout.groups if observed.operations.window.is_closed else ()
+    return [pvc.name for group in groups for pvc in remaining_pvcs(observed, group) if pvc not in observed.replacing]
+
+
+def report_move(observed: Observation) -> Plan | None:
+    """Report a move that is going on. One that is blocked or deferred has a condition instead."""
+    groups = (group for group in observed.layout.groups if move_problem(observed, group) is None)
+    due = [] if observed.operations.window.is_closed else [c.name for g in groups for c in remaining_pvcs(observed, g)]
+    names = due or [pvc.name for pvc in observed.replacing]
+    if names:
+        message = f"Moving to new volumes; still to replace: PVC {format_names(names)}"
+    elif observed.move.finishing or move_annotations(observed):
+        message = "Finishing the move to new volumes" if observed.move.finishing else "Updating the move to new volumes"
+    else:
+        return None
+    return Plan(reasons=(Reason(MOVING_VOLUMES, message),), requeue_after=DRAIN_POLL_SECONDS)

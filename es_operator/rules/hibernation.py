@@ -10,8 +10,10 @@ from es_operator.objects.names import CONTAINER
 from es_operator.observation.calls import ConfirmStop, EnableAllocation, Flush
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
-from es_operator.observation.workloads import Pvc
+from es_operator.observation.workloads import Pvc, Workload
 from es_operator.rules.tls import certificate_steps, expires_before_start
+from es_operator.rules.upgrade import target_release
+from es_operator.rules.validation import has_data_role
 
 
 def hibernation_blocker(observed: Observation) -> Reason | None:
@@ -42,19 +44,26 @@ def _keeps_data(observed: Observation, group: NodeGroup) -> bool:
 
 def _operation_to_finish(observed: Observation) -> str:
     """Name an operation that would fail, or leave nodes unable to start, if all of them stopped now."""
-    removed = [w.name for w in observed.workloads if observed.layout.group(w.name) is None]
-    newest = observed.newest_started_version
-    versions = {*observed.running_versions, *(w.version for w in observed.workloads if w.version and newest)}
+    drained = observed.draining or [w.name for w in observed.workloads if _needs_drain(observed, w)]
+    started = (*observed.running_versions, *(pod.version for pod in observed.stale_pods if not observed.hub.image))
+    versions = {*filter(None, started), *(w.version for w in observed.workloads), target_release(observed).version}
     snapshots = observed.cluster.snapshots if observed.cluster else ()
     operations = {
         "the first master election": not observed.cluster_uuid,
         "the takeover to be committed": observed.taking_over,
-        f"the drain of {format_names(observed.draining or removed)}": observed.draining or removed,
-        "the upgrade to finish": len(versions) > 1,
+        f"the drain of {format_names(drained)}": drained,
+        "the upgrade to finish": len(versions - {None}) > 1,
         "the restore to finish": observed.is_restoring,
         f"snapshot {format_names(snapshots)} to finish": snapshots,
     }
     return next((name for name, in_progress in operations.items() if in_progress), "")
+
+
+def _needs_drain(observed: Observation, workload: Workload) -> bool:
+    """Whether a workload is no longer in the spec, or has nodes that would not start without their data role."""
+    group = observed.layout.group(workload.name)
+    configs = {workload.config, *(pod.config for pod in observed.pods if pod.group == workload.name)}
+    return group is None or (not group.node_set.data and any(has_data_role(observed, group.name, c) for c in configs))
 
 
 def stays_stopped(observed: Observation) -> bool:

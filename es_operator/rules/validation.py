@@ -19,7 +19,6 @@ from es_operator.objects.names import duplicate_group_name, settings_file
 from es_operator.objects.settings import cluster_security_settings, is_reserved_setting, uniform_settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
-from es_operator.observation.workloads import Workload
 from es_operator.rules.move_records import START_MOVE_ADVICE, desired_move
 from es_operator.rules.validation_names import NAME_CHECKS
 from es_operator.rules.validation_security import SECURITY_CHECKS, check_security_plugin
@@ -105,7 +104,7 @@ def check_data_role_removal(observed: Observation) -> None:
         existing = observed.workload_for(group)
         if existing is None or not existing.replicas or not group.count or group.node_set.data or group.node_set.master:
             continue
-        if _has_data_role(observed, existing):
+        if has_data_role(observed, existing.name, existing.config):
             raise Refused(
                 "DataRoleStays",
                 f"{group.node_set.name}: nodes that have held data cannot start without the data or master role. "
@@ -117,7 +116,7 @@ def check_hibernated_nodes(observed: Observation) -> None:
     """Reject edits that need a drain before the stopped nodes can start with them."""
     for workload in (w for w in observed.workloads if w.stopped and w.replicas):
         group = observed.layout.group(workload.name)
-        if group is None or (not group.node_set.data and _has_data_role(observed, workload)):
+        if group is None or (not group.node_set.data and has_data_role(observed, group.name, workload.config)):
             message = (
                 f"The nodes of {workload.name} are hibernated, so they cannot be drained to be removed or to lose the "
                 "data role. Revert that, resume the cluster, and then repeat the edit."
@@ -125,9 +124,10 @@ def check_hibernated_nodes(observed: Observation) -> None:
             raise Refused("NodesHibernated", message, field="spec.nodeSets")
 
 
-def _has_data_role(observed: Observation, workload: Workload) -> bool:
+def has_data_role(observed: Observation, group: str, config: str) -> bool:
+    """Whether a group's settings with this hash are known to give its nodes a data role."""
     files = observed.record.files if observed.record is not None else {}
-    settings = files.get(settings_file(workload.name, workload.config), "")
+    settings = files.get(settings_file(group, config), "")
     return bool(settings) and not _NO_DATA_ROLE.search(settings)
 
 

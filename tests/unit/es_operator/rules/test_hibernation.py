@@ -97,6 +97,7 @@ BUSY = {
     "the first master election": lambda observed: new(spec_of(hibernated=True)),
     "the drain of c-es-all-2": lambda observed: asks_for(observed, spec_of(node_set(count=2), hibernated=True)),
     "the upgrade": _upgrading,
+    "the upgrade to finish": lambda observed: asks_for(observed, spec_of(version="8.19.4", hibernated=True)),
     "the restore": lambda observed: replaced(observed, is_restoring=True),
     "snapshot nightly": lambda observed: with_cluster(observed, snapshots=("nightly",)),
     "PVC data-c-es-all-0": lambda observed: replaced(observed, claims=(TERMINATING,)),

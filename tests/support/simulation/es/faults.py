@@ -11,6 +11,14 @@ from es_operator.observation.settings import ALLOCATION_SETTING
 from tests.support.simulation import operations
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.node import Node
+from tests.support.simulation.es.routine import (
+    may_be_hibernated,
+    move_volumes,
+    resume,
+    toggle_hibernation,
+    toggle_window,
+    unfinished_volumes,
+)
 from tests.support.simulation.es.shutdown_record import Shutdown
 from tests.support.simulation.es.world import VERSIONS, EsWorld, node_set, size_of
 from tests.support.simulation.faults import (
@@ -33,7 +41,6 @@ from tests.support.simulation.operations import (
     orphan_and_recreate,
     recreate_crd,
 )
-from tests.support.simulation.volumes import too_small
 
 Fault = Callable[[EsWorld], None]
 
@@ -142,7 +149,7 @@ def remove_set(world: EsWorld) -> None:
     chosen = world.rng.choice(sets)
     left = [s for s in sets if s is not chosen]
     enough = all(any(role in s["roles"] for s in left) for role in ("master", "data"))
-    if enough and world.formed and not recreation_pending(world):
+    if enough and world.formed and not recreation_pending(world) and not may_be_hibernated(world):
         world.trace.log("** the node set {} is removed", chosen["name"])
         world.removed_sets[chosen["name"]] = chosen
         world.edit_spec(nodeSets=left)
@@ -150,7 +157,7 @@ def remove_set(world: EsWorld) -> None:
 
 def rename_set(world: EsWorld) -> None:
     """Rename a node set, which replaces it with a new one."""
-    if not world.formed or recreation_pending(world):
+    if not world.formed or recreation_pending(world) or may_be_hibernated(world):
         return
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
@@ -170,7 +177,7 @@ def change_roles(world: EsWorld) -> None:
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
     chosen["roles"] = ["master"] if set(chosen["roles"]) == {"master", "data"} else ["master", "data"]
-    if any("data" in s["roles"] for s in sets):
+    if any("data" in s["roles"] for s in sets) and not may_be_hibernated(world):
         world.trace.log("** {}: roles {}", chosen["name"], chosen["roles"])
         world.edit_spec(nodeSets=sets)
 
@@ -231,7 +238,7 @@ def expand_storage(world: EsWorld) -> None:
     chosen = world.rng.choice(sets)
     size = int(size_of(chosen).removesuffix("Gi")) + 10
     world.trace.log("** {}: volumes of {} Gi", chosen["name"], size)
-    chosen["storage"] = {"size": f"{size}Gi"}
+    chosen["storage"] = {**chosen.get("storage", {}), "size": f"{size}Gi"}
     world.edit_spec(nodeSets=sets)
 
 
@@ -285,12 +292,15 @@ def recreation_pending(world: EsWorld) -> bool:
     return (
         stateful_set_missing(world)
         or world.api.get(CONFIG_MAP, f"{NAME}-es-config") is None
-        or any(too_small(world.api, name, size_of(s)) for name, s in desired.items() if name in sets)
+        or any(unfinished_volumes(world, s) for name, s in desired.items() if name in sets)
     )
 
 
 def clear_faults(world: EsWorld) -> None:
-    """Enable shard allocation if the user disabled it, and delete the user's shutdown records."""
+    """Undo what the user has set up to keep the operator waiting."""
+    resume(world)
+    if world.spec.get("maintenanceWindows"):
+        toggle_window(world)
     _delete_foreign_records(world)
     world.es.transient.pop(ALLOCATION_SETTING, None)
 
@@ -304,5 +314,6 @@ FAULTS: dict[Fault, int] = {
     add_set: 2, remove_set: 2, rename_set: 2, expand_storage: 3, toggle_unknown_setting: 3,
     change_version: 4, change_roles: 2, break_image: 2, turn_allocation_off: 1, use_shutdown_api: 6,
     invalid_edit: 4, prune_pvcs: 3, orphan_and_recreate: 1, delete_crd: 1, export_and_import: 2,
+    toggle_window: 3, toggle_hibernation: 2, resume: 4, move_volumes: 4,
 }  # fmt: skip
 MID_RECONCILE_FAULTS = (kill_pod, crash_node, lose_volume, node_down, create_index)

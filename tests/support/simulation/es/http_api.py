@@ -95,9 +95,25 @@ class Api:
                 return 200, {}
             case "POST", ["_flush", *_]:
                 return 200, {}
+            case "POST", ["_cluster", "reroute"]:
+                return self._cancel([command["cancel"] for command in body["commands"]])
             case "POST", ["_cluster", "allocation", "explain"]:
                 return 200, self._explain(body)
         raise AssertionError(f"{method} {parts} is not simulated")
+
+    def _cancel(self, places: list[Mapping[str, Any]]) -> Response:
+        """Unassign started copies. The last one stays in sync. Source: Elasticsearch, CancelAllocationCommand."""
+        es = self.es
+        named = ((s, i, p) for p in places for s in es.shards if s.index == p["index"] for i in s.started)
+        found = [(shard, node) for shard, node, place in named if es.members[node].name == place["node"]]
+        if len(found) != len(places):
+            return error(400, "illegal_argument_exception", "[cancel_allocation] failed to find it on the node")
+        for shard, node in found:
+            shard.leave(node, es.now())
+            del shard.left[node]
+            if shard.started:
+                shard.in_sync.discard(node)
+        return DONE
 
     def _explain(self, spec: Mapping[str, Any]) -> dict[str, Any]:
         """Explain an allocation. Awareness is the only decider that is reported."""

@@ -9,13 +9,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-import msgspec
-
-from common.kube.objects import PersistentVolumeClaim, Pod
+from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod
 from common.kube.quantity import to_bytes
 from common.kube.resource import POD, PVC, STATEFUL_SET, Resource
 from es_operator.api import v1
 from es_operator.api.versions import Version
+from es_operator.objects.names import DRAINED_ANNOTATION
 from tests.support.simulation import invariants
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import NAME, Kubernetes
@@ -23,6 +22,9 @@ from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.node import Disk, Node
 from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.volumes import is_expanding, requested_bytes
+
+WINDOW = {"schedule": "*/10 * * * *", "duration": "3m"}
+WINDOW_PERIOD_SECONDS, WINDOW_SECONDS = 600, 180
 
 
 class EsChecker(invariants.InvariantChecker):
@@ -97,16 +99,28 @@ class EsChecker(invariants.InvariantChecker):
         """Check a restart. A node that is not in the cluster cannot affect availability."""
         pvc = self._api.get(PVC, f"data-{pod.metadata.name}")
         if pvc is not None and pvc.metadata.deletion_timestamp is not None:
-            raise InvariantViolation(f"{pod.metadata.name} is restarted while its PVC is being deleted")
+            if pvc.metadata.annotations.get(DRAINED_ANNOTATION) != pvc.metadata.uid:
+                raise InvariantViolation(f"{pod.metadata.name} is restarted while its PVC is being deleted")
+            self._removes_node(pod.metadata.name)
+            return
         node = self._es.running.get(pod.metadata.uid)
         if node is None or not self._es.joined(node):
             return
+        if pod.ready and self._window_is_closed() and len({n.version for n in self._es.members.values()}) == 1:
+            raise InvariantViolation(f"{node.name} is restarted outside the maintenance window")
         self._shuts_down(node, "restarted")
         others = self._apparent_members() - {node.id}
         masters = {i for i in others if self._es.members[i].master}
         if node.master and masters and len(self._es.votes & masters) * 2 <= len(self._es.votes):
             raise InvariantViolation(f"restarting {node.name} loses the master quorum")
         self._interrupts(node, {i for i in others if self._es.members[i].data})
+
+    def _window_is_closed(self) -> bool:
+        """Whether the operator has read a spec with a window, and that is closed."""
+        resource = self._api.get(v1.RESOURCE, NAME)
+        read = resource.spec is not None and resource.status.get("observedGeneration") == resource.metadata.generation
+        closed = self._api.now % WINDOW_PERIOD_SECONDS >= WINDOW_SECONDS
+        return read and bool(resource.spec.maintenance_windows) and closed
 
     def _shuts_down(self, node: Node, how: str) -> None:
         """Check that a node has a record of the right type, and has handed over its jobs."""
@@ -139,10 +153,12 @@ class EsChecker(invariants.InvariantChecker):
             self._away = node.name
 
     def deletes_pvc(self, pvc: PersistentVolumeClaim) -> None:
-        """Check that a deleted PVC has no pod and that the cluster does not need its data."""
+        """Check that the cluster does not need a PVC's data, and that its pod is gone or can get no shard."""
         pod = pvc.metadata.name.removeprefix("data-")
         if self._api.get(POD, pod) is not None:
-            raise InvariantViolation(f"{pvc.metadata.name} is deleted while its pod exists")
+            if pod not in self._es.excluded:
+                raise InvariantViolation(f"{pvc.metadata.name} is deleted while its pod can get shards")
+            self._removes_node(pod)
         if not self.intact(without=pvc.metadata.uid):
             raise InvariantViolation(
                 f"{pvc.metadata.name} is deleted, but has the last copy of a shard or a deciding vote"
@@ -174,10 +190,21 @@ class EsChecker(invariants.InvariantChecker):
             return
         name, replicas = manifest["metadata"]["name"], manifest["spec"]["replicas"]
         live = self._api.get(STATEFUL_SET, name)
-        before = 0 if live is None else msgspec.json.decode(live.spec)["replicas"]
+        before = 0 if live is None else live.resumed_replicas
+        if (resumed := manifest["metadata"]["annotations"].get(HIBERNATED_REPLICAS)) is not None:
+            replicas = int(resumed)
+            self._hibernates(name)
         there = [int(p.metadata.name.rpartition("-")[2]) + 1 for p in self._kubernetes.pods_of(name)]
         for ordinal in range(replicas, max([before, *there])):
             self._removes_node(f"{name}-{ordinal}")
+
+    def _hibernates(self, stateful_set: str) -> None:
+        """Check that stopping the pods deletes no volume that the cluster needs."""
+        for pod in self._kubernetes.pods_of(stateful_set):
+            pvc = self._api.get(PVC, f"data-{pod.metadata.name}")
+            running = pod.metadata.deletion_timestamp is None
+            if running and pvc is not None and pvc.metadata.name in self._kubernetes.retained:
+                raise InvariantViolation(f"{pod.metadata.name} is stopped while its PVC is being deleted")
 
     def _removes_node(self, pod: str) -> None:
         """Check the removal of a node, assuming that its volume is lost too."""

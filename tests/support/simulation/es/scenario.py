@@ -7,10 +7,10 @@ from es_operator.api.versions import parse_version
 from es_operator.objects.names import DRAINED_ANNOTATION
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults
+from tests.support.simulation.es.routine import move_divergence, unfinished_volumes
 from tests.support.simulation.es.user import follow_status
-from tests.support.simulation.es.world import EsWorld, size_of
+from tests.support.simulation.es.world import EsWorld
 from tests.support.simulation.scenario import Scenario
-from tests.support.simulation.volumes import too_small
 
 
 def divergence(world: EsWorld) -> str:
@@ -66,8 +66,8 @@ def _version_divergence(world: EsWorld) -> str:
 
 
 def _volume_divergence(world: EsWorld) -> str:
-    sizes = {f"{NAME}-es-{s['name']}": size_of(s) for s in world.spec["nodeSets"]}
-    return next((wrong for name, size in sizes.items() if (wrong := too_small(world.api, name, size))), "")
+    unfinished = (unfinished_volumes(world, node_set) for node_set in world.spec["nodeSets"])
+    return next(filter(None, unfinished), "") or move_divergence(world)
 
 
 ES = Scenario("es", EsWorld, divergence, clear_faults, FAULTS, MID_RECONCILE_FAULTS, follow_status)

@@ -17,6 +17,7 @@ def actual_state(world):
     terminating = [meta for meta in used if meta.deletion_timestamp]
     return {
         "health": Api(world.es).health()["status"] if answering else "unknown",
+        "pods": len(pods),
         "ready": sum(pod.ready for pod in pods.values()),
         "terminating": any(meta.annotations.get(DRAINED_ANNOTATION) != meta.uid for meta in terminating),
         "any terminating": bool(terminating),
@@ -34,7 +35,15 @@ def check_status(world, actual):
         raise InvariantViolation(f"the status reports {status['ready']} ready, but {actual['ready']} pods are")
     if conditions.get("Available") == "True" and actual["health"] not in ("green", "yellow"):
         raise InvariantViolation(f"the status reports Available, but the cluster is {actual['health']}")
-    if conditions.get("Degraded") == "False" and "clusterUUID" in status and actual["health"] != "green":
+    if conditions.get("Hibernated") == "True" and actual["pods"]:
+        raise InvariantViolation(f"the status reports Hibernated, but {actual['pods']} pods exist")
+    stopping = world.conditions.get("Available", {}).get("reason") in ("Hibernating", "Hibernated", "Resuming")
+    if (
+        conditions.get("Degraded") == "False"
+        and "clusterUUID" in status
+        and actual["health"] != "green"
+        and not stopping
+    ):
         raise InvariantViolation(f"the status reports not Degraded, but the cluster is {actual['health']}")
     if "ready" in status and (conditions.get("AtRisk") == "True") not in (
         actual["terminating"],

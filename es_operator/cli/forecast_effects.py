@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.certificates.calls import Certify, RotateAuthority
-from common.cli.preview.forecast import DataLoss, Forecast, Restart
+from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.control.outcome import format_names
 from common.control.plan import Call, Reason
 from common.control.storage import GrowClaim
@@ -109,7 +109,7 @@ class Effects:
     def stop(self, pods: list[str]) -> None:
         """Record the pods that hibernation stops."""
         self._stopped += pods
-        self.note("The cluster is unavailable until it is resumed. Its PVCs are kept, and its schedules are suspended.")
+        self.note(HIBERNATION_NOTE)
 
     def delete_pvc(self, name: str, why: str) -> None:
         """Record the deletion of a PVC, which the operator allows only once the other nodes hold all shards."""

@@ -7,7 +7,6 @@ from msgspec import Struct
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Call, Plan, Reason
-from common.control.verdict import HIBERNATED
 from common.kube.client import Client
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
@@ -61,7 +60,7 @@ async def observe_access(
         return ClusterAccess(target, keystore)
     if observed.operations.hibernation.stopped:
         message = f"Waiting for cluster {key.name}, which is hibernated. To start it, run `triad resume`"
-        return ClusterAccess(target, keystore, blocker=Reason(HIBERNATED, message))
+        return ClusterAccess(target, keystore, blocker=Reason("ClusterHibernated", message))
     observed = await with_s3(observed, world)
     writes = resource.kind.key == v1_snapshot.KIND.key
     blocker = unsupported_destination(observed, destination, writes=writes)

@@ -39,6 +39,7 @@ from es_operator.rules import (
     master_handover,
     move_progress,
     node_shutdown,
+    rebalancing,
     remediation,
     repositories,
     restore,
@@ -253,4 +254,5 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         metrics={**snapshot_metrics(observed.snapshots), **storage.volume_metrics(observed), **ignored_data},
         annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
     )
+    reported = rebalancing.with_rebalancing(observed, reported)
     return with_operations(reported, observed.operations, observed.now, tuple(status.deferred_work(observed)))

@@ -97,6 +97,10 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [csidrivers]
     verbs: [list, watch]
+  # Rebalancing checks whether a master's volume can follow it to another node.
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get]
   # Manage certificates, users and keystores, and read the Secrets that resources refer to. For all other Secrets, the
   # operator requests only metadata.
   - apiGroups: [""]

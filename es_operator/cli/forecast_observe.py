@@ -25,7 +25,7 @@ from es_operator.objects.s3_needs import destinations
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health
 from es_operator.observation.state import KeystoreState, SecureSettingsState
-from es_operator.observe.cluster import observe_security, with_cluster_state, with_volume_expansion
+from es_operator.observe.cluster import observe_security, with_cluster_state, with_imbalance, with_volume_expansion
 from es_operator.observe.s3 import with_s3
 from es_operator.rules.keystore import s3_plugin_is_bundled
 from es_operator.rules.move_records import has_moves
@@ -78,7 +78,8 @@ async def _observe(observed: Observation, world: World) -> Observation:
     edited = tuple(replace(workload, update_revision=EDITED) for workload in observed.workloads)
     queried = await with_cluster_state(replace(observed, workloads=edited), world)
     probed = replace(queried.s3, probed=frozenset(queried.s3.volumes))  # the nodes restart once the probes succeed
-    return await with_volume_expansion(replace(queried, workloads=observed.workloads, s3=probed), world)
+    observed = await with_imbalance(replace(queried, workloads=observed.workloads, s3=probed), world)
+    return await with_volume_expansion(observed, world)
 
 
 async def _observe_before(edit: Edit) -> Observation | None:

@@ -9,6 +9,7 @@ from msgspec import Struct, field
 from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
+from common.operations import balance
 from common.operations.moves import Move, recorded_moves
 from common.operations.settings import Operations
 from common.snapshot.observation import ObservedDrills
@@ -85,6 +86,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     reported_full: bool = False
     source: Source = Source()
     operations: Operations = Operations()
+    imbalance: balance.Imbalance | None = None
+    """A Kubernetes node with so many masters that losing it would lose the quorum."""
     edited: bool = False
     """Whether the spec has changed since the status was last written."""
 
@@ -242,9 +245,13 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def outdated(self) -> tuple[Pod, ...]:
-        """The stale pods that are not being removed."""
+        """The pods to restart: those that are stale or marked for rebalancing, and are not being removed."""
         leaving = set(self.leaving)
-        return tuple(p for p in self.stale_pods if p.name not in leaving)
+        marked = (
+            self.meta.annotations.get(balance.ANNOTATION, "").partition(" ")[2] if self.operations.rebalances else ""
+        )
+        moving = (p for p in self.pods if marked and p.uid == marked and p not in self.stale_pods)
+        return tuple(p for p in (*self.stale_pods, *moving) if p.name not in leaving)
 
     @cached_property
     def running_versions(self) -> tuple[Version, ...]:

@@ -13,6 +13,7 @@ from common.control.plan import Reason
 from common.kube.address import pod_address
 from common.kube.quantity import QuantityError, to_bytes
 from common.kube.resource import SECRET, STATEFUL_SET
+from common.operations.observe import observe_imbalance
 from common.resources.kind import CustomResource
 from common.workload.names import MANAGED_BY
 from common.workload.pvc_expansion import allows_expansion
@@ -30,7 +31,7 @@ from es_operator.observation.state import KeystoreState, TlsConfig, decode_keyst
 from es_operator.observation.workloads import Pod
 from es_operator.observe.auth import observe_auth as users_of
 from es_operator.observe.auth import read_credentials, with_security_index
-from es_operator.observe.cache import observe_cached
+from es_operator.observe.cache import node_pods, observe_cached
 from es_operator.observe.disks import observe_full_disks
 from es_operator.observe.eck import with_eck_pvcs
 from es_operator.observe.elasticsearch import observe_elasticsearch
@@ -47,7 +48,7 @@ from es_operator.rules.tls_mode import effective_tls_config
 async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
     """Observe one cluster."""
     observed = await with_source(await observe_security(key, resource, world), world)
-    observed = await with_cluster_state(observed, world)
+    observed = await with_imbalance(await with_cluster_state(observed, world), world)
     return await with_volume_expansion(await with_eck_pvcs(observed, resource, world), world)
 
 
@@ -177,6 +178,15 @@ async def with_volume_expansion(observed: Observation, world: World) -> Observat
     unexpandable = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
     environment = msgspec.structs.replace(observed.around, unexpandable_classes=unexpandable)
     return msgspec.structs.replace(observed, around=environment) if unexpandable else observed
+
+
+async def with_imbalance(observed: Observation, world: World) -> Observation:
+    """Add a Kubernetes node that runs too many masters. With fewer than three, no placement survives a loss."""
+    masters = [pod for pod in node_pods(observed.key, world) if pod.metadata.name in observed.layout.masters]
+    if len(masters) < 3 or observed.layout.role_label or observed.move.group:
+        return observed
+    imbalance = await observe_imbalance(masters, (len(masters) + 1) // 2, world, world.lookup)
+    return observed if imbalance is None else msgspec.structs.replace(observed, imbalance=imbalance)
 
 
 def current_tls_config(observed: Observation, world: World) -> TlsConfig:

@@ -73,6 +73,8 @@ def _transfer_vote(observed: Observation, pod: Pod) -> tuple[Call, ...]:
 
 
 def _restart_message(observed: Observation, pod: Pod) -> str:
+    if pod not in observed.stale_pods:
+        return f"Restarting {pod.name} to move it off Kubernetes node {pod.machine}"
     node = observed.cluster.node(pod.name) if observed.cluster else None
     workload = observed.workload(pod.group)
     if node is None or workload is None or workload.version is None or node.version in ("", str(workload.version)):

@@ -26,6 +26,7 @@ from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.move_progress import deferred_pvcs
 from es_operator.rules.overrides import skipped_rules_condition
+from es_operator.rules.rebalancing import due_attempt
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
 from es_operator.rules.shutdown_readiness import restart_not_prepared
 from es_operator.rules.takeover import takeover_condition
@@ -146,6 +147,8 @@ def deferred_work(observed: Observation) -> Iterator[str]:
         return
     if target_release(observed).deferred:
         yield f"the upgrade to {observed.version}"
+    if observed.imbalance is not None and due_attempt(observed):
+        yield f"moving a master off Kubernetes node {observed.imbalance.node}"
     if pvcs := deferred_pvcs(observed):
         yield f"the replacement of PVC {format_names(pvcs)}"
     if observed.outdated and not is_rolling(observed):

@@ -15,6 +15,7 @@ from es_operator.analyze import analyze
 from es_operator.api import enterprises_v1, v1
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import parse_version
+from es_operator.cli.forecast_model import with_annotations
 from es_operator.objects.names import layout_of
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health, Node, ShardCopy
@@ -156,6 +157,11 @@ def calls(plan: Plan) -> list[Call]:
 
 def next_calls(observed: Observation) -> list[Call]:
     return calls(analyze(observed))
+
+
+def recorded(observed: Observation) -> Observation:
+    """Return the cluster once the annotations of its plan are on the resource."""
+    return with_annotations(observed, analyze(observed).annotations)
 
 
 def condition(observed: Observation, type_: str) -> Condition | None:

@@ -24,6 +24,9 @@ class Revisions:
         pods = world.api.of(POD).values()
         self._templates = {pod.revision: world.kubernetes.running[pod.metadata.uid].template for pod in pods}
 
+    async def all(self, resource: Resource, type_: type) -> list[Any]:
+        return []
+
     async def get(self, resource: Resource, namespace: str | None, name: str, type_: type) -> Any:
         if resource != CONTROLLER_REVISION:
             return None
@@ -83,6 +86,6 @@ class Recorder:
         assert (actual, list(queue)) == (waves, []), f"restarted {restarted}, predicted {waves}"
         removed = [name for name in deleted if name not in pods]
         assert sorted(removed) == sorted(predicted.removed), f"removed {removed}, predicted {predicted.removed}"
-        assert sorted(pods.keys() - self._known[POD].keys()) == sorted(predicted.added)
+        assert sorted({*pods, *deleted} - self._known[POD].keys()) == sorted(predicted.added)
         assert sorted(self.deleted(PVC)) == sorted(loss.name for loss in predicted.data_loss)
         assert not predicted.unknown

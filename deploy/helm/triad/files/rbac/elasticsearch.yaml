@@ -15,6 +15,9 @@ clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [csidrivers]
     verbs: [list, watch]
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get]
 namespaced:
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
     resources: [elasticsearchclusters]

@@ -38,8 +38,9 @@ async def replace_volume(client: Client, kubernetes: Kubernetes, key: Key, world
     pvc = next((pvc for pvc in observed.replacing if pvc.uid == call.uid), None)
     if pvc is None or await_replacement(observed, pvc) is not None:
         raise PreconditionFailed(f"Cannot replace PVC {call.claim}: the cluster may still need it")
-    if not pvc.terminating:
+    if not pvc.drained:
         await mark_drained(kubernetes, key, world, pvc.name, pvc.uid, drained=True)
+    if not pvc.terminating:
         await kubernetes.delete(PVC, key.namespace, pvc.name, uid=pvc.uid)
     if (pod := observed.pod(call.node)) is not None:
         await kubernetes.delete(POD, key.namespace, pod.name, uid=pod.uid)

@@ -18,9 +18,9 @@ SKIPPABLE = frozenset({
     "UpgradeWaits",
 })  # fmt: skip
 NEVER_SKIPPED = frozenset({
-    "DowngradeRefused", "DrainImpossible", "DrainStuck", "Draining", "IndicesTooOld", "LastMaster", "MastersMissing",
-    "NoMaster", "NodesStart", "OneAtATime", "PVCTerminating", "PodCannotEnd", "RestartUnderWay", "ShutdownStalled",
-    "StatefulSetPending", "WaitingForPodToGo",
+    "DowngradeRefused", "DrainImpossible", "DrainStuck", "Draining", "IndicesTooOld", "LastMaster",
+    "MaintenancePending", "MastersMissing", "NoMaster", "NodesStart", "OneAtATime", "PVCTerminating", "PodCannotEnd",
+    "RestartUnderWay", "ShutdownStalled", "StatefulSetPending", "WaitingForPodToGo",
 })  # fmt: skip
 MAX_NAME_LENGTH = 40  # of an unknown name that a message repeats
 

@@ -9,8 +9,9 @@ import pytest
 
 from common.kube.resource import POD
 from tests.support.simulation.api import NAMESPACE
-from tests.support.simulation.es import faults
+from tests.support.simulation.es import faults, routine
 from tests.support.simulation.es.forecast import Recorder, forecast_since, read
+from tests.support.simulation.es.invariants import WINDOW, WINDOW_PERIOD_SECONDS, WINDOW_SECONDS
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
 from tests.support.simulation.run import cached_builders
@@ -67,7 +68,7 @@ def change_pvc_policy(world):
 EDITS = (
     faults.resize, faults.resize, faults.edit_template, faults.add_set, faults.remove_set, faults.rename_set,
     faults.change_roles, faults.expand_storage, faults.change_version, change_max_unavailable, change_setting,
-    change_pvc_policy,
+    change_pvc_policy, routine.move_volumes,
 )  # fmt: skip
 
 
@@ -151,3 +152,48 @@ async def test_user_who_cannot_reach_the_nodes_gets_the_same_pods_from_the_statu
     predicted = await carried_out(world, lambda: world.edit_spec(config=SETTING, nodeSets=sets), access)
     assert [restart.wave for restart in predicted.restarts] == [1, 2, 3, 3, 3]
     assert any("could not be queried" in note for note in predicted.notes)
+
+
+@pytest.mark.parametrize("node_sets", [(MASTERS, DATA), (node_set("all", 1),)])
+async def test_volume_move(node_sets):
+    world = await converged(0, *node_sets)
+    moved = [{**s, "storage": {"size": "8Gi", "storageClassName": "fast"}} for s in node_sets]
+    predicted = await carried_out(world, lambda: world.edit_spec(nodeSets=moved))
+    assert predicted.added == predicted.removed != ()
+    assert len(predicted.restarts) == sum(s["count"] for s in node_sets)
+    assert all(loss.replicated for loss in predicted.data_loss)
+
+
+async def test_volume_move_whose_data_does_not_fit():
+    world = await converged(0)
+    with world.connected():
+        before, viewed = read(world), read(world, "no-port-forward")
+        world.edit_spec(nodeSets=edited(world, d={"storage": {"size": "1Gi"}}))
+        assert (await forecast_since(before, world)).blocked.code == "DataDoesNotFit"
+        assert "Whether the data fits" in (await forecast_since(viewed, world, "no-port-forward")).unknown[0]
+
+
+async def test_nothing_is_disrupted_before_the_window():
+    world = await converged(0)
+    world.pass_time(-world.api.now % WINDOW_PERIOD_SECONDS + WINDOW_SECONDS)
+    with world.connected():
+        before, recorder = read(world), Recorder(world)
+        moved = edited(world, d={"storage": {"size": "8Gi"}})
+        world.edit_spec(maintenanceWindows=[WINDOW], version="8.19.9", config=SETTING, nodeSets=moved)
+        predicted = await forecast_since(before, world)
+        await run_reconciles(world, 20)
+    recorder.check(predicted)
+    assert (predicted.restarts, predicted.blocked) == ((), None)
+
+
+async def test_hibernating_and_resuming():
+    world = await converged(0)
+    with world.connected():
+        before, recorder = read(world), Recorder(world)
+        world.edit_spec(hibernated=True)
+        stopping = await forecast_since(before, world)
+        await run_reconciles(world, 10)
+    recorder.check(stopping)
+    assert (len(stopping.removed), stopping.blocked) == (6, None)
+    resuming = await carried_out(world, lambda: world.edit_spec(hibernated=False))
+    assert sorted(resuming.added) == sorted(stopping.removed)

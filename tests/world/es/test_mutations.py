@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from tests.support.simulation.es import faults
+from tests.support.simulation.es import faults, routine
 from tests.support.simulation.es.mutations import MUTATIONS
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.invariants import InvariantViolation
@@ -16,6 +16,10 @@ FOCUS = {
     "ask_all_nodes_in_turn": (faults.change_version, faults.kill_pod, faults.rename_set, faults.node_down),
     "forget_pods_without_a_stateful_set": (faults.resize, faults.orphan_set, faults.create_index),
     "forget_the_version_with_the_crd": (faults.change_version, faults.delete_crd, faults.add_set),
+    "hibernate_while_a_pvc_is_terminating": (routine.toggle_hibernation, faults.prune_pvcs),
+    "replace_a_volume_that_has_shards": (routine.move_volumes, faults.create_index),
+    "replace_the_volume_of_a_voter": (routine.move_volumes,),
+    "restart_outside_the_window": (routine.toggle_window, faults.edit_template),
     "leave_a_node_that_is_shut_out": (faults.change_version, faults.kill_pod, faults.crash_node),
     "restart_pods_whose_pvc_is_terminating": (faults.edit_template, faults.prune_pvcs),
     "stop_nodes_before_their_shutdown_is_complete": (faults.edit_template, faults.use_shutdown_api),

@@ -24,11 +24,14 @@ from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health, VotingConfiguration
 from es_operator.observation.node_shutdown import ShutdownRecord
+from es_operator.observation.workloads import Pvc
 from es_operator.operator import OPERATOR
 from es_operator.rules import (
     bootstrap,
     cluster_settings,
     drain,
+    hibernation,
+    maintenance,
     node_shutdown,
     remediation,
     rollout,
@@ -38,6 +41,8 @@ from es_operator.rules import (
     status,
     storage,
     upgrade,
+    volume_move,
+    voting,
 )
 from es_operator.rules.scaling import delete_empty_workloads
 from tests.support.simulation.es import world
@@ -213,6 +218,33 @@ def create_objects_during_an_import(stack: ExitStack) -> None:
 @mutation
 def forget_the_version_with_the_crd(stack: ExitStack) -> None:
     stack.enter_context(patch.object(Observation, "surviving_record", property(lambda observed: observed.record)))
+
+
+# Windows, hibernation and volume moves.
+
+
+@mutation
+def restart_outside_the_window(stack: ExitStack) -> None:
+    without(stack, "window_closed")
+    patch_everywhere(stack, maintenance.window_closed, lambda observed: None)
+
+
+@mutation
+def hibernate_while_a_pvc_is_terminating(stack: ExitStack) -> None:
+    patch_everywhere(stack, hibernation.pvcs_lost_by_stopping, lambda observed: [])
+
+
+@mutation
+def replace_a_volume_that_has_shards(stack: ExitStack) -> None:
+    def only_the_vote(observed: Observation, pvc: Pvc) -> Plan | None:
+        return voting.release_vote(observed, pvc.node)
+
+    patch_everywhere(stack, volume_move.await_replacement, only_the_vote)
+
+
+@mutation
+def replace_the_volume_of_a_voter(stack: ExitStack) -> None:
+    stack.enter_context(patch.object(volume_move, "release_vote", lambda observed, name: None))
 
 
 # Bootstrap, storage and reconciliation.

@@ -160,4 +160,4 @@ def node_set(name: str, count: int, *roles: str, **more: Any) -> dict[str, Any]:
 
 def size_of(spec: Mapping[str, Any]) -> str:
     """Return the volume size of a node set."""
-    return str(spec.get("storage", {"size": "10Gi"})["size"])
+    return str(spec.get("storage", {}).get("size", "10Gi"))

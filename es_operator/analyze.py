@@ -197,7 +197,7 @@ def _job_steps(observed: Observation, release: Release) -> tuple[Step, ...]:
 
 def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
     """Return the steps that apply every object. The ConfigMap precedes all pods, as it lists the initial masters."""
-    new = not observed.workloads
+    new = not observed.workloads and not observed.pods
     why = "Creating the cluster" if new else "Applying the spec"
     independent = (*storage_classes(observed), *services(observed), *disruption_budgets(observed))
     independent += (*companion_objects(observed), *network_policies(observed))

@@ -14,6 +14,7 @@ from tests.support.simulation.invariants import InvariantViolation
 pytestmark = pytest.mark.timeout(600)
 FOCUS = {
     "ask_all_nodes_in_turn": (faults.change_version, faults.kill_pod, faults.rename_set, faults.node_down),
+    "create_objects_during_an_import": (faults.export_and_import, faults.resize, faults.create_index),
     "forget_pods_without_a_stateful_set": (faults.resize, faults.orphan_set, faults.create_index),
     "forget_the_version_with_the_crd": (faults.change_version, faults.delete_crd, faults.add_set),
     "hibernate_while_a_pvc_is_terminating": (routine.toggle_hibernation, faults.prune_pvcs),
@@ -30,8 +31,10 @@ FOCUS = {
 """The only faults to inject for mutations that the full mix of faults rarely exposes."""
 KNOWN_SEEDS = {
     "ask_all_nodes_in_turn": 19,
+    "forget_the_settings_of_nodes_that_have_yet_to_restart": 18,
     "leave_a_node_that_is_shut_out": 29,
-    "restart_the_next_before_the_last_is_back": 14,
+    "restart_outside_the_window": 56,
+    "restart_the_next_before_the_last_is_back": 20,
     "take_an_exclusion_for_the_loss_of_the_vote": 57,
     "trust_the_late_caches": 59,
     "upgrade_without_looking_first": 30,

@@ -43,5 +43,4 @@ def is_restoring(cluster: ObjectMeta, world: World) -> bool:
 
 
 def _restores(cluster: ObjectMeta, world: World) -> list[CustomResource]:
-    restores = world.custom[v1_restore.KIND.key].of(cluster.namespace) if v1_restore.KIND.key in world.custom else []
-    return [restore for restore in restores if restore.spec is not None and restore.spec.cluster_name == cluster.name]
+    return world.runs(v1_restore.KIND, cluster.namespace, cluster.name)

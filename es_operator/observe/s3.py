@@ -71,9 +71,7 @@ def _requested(observed: Observation, world: World) -> Iterator[Destination | No
 
 def _unfinished(kind: Kind, namespace: str, cluster: str, world: World) -> list[Any]:
     """Return the specs for this cluster, oldest first, so that a later one does not change the nodes' identity."""
-    resources = world.custom[kind.key].of(namespace) if kind.key in world.custom else []
-    own = (r for r in resources if r.spec is not None and r.spec.cluster_name == cluster)
-    ordered = sorted(own, key=lambda resource: resource.metadata.creation_timestamp)
+    ordered = sorted(world.runs(kind, namespace, cluster), key=lambda resource: resource.metadata.creation_timestamp)
     return [resource.spec for resource in ordered if resource.status.get("phase") not in FINAL_PHASES]
 
 

@@ -27,17 +27,18 @@ FOCUS = {
     "take_an_exclusion_for_the_loss_of_the_vote": (faults.resize, faults.kill_pod, faults.lose_volume),
     "take_every_shutdown_record_for_our_own": (faults.use_shutdown_api,),
     "trust_the_late_caches": (faults.edit_template, faults.create_index, faults.kill_operator),
+    "upgrade_without_looking_first": (faults.change_version, faults.create_index),
 }
 """The only faults to inject for mutations that the full mix of faults rarely exposes."""
 KNOWN_SEEDS = {
     "ask_all_nodes_in_turn": 19,
     "forget_the_settings_of_nodes_that_have_yet_to_restart": 18,
-    "leave_a_node_that_is_shut_out": 29,
+    "leave_a_node_that_is_shut_out": 61,
     "restart_outside_the_window": 56,
     "restart_the_next_before_the_last_is_back": 20,
-    "take_an_exclusion_for_the_loss_of_the_vote": 57,
-    "trust_the_late_caches": 59,
-    "upgrade_without_looking_first": 30,
+    "restart_the_only_voter_of_two": 91,
+    "trust_the_late_caches": 14,
+    "upgrade_without_looking_first": 24,
 }
 """A seed that detects a mutation that few seeds do. It runs first; the others run if it no longer does."""
 

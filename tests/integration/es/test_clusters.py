@@ -192,14 +192,15 @@ def test_a_missing_secret_is_waited_for(clusters: Clusters) -> None:
     eventually(lambda: clusters.condition("c", "Accepted").get("status") == "True")
 
 
-def test_pvc_never_shrinks(clusters: Clusters) -> None:
-    clusters.create("c", version="8.19.0", nodeSets=[{"name": "all", "storage": {"size": "4Gi"}}])
-    before = _there(clusters, "c-es-all")["c-es-all"].metadata.generation
-    clusters.edit("c", nodeSets=[{"name": "all", "heap": "1g", "storage": {"size": "2Gi"}}])
-    eventually(lambda: clusters.refused("c") == "StorageShrinks", lambda: clusters.read("c"))
-    assert clusters.stateful_sets()["c-es-all"].metadata.generation == before, "nothing else changes either"
-    clusters.edit("c", nodeSets=[{"name": "all", "heap": "1g", "storage": {"size": "4Gi"}}])
-    eventually(lambda: not clusters.refused("c"))
+def test_pvc_that_was_never_bound_follows_the_spec(clusters: Clusters) -> None:
+    def pvcs() -> list[tuple[str, str]]:
+        found = clusters.core.list_namespaced_persistent_volume_claim(clusters.namespace).items
+        return [(pvc.spec.storage_class_name, pvc.spec.resources.requests["storage"]) for pvc in found]
+
+    clusters.create("c", version="8.19.0", nodeSets=[{"name": "all", "storage": {"storageClassName": "fats"}}])
+    eventually(lambda: pvcs() == [("fats", "10Gi")], pvcs)
+    clusters.edit("c", nodeSets=[{"name": "all", "storage": {"storageClassName": "fast", "size": "2Gi"}}])
+    eventually(lambda: pvcs() == [("fast", "2Gi")], lambda: (pvcs(), clusters.read("c")), 60)
 
 
 def test_two_resources_with_the_same_name(clusters: Clusters) -> None:

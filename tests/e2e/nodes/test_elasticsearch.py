@@ -93,5 +93,26 @@ def test_drains_take_one_node_at_a_time(scenarios: Scenarios, elasticsearch: Ela
     eventually(elasticsearch.copies_are_on_different_workers, TIMEOUT_SECONDS, "shard copies on different workers")
 
 
+def test_masters_are_rebalanced_after_a_drain(scenarios: Scenarios, elasticsearch: ElasticsearchNodes) -> None:
+    search, workers = elasticsearch.search, scenarios.workers
+
+    def workers_with_masters() -> set[str]:
+        return {pod["spec"].get("nodeName") for name, pod in search.pods().items() if "-es-m-" in name} - {None}
+
+    def uids() -> set[str]:
+        return {pod["metadata"]["uid"] for pod in search.pods().values()}
+
+    if len(workers_with_masters()) == MASTERS["count"]:
+        workers.drain(workers.names()[0])
+        workers.kubectl("uncordon", workers.names()[0])
+    search.settle(lambda: search.condition("Balanced").get("reason") == "NodeCrowded")
+    before = uids()
+    with scenarios.under_load("rebalance"):
+        search.edit(rebalancing="Move")
+        search.settle(lambda: len(workers_with_masters()) == MASTERS["count"] and not search.condition("Balanced"))
+    search.edit(rebalancing="Report")
+    assert len(before - uids()) == 1
+
+
 def test_the_nodes_of_a_removed_worker_move_with_their_volumes(scenarios: Scenarios) -> None:
     scenarios.remove()

@@ -35,7 +35,7 @@ class Hibernation(Struct, frozen=True, kw_only=True):
 def stop_blocker(pvcs: Iterable[ObservedPVC], *, persistent: bool, busy: str = "") -> Reason | None:
     """Return why the pods must not stop yet. `busy` is a noun phrase for an operation that has to finish first."""
     if not persistent:
-        message = "Not hibernating: the pods have no PVCs, so stopping them would delete the data. Run `triad resume`"
+        message = "Not hibernating: the pods have no PVCs, so stopping them would delete the data"
         return Reason(HIBERNATION_REFUSED, message)
     if terminating := [pvc.name for pvc in pvcs if pvc.terminating]:
         busy = busy or f"PVC {format_names(terminating)}, which is being deleted; see the AtRisk condition"

@@ -64,18 +64,18 @@ def test_members_move_to_smaller_volumes_of_another_class(etcd, other_class, kil
 
 
 def test_volumes_and_quota_grow_before_they_fill(etcd, kill_after_each_step):
+    """Past the threshold, the writes would fill the first quota in about four minutes."""
     etcd.create(size=3, version=VERSION, storage={"size": "400Mi", "maxSize": "2Gi"}, maintenanceWindows=NEVER)
-    kills, first_quota = kill_after_each_step("etcd_operator"), 56 * MEBIBYTE
+    kills, pods, values = kill_after_each_step("etcd_operator"), pod_uids(etcd), 56 * MEBIBYTE // 200_000
     with etcd.clients(Mix(writes_per_second=20)), grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
-        for number in range(2 * first_quota // 200_000):
+        for number in range(values * 12 // 10):
             put(rpc.KVStub(channel), b"/large/%d" % number)
-            time.sleep(0.45)
-        assert rpc.KVStub(channel).Range(
-            rpc.RangeRequest(key=b"/large/", range_end=b"/large0", count_only=True)
-        ).count == (number + 1)
-    etcd.settle(3)
+            if number > values * 0.7 and pods & pod_uids(etcd):
+                time.sleep(3)
+        etcd.settle(3)
+        stored = rpc.KVStub(channel).Range(rpc.RangeRequest(key=b"/large/", range_end=b"/large0", count_only=True))
     print(f"killed {len(kills)} times; {volumes(etcd)}")
-    assert min(member["dbSize"] for member in etcd.read()["status"]["members"]) > first_quota
+    assert (stored.count, etcd.read()["status"].get("alarms", [])) == (number + 1, [])
     assert ("standard", "400Mi") not in volumes(etcd)
 
 

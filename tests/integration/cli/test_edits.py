@@ -141,7 +141,7 @@ def test_hibernation_survives_an_apply_and_resume_undoes_it(namespace, triad, ap
 
 def test_a_cluster_that_would_lose_its_data_is_not_hibernated(triad, cluster, apply, stored):
     create_prometheus_pod(cluster, apply("prometheus"))
-    assert "volume" in triad("hibernate", "prometheus/db", code=1).stderr
+    assert "no PVCs" in triad("hibernate", "prometheus/db", code=1).stderr
     assert "triad.dev/hibernated" not in stored("prometheus")["metadata"]["annotations"]
     apply("etcd-v1beta2")
     assert "legacy kind" in triad("hibernate", "etcd-v1beta2/db", code=1).stderr

@@ -10,7 +10,6 @@ from common.cli.clusters import Cluster
 from common.cli.status.facts import Facts, Summary, known
 from common.cli.status.values import value
 from prom_operator.cli import APPLICATION
-from prom_operator.server.observation.writes import DATA_METRICS
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
@@ -56,6 +55,8 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
 
 
 def _member(samples: dict[str, float]) -> dict[str, Any]:
+    from prom_operator.server.observation.writes import DATA_METRICS
+
     sizes = [samples[name] for name in DATA_METRICS if name in samples]
     return {"dataBytes": int(sum(sizes))} if sizes else {}
 

@@ -6,9 +6,8 @@ import asyncio
 import logging
 import socket
 import time
-from collections import OrderedDict
-from collections.abc import Callable, Sequence
-from functools import partial
+from collections import OrderedDict, deque
+from collections.abc import Sequence
 from typing import Any, Literal
 
 from common.control.condition import changed_conditions, timestamp
@@ -68,15 +67,15 @@ class EventRecorder:
     def __init__(self, client: Client, reporter: str) -> None:
         self._client = client
         self._reporter = reporter
-        self._recent: OrderedDict[tuple[str, str, str], float] = OrderedDict()
-        self._slots = asyncio.Semaphore(MAX_CONCURRENT_WRITES)
-        self._tasks: set[asyncio.Task[None]] = set()
+        self._recent: OrderedDict[int, float] = OrderedDict()
+        self._pending: deque[tuple[Resource, ObjectMeta, str, str, str, str, float]] = deque()
+        self._writers: list[asyncio.Task[None]] = []
 
     def record(
         self, about: CustomResource, level: Literal["Normal", "Warning"], reason: str, action: str, note: str
     ) -> None:
         """Write an event about a custom resource, unless an identical one was written recently."""
-        identity = (about.metadata.uid, reason, note)
+        identity = hash((about.metadata.uid, reason, note))
         now = time.monotonic()
         if now - self._recent.get(identity, -DEDUPLICATION_SECONDS) < DEDUPLICATION_SECONDS:
             return
@@ -84,23 +83,23 @@ class EventRecorder:
         self._recent.move_to_end(identity)
         while len(self._recent) > MAX_RECENT_EVENTS:
             self._recent.popitem(last=False)
-        resource, meta = about.kind.resource, about.metadata
-        event = partial(event_manifest, self._reporter, resource, meta, level, reason, action, note, time.time())
-        task = asyncio.create_task(self._write(reason, event))
-        self._tasks.add(task)
-        task.add_done_callback(self._tasks.discard)
+        self._pending.append((about.kind.resource, about.metadata, level, reason, action, note, time.time()))
+        self._writers = [writer for writer in self._writers if not writer.done()]
+        if len(self._writers) < MAX_CONCURRENT_WRITES:
+            self._writers.append(asyncio.create_task(self._write_pending()))
 
     async def close(self) -> None:
         """Wait for pending events to be written."""
-        await asyncio.gather(*self._tasks, return_exceptions=True)
+        await asyncio.gather(*self._writers, return_exceptions=True)
 
-    async def _write(self, reason: str, event: Callable[[], dict[str, Any]]) -> None:
-        """Build the manifest only once a slot is free, because thousands of events may be waiting."""
-        async with self._slots:
+    async def _write_pending(self) -> None:
+        """Thousands of events may be waiting, so none has a manifest or a task of its own until its turn."""
+        while self._pending:
+            event = event_manifest(self._reporter, *self._pending.popleft())
             try:
-                await self._client.create(event())
+                await self._client.create(event)
             except (ApiError, OSError, TimeoutError) as error:
-                log.warning("Cannot write an event", extra={"reason": reason, "error": str(error)})
+                log.warning("Cannot write an event", extra={"reason": event["reason"], "error": str(error)})
 
 
 NEGATIVE_POLARITY = frozenset(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import time
+from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
@@ -22,7 +23,7 @@ from common.kube.store import Store
 log = logging.getLogger(__name__)
 
 UNWATCHED_TTL_SECONDS = 600.0  # how long an unwatched object is assumed to be unchanged
-MAX_CACHED_OBJECTS = 20_000  # exceeds what a single operator is expected to own
+MAX_CACHED_OBJECTS = 20_000  # of unwatched kinds, whose deletions go unnoticed
 
 ObjectKey = tuple[Resource, str, str]
 _BODY = msgspec.json.Decoder(RawObject)
@@ -45,10 +46,8 @@ class _InSync(msgspec.Struct, frozen=True):
     """Records that an object matches its manifest. Only the hash is kept, because manifests would dominate memory."""
 
     digest: str
-    live: RawObject | None
+    live: RawObject
     """The matching object. It is compared by identity, since a store never mutates an object."""
-    until: float
-    """Monotonic time after which an unwatched object must be read again."""
 
 
 class _ToleratedDrift(msgspec.Struct, frozen=True):
@@ -80,6 +79,8 @@ class Applier:
         self._stores = stores
         self._clock = clock
         self._in_sync: dict[ObjectKey, _InSync] = {}
+        self._unwatched: OrderedDict[ObjectKey, tuple[str, float]] = OrderedDict()
+        """The hash of each unwatched object that matched, and the monotonic time at which to read it again."""
         self._drift: dict[ObjectKey, _ToleratedDrift] = {}
         for resource, store in stores.items():
             store.on_change.append(partial(self._forget, resource))
@@ -146,12 +147,13 @@ class Applier:
         return True
 
     def _was_recently_applied(self, object_key: ObjectKey, desired: Manifest) -> bool:
-        known = self._in_sync.get(object_key)
-        return known is not None and known.digest == _digest(desired) and self._clock() < known.until
+        digest, until = self._unwatched.get(object_key, ("", 0.0))
+        return digest == _digest(desired) and self._clock() < until
 
     def _is_in_sync(self, object_key: ObjectKey, desired: Manifest, live: RawObject | None) -> bool:
         if live is None:
             self._in_sync.pop(object_key, None)
+            self._unwatched.pop(object_key, None)
             self._drift.pop(object_key, None)
             return False
         digest = _digest(desired)
@@ -166,13 +168,13 @@ class Applier:
         return True
 
     def _mark_in_sync(self, object_key: ObjectKey, digest: str, live: RawObject) -> None:
-        self._in_sync.pop(object_key, None)
-        watched = object_key[0] in self._stores
-        self._in_sync[object_key] = _InSync(digest, live if watched else None, self._clock() + UNWATCHED_TTL_SECONDS)
-        if len(self._in_sync) > MAX_CACHED_OBJECTS:
-            oldest = next(iter(self._in_sync))
-            del self._in_sync[oldest]
-            self._drift.pop(oldest, None)
+        if object_key[0] in self._stores:
+            self._in_sync[object_key] = _InSync(digest, live)
+            return
+        self._unwatched[object_key] = digest, self._clock() + UNWATCHED_TTL_SECONDS
+        self._unwatched.move_to_end(object_key)
+        if len(self._unwatched) > MAX_CACHED_OBJECTS:
+            self._drift.pop(self._unwatched.popitem(last=False)[0], None)
 
     def _store_response(
         self, object_key: ObjectKey, desired: Manifest, response: bytes, store: Store[Any] | None

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import lru_cache
+from itertools import chain
 from sys import intern
 from typing import Any
 
@@ -19,6 +20,8 @@ from msgspec.structs import force_setattr
 INTERN_CACHE_SIZE = 4096  # distinct label sets, and distinct owner lists
 ANNOTATION_CACHE_SIZE = 256  # small, because many sets are unique and the others recur quickly
 MAX_SHARED_ANNOTATION_LENGTH = 1024  # of all values; larger sets are rarely equal
+TEXT_CACHE_SIZE = 1024
+MAX_SHARED_TEXT_LENGTH = 512
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """Client-side `kubectl apply` copies the whole object into this annotation, which no operator reads."""
 HIBERNATED_REPLICAS = "triad.dev/hibernated-replicas"
@@ -52,6 +55,7 @@ class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
 
     def __post_init__(self) -> None:
         force_setattr(self, "namespace", intern(self.namespace))
+        force_setattr(self, "creation_timestamp", _shared_text(self.creation_timestamp))
         if self.labels:
             force_setattr(self, "labels", _shared_labels(self.labels))
         if _LAST_APPLIED in self.annotations:
@@ -70,17 +74,32 @@ class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
 def _shared_labels(labels: dict[str, str]) -> dict[str, str]:
     if _POD_NAME_LABEL in labels:
         return {intern(key): intern(value) for key, value in labels.items()}
-    return _intern_labels(tuple(labels.items()))
+    return _labels_of(*map(intern, chain.from_iterable(labels.items())))
 
 
 @lru_cache(INTERN_CACHE_SIZE)
-def _intern_labels(items: tuple[tuple[str, str], ...]) -> dict[str, str]:
-    return {intern(key): intern(value) for key, value in items}
+def _labels_of(*keys_and_values: str) -> dict[str, str]:
+    """The cache keeps its arguments, so they are interned and not paired."""
+    return dict(zip(keys_and_values[::2], keys_and_values[1::2], strict=True))
+
+
+@lru_cache(TEXT_CACHE_SIZE)
+def _shared_text(text: str) -> str:
+    return text
+
+
+def shared_json(value: Any, depth: int = 3) -> Any:
+    """Return a copy of a JSON value that shares its short strings with recent ones, as the statuses of a fleet can."""
+    if isinstance(value, str):
+        return _shared_text(value) if len(value) <= MAX_SHARED_TEXT_LENGTH else value
+    if depth and isinstance(value, dict):
+        return {shared_json(key): shared_json(item, depth - 1) for key, item in value.items()}
+    return [shared_json(item, depth - 1) for item in value] if depth and isinstance(value, list) else value
 
 
 @lru_cache(ANNOTATION_CACHE_SIZE)
 def _shared_annotations(items: tuple[tuple[str, str], ...]) -> dict[str, str]:
-    return {intern(key): value for key, value in items}
+    return {intern(key): shared_json(value) for key, value in items}
 
 
 @lru_cache(INTERN_CACHE_SIZE)
@@ -117,6 +136,12 @@ class RawObject(Object, kw_only=True):
             value = getattr(self, name)
             if value is not UNSET:
                 setattr(self, name, value.copy())
+
+    def share_payload(self, previous: RawObject) -> None:
+        """Reuse the unchanged fields of an earlier version, which a waiting reconcile may still hold."""
+        for name in PAYLOAD:
+            if getattr(self, name) == getattr(previous, name):
+                setattr(self, name, getattr(previous, name))
 
 
 PAYLOAD = tuple(name for name in RawObject.__struct_fields__ if name != "metadata")

@@ -73,6 +73,8 @@ class SecretCache:
             self._cache.move_to_end(object_key)
             return cached
         found = await read_secret(self._client, *object_key)
+        if found is not None and found.metadata == observed:
+            found = Secret(observed, found.data)  # keeps one copy of the metadata in memory
         self._keep(object_key, found)
         return found
 

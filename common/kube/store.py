@@ -12,7 +12,7 @@ from typing import Any, Generic, Protocol, TypeVar
 import msgspec
 
 from common.kube.compact import CompactObjects
-from common.kube.objects import ObjectMeta
+from common.kube.objects import ObjectMeta, RawObject
 
 log = logging.getLogger(__name__)
 
@@ -114,6 +114,8 @@ class Store(Generic[T]):
             )
             if version <= known:
                 return False
+        if isinstance(new, RawObject) and isinstance(old, RawObject):
+            new.share_payload(old)
         self._objects[object_key] = new
         self._tombstones.pop(object_key, None)
         self._reindex(object_key, old, new)

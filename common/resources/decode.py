@@ -8,7 +8,7 @@ from typing import Any
 
 import msgspec
 
-from common.kube.objects import ObjectMeta
+from common.kube.objects import ObjectMeta, shared_json
 from common.resources.fields import PATTERN_DESCRIPTIONS, describe_pattern, in_plain_words
 from common.resources.kind import CustomResource, Kind, Problem
 from common.resources.spelling import normalize
@@ -43,7 +43,7 @@ def decode(kind: Kind, raw: bytes | Mapping[str, Any]) -> CustomResource:
         kind=kind,
         metadata=metadata,
         spec=spec,
-        status=status if isinstance(status, dict) else {},
+        status=shared_json(status) if isinstance(status, dict) else {},
         problem=problem,
         spec_json=_canonical(manifest.get("spec") or {}) if kind.accepted_spec else b"",
         ignored_keys=ignored_keys,

@@ -1,8 +1,9 @@
+import asyncio
 from typing import Any, cast
 
 import pytest
 
-from common.control.events import EventRecorder, event_manifest, record_conditions
+from common.control.events import MAX_CONCURRENT_WRITES, EventRecorder, event_manifest, record_conditions
 from common.control.plan import Condition, Plan
 from common.kube.objects import ObjectMeta
 from common.resources.kind import CustomResource
@@ -78,3 +79,24 @@ def test_an_incident_is_a_warning_again_only_if_it_gets_worse():
     degraded = {"type": "Degraded", "status": "True", "reason": "MembersDown"}
     recorded = events([degraded], Condition("Degraded", "True", "Replacing"), Condition("DataLost", "True", "NoData"))
     assert [level for level, _, _ in recorded] == ["Normal", "Warning"]
+
+
+async def test_a_backlog_of_events_is_written_in_order_by_a_few_tasks():
+    written = []
+
+    class SlowClient:
+        async def create(self, event):
+            written.append(event["note"])
+            await asyncio.sleep(0)
+
+    recorder = EventRecorder(SlowClient(), "box-operator")
+    box = CustomResource(kind=BOX, metadata=ObjectMeta(name="b"), spec=None, status={})
+    tasks = len(asyncio.all_tasks())
+    for batch in ("first", "second"):
+        notes = [f"{batch} {number}" for number in range(100)]
+        for note in (*notes, notes[0]):
+            recorder.record(box, "Normal", "Applied", "Applied", note)
+        assert len(asyncio.all_tasks()) == tasks + MAX_CONCURRENT_WRITES
+        await recorder.close()
+        assert written == notes
+        written.clear()

@@ -221,3 +221,16 @@ async def test_deleted_object_is_freed() -> None:
         await api.remove("configmaps", "a", "x")
         store.discard("a", "x", str(api.version))
         assert reference() is None
+
+
+async def test_only_unwatched_objects_are_forgotten_beyond_the_limit(monkeypatch) -> None:
+    monkeypatch.setattr("common.kube.apply.MAX_CACHED_OBJECTS", 2)
+    manifests = [config_map(name, k="1") for name in "xyz"]
+    async with ApiServer().client() as client:
+        unwatched, watched = Applier(client, "m", {}), Applier(client, "m", {CONFIG_MAP: body_store()})
+        for manifest in manifests:
+            await watched.apply(manifest)
+            await unwatched.apply(manifest)
+    monkeypatch.setattr("common.kube.apply.difference_digests", lambda *_: pytest.fail("compared again"))
+    assert [watched.needed(manifest) for manifest in manifests] == [False, False, False]
+    assert [unwatched.needed(manifest) for manifest in manifests] == [True, False, False]

@@ -2,7 +2,7 @@
 
 import msgspec
 
-from common.kube.objects import ObjectMeta, Pod
+from common.kube.objects import ObjectMeta, Pod, shared_json
 
 
 def test_pod_with_a_null_condition_time_is_decoded() -> None:
@@ -41,3 +41,10 @@ def test_equal_annotations_are_shared_unless_they_are_large() -> None:
     assert annotations("a") is annotations("a")
     assert annotations("b") == {"note": "b"}
     assert annotations("a" * 2000) is not annotations("a" * 2000)
+
+
+def test_equal_statuses_share_their_text() -> None:
+    sent = b'{"size": 3, "conditions": [{"message": "3 of 3 members are ready", "more": {"a": [[null]]}}]}'
+    one, other = (shared_json(msgspec.json.decode(sent)) for _ in range(2))
+    assert one == msgspec.json.decode(sent)
+    assert one["conditions"][0]["message"] is other["conditions"][0]["message"]

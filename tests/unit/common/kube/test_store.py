@@ -1,6 +1,8 @@
 from __future__ import annotations
 
-from common.kube.objects import Object, ObjectMeta
+from msgspec import Raw
+
+from common.kube.objects import Object, ObjectMeta, RawObject
 from common.kube.store import Store
 
 
@@ -109,3 +111,15 @@ def test_tombstones_are_limited() -> None:
     for number in range(3000):
         store.discard("a", f"x{number}", str(number + 1))
     assert len(store._tombstones) == 1024
+
+
+def test_versions_of_an_object_share_the_fields_that_did_not_change() -> None:
+    def version(number: int, data: bytes) -> RawObject:
+        return RawObject(metadata=observed("x", number).metadata, spec=Raw(bytearray(b"[1]")), data=Raw(data))
+
+    store: Store[RawObject] = Store()
+    old, new = version(1, b"1"), version(2, b"2")
+    store.put(old)
+    store.put(new)
+    assert new.spec is old.spec
+    assert (bytes(old.data), bytes(new.data)) == (b"1", b"2")

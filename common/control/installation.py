@@ -31,6 +31,7 @@ HOLDER = "triad.dev/installation"
 """`<namespace of the installation>/<UID of the resource>`. The UID makes it void on a copy of the resource."""
 PROBE = "triad.dev/installation-probe"
 
+RESOURCES_PER_SWEEP = 1000  # a larger fleet is swept less often, so that the share of CPU time stays the same
 SWEEP_SECONDS = 3.0
 PROBE_SECONDS = 30.0  # between the probes of one holder in one namespace
 TAKEOVER_SECONDS = 45.0  # longer than a restart of the holder, including the expiry of its Lease
@@ -103,7 +104,7 @@ class Installation:
         try:
             while True:
                 self.sweep()
-                await asyncio.sleep(SWEEP_SECONDS)
+                await asyncio.sleep(SWEEP_SECONDS * max(1, len(self._timers) / RESOURCES_PER_SWEEP))
         finally:
             for store in self._world.custom.values():
                 store.on_change.remove(self._on_change)

@@ -146,7 +146,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
 async def _measure(
     name: str, process: type[OperatorProcess], module: str, make: Callable[..., AnyRun]
 ) -> dict[str, Any]:
-    async with environment(name) as place, AsyncExitStack() as stack:
+    async with environment(name, more_services=name == "etcd-tenfold") as place, AsyncExitStack() as stack:
         in_a_pod = stack.enter_context(as_in_a_pod(place.kubeconfig, place.namespace))
         operator = await stack.enter_async_context(process(module, place.kubeconfig, LOGS / f"{module}.log", in_a_pod))
         cluster = stack.enter_context(closing(Cluster(place.kubeconfig)))

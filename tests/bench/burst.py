@@ -18,7 +18,12 @@ TIMEOUT_SECONDS = 3600
 
 
 async def seconds_until_created(
-    client: Client, objects: Sequence[Manifest], clusters: int, create: Callable[[], Awaitable[object]]
+    client: Client,
+    objects: Sequence[Manifest],
+    clusters: int,
+    create: Callable[[], Awaitable[object]],
+    *,
+    all_namespaces: bool = False,
 ) -> float:
     """Call `create`, and return the time until watches have reported the objects of that many new clusters.
 
@@ -26,6 +31,7 @@ async def seconds_until_created(
     """
     metadata = objects[0]["metadata"]
     namespace, selector = metadata["namespace"], f"{MANAGED_BY}={metadata['labels'][MANAGED_BY]}"
+    namespace = None if all_namespaces else namespace
     missing = Counter(resource for resource in map(resource_of, objects) for _ in range(clusters))
     versions = {r: (await client.list_(r, namespace, Object, selector, only_metadata=True))[1] for r in missing}
 

@@ -13,10 +13,12 @@ from dataclasses import dataclass
 
 from common.kube.client import Client
 from common.kube.config import load_client_config
-from common.kube.resource import NAMESPACE
+from common.kube.resource import NAMESPACE, Resource
 
 LOCAL_CLUSTER = "triad-bench"
 DELETION_TIMEOUT_SECONDS = 600  # for a namespace and its contents
+SERVICE_CIDR = Resource("networking.k8s.io", "v1", "ServiceCIDR", "servicecidrs", namespaced=False)
+MORE_SERVICES = "10.112.0.0/16"  # a local cluster has 4,094 Service addresses; these are never routed
 
 
 @dataclass(frozen=True)
@@ -29,7 +31,7 @@ class Environment:
 
 
 @asynccontextmanager
-async def environment(name: str, *, with_node: bool = False) -> AsyncIterator[Environment]:
+async def environment(name: str, *, with_node: bool = False, more_services: bool = False) -> AsyncIterator[Environment]:
     """Provide a namespace in the cluster of KUBECONFIG, or else on a new local one.
 
     Either is removed afterwards, so that the next measurement does not compete with what this one left behind.
@@ -42,6 +44,8 @@ async def environment(name: str, *, with_node: bool = False) -> AsyncIterator[En
         await client.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}, NAMESPACE)
         if given:
             stack.push_async_callback(_delete_namespace, client, namespace)
+        elif more_services:
+            await client.create({"metadata": {"name": "bench"}, "spec": {"cidrs": [MORE_SERVICES]}}, SERVICE_CIDR)
         yield Environment(kubeconfig, client, namespace)
 
 

@@ -7,14 +7,20 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+import msgspec
+
 from common.control.plan import Manifest
 from common.kube.client import Client
+from common.kube.objects import Object
+from common.kube.resource import NAMESPACE
 from deploy.install.cluster import Cluster
 from tests.bench.baseline import sample_objects
 from tests.bench.burst import seconds_until_created
 from tests.bench.clusters import Subject
 from tests.bench.idle import idle
 from tests.bench.process import OperatorProcess
+
+CLUSTERS_PER_NAMESPACE = 1000  # for each pod, the Kubernetes controllers scan its namespace
 
 
 @dataclass
@@ -36,14 +42,29 @@ class ManyRun:
         figures = await self._create_all() | await idle(self.operator, self.cluster, self.namespace)
         return figures | {"rss_peak_mb": self.operator.peak_rss_mb()}
 
-    async def _create(self, name: str) -> None:
-        await self.client.create(self.subject.manifest(self.namespace, name), self.subject.resource)
+    async def _namespaces(self) -> list[str]:
+        """Create the additional namespaces, which are deleted with the first one, and return all."""
+        uid = msgspec.json.decode(await self.client.get(NAMESPACE, None, self.namespace), type=Object).metadata.uid
+        owner = {"apiVersion": "v1", "kind": "Namespace", "name": self.namespace, "uid": uid}
+        more = [f"{self.namespace}-{i}" for i in range(CLUSTERS_PER_NAMESPACE, self.clusters, CLUSTERS_PER_NAMESPACE)]
+        for name in more:
+            await self.client.create({"metadata": {"name": name, "ownerReferences": [owner]}}, NAMESPACE)
+        return [self.namespace, *more]
 
     async def _create_all(self) -> dict[str, Any]:
-        names = [f"m{i}" for i in range(self.clusters)]
+        namespaces = await self._namespaces()
+
+        async def create(number: int) -> None:
+            manifest = self.subject.manifest(namespaces[number // CLUSTERS_PER_NAMESPACE], f"m{number}")
+            await self.client.create(manifest, self.subject.resource)
+
         cpu = self.operator.cpu_seconds()
         seconds = await seconds_until_created(
-            self.client, self.sample, self.clusters, lambda: asyncio.gather(*map(self._create, names))
+            self.client,
+            self.sample,
+            self.clusters,
+            lambda: asyncio.gather(*map(create, range(self.clusters))),
+            all_namespaces=len(namespaces) > 1,
         )
         return {
             "clusters": self.clusters,

@@ -18,6 +18,7 @@ from etcd_operator.jobs.snapshot_file import LEAF, LEAF_ELEMENT, PAGE, Element, 
 
 LEAF_BYTES = 32 << 10
 """Larger leaves than etcd's, because a promotion reads the start of each."""
+SYNC_BYTES = 8 << 20
 
 
 class Leaf(NamedTuple):
@@ -46,7 +47,16 @@ class KeyLog(NamedTuple):
             os.fsync(out.fileno())
 
     def append(self, elements: Iterable[Element]) -> KeyLog:
-        """Return the log with these entries after its own."""
+        """Return the log with these entries after its own. It syncs often, so that no sync holds up the source."""
+        log, batch, size = self, list[Element](), 0
+        for element in elements:
+            if size >= SYNC_BYTES:
+                log, batch, size = log._append_batch(batch), [], 0
+            batch.append(element)
+            size += len(element[1])
+        return log._append_batch(batch)
+
+    def _append_batch(self, elements: Iterable[Element]) -> KeyLog:
         with self.writer() as writer:
             writer.leaves(elements, LEAF_BYTES)
             return self._replace(pages=writer.pages)

@@ -160,13 +160,16 @@ class LocalCopy:
         number, old = self._next_generation(), self.log._replace(pages=floor.pages)
         empty = KeyLog(self._file(number, "keys"), old.page_bytes)
         log, leased = _write_compacted(old.elements, floor.revision, empty, tick)
+        floor_pages, copied, leases = log.pages, floor.pages, set(leased.values())
+        # The second pass copies what arrived during the first, and nothing may arrive during it.
+        for during in (tick, lambda: None):
+            source = self.log
+            log, copied = log.append(_noting_leases(source.elements(copied), leases, during)), source.pages
         generation, head = self.current()
-        later = {rpc.KeyValue.FromString(encoded).lease for _, encoded in self.log.elements(floor.pages)}
-        ttls = {lease: head.ttls[lease] for lease in later.union(leased.values()) if lease in head.ttls}
-        pages = log.append(self.log.elements(floor.pages)).pages
+        ttls = {lease: head.ttls[lease] for lease in leases if lease in head.ttls}
         self._switch(
-            replace(generation, floor=floor.revision, floor_pages=log.pages, leased=leased),
-            replace(head, generation=number, pages=pages, ttls=ttls),
+            replace(generation, floor=floor.revision, floor_pages=floor_pages, leased=leased),
+            replace(head, generation=number, pages=log.pages, ttls=ttls),
         )
 
     def _next_generation(self) -> int:
@@ -213,6 +216,13 @@ def _write_compacted(
             yield revision, encoded
 
     return log.append(kept()), leased
+
+
+def _noting_leases(history: Iterable[Element], leases: set[int], tick: Tick) -> Iterator[Element]:
+    for revision, encoded in history:
+        tick()
+        leases.add(rpc.KeyValue.FromString(encoded).lease)
+        yield revision, encoded
 
 
 def note_lease(leased: dict[bytes, int], revision: bytes, encoded: bytes) -> None:

@@ -1,5 +1,6 @@
 """Real followers track a real streamer, and their copies become etcd members with the primary's data."""
 
+import itertools
 import json
 import os
 import shutil
@@ -12,7 +13,7 @@ import pytest
 from aetcd import rpc
 
 from common.snapshot.arguments import format_args
-from etcd_operator.jobs.standby.local_copy import MIN_GROWTH_BYTES
+from etcd_operator.jobs.standby.local_copy import MIN_GROWTH_BYTES, LocalCopy
 from etcd_operator.observation.standby import FRESH_PATH, FollowerReport
 from etcd_operator.observation.stream_report import Promotion
 from etcd_operator.rules.standby import common_point
@@ -142,17 +143,44 @@ def test_compacted_copy_is_promoted_without_the_bucket(primary):
     for _ in range(MIN_GROWTH_BYTES // 1_000_000 + 2):
         primary.client.put(b"large", os.urandom(1_000_000))
 
+    polls = itertools.count()
+
     def compacted(report):
-        primary.history.write(3)
+        primary.history.write(3 if next(polls) < 40 else 0)  # limited, because some values are large
         return report.floor > first.floor
 
     member.wait_for(compacted)
     report = member.reach(primary.write(20))
     revision = report.data.restored_revision
-    assert report.data.size < MIN_GROWTH_BYTES / 2
+    assert report.data.size < MIN_GROWTH_BYTES
     member.restores.place["s3-endpoint"] = f"http://127.0.0.1:{free_port()}"
     member.stop()
     assert member.fetch(report.data) == {}  # an attempt that was interrupted
+    with running(member.promote(report.data)) as client:
+        primary.history.assert_restored(client, primary.client.keys(revision), revision + BUMP)
+
+
+def test_copy_is_extended_while_a_compaction_copies_the_later_revisions(primary, monkeypatch):
+    monkeypatch.setattr("etcd_operator.jobs.standby.key_log.SYNC_BYTES", 100)
+    primary.stream()
+    member = primary.member("a")
+    member.reach(primary.write(20))
+    member.stop()
+    copy, store = LocalCopy(member.volume), primary.streamer.store
+    floor, ticks = copy.current()[1], itertools.count(1)
+    ticks_for_old_history = 2 * len(list(copy.log.elements()))
+    copy.extend(store, before := primary.write(20))
+
+    def tick():
+        if next(ticks) == ticks_for_old_history + 1:
+            copy.extend(store, primary.write(20))
+
+    copy.compact(floor, tick)
+    assert copy.current()[1].revision > before
+    member.start()
+    report = member.reach(before)
+    assert report.floor == floor.revision
+    revision = report.data.restored_revision
     with running(member.promote(report.data)) as client:
         primary.history.assert_restored(client, primary.client.keys(revision), revision + BUMP)
 

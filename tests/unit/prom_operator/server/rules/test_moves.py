@@ -235,6 +235,7 @@ def test_a_size_that_an_earlier_release_rejected_starts_a_move_only_after_anothe
         "observedGeneration": world.generation,
     }
     world.status["conditions"].append(rejected)
+    world.write_resource()
     world.run()
     assert (world.volumes(), condition(world.last_plan, "Accepted").reason) == ([OLD, OLD], "StorageShrinks")
     world.edit()

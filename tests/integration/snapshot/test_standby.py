@@ -152,7 +152,7 @@ def test_compacted_copy_is_promoted_without_the_bucket(primary):
     member.wait_for(compacted)
     report = member.reach(primary.write(20))
     revision = report.data.restored_revision
-    assert report.data.size < MIN_GROWTH_BYTES
+    assert report.data.size < MIN_GROWTH_BYTES / 2
     member.restores.place["s3-endpoint"] = f"http://127.0.0.1:{free_port()}"
     member.stop()
     assert member.fetch(report.data) == {}  # an attempt that was interrupted

@@ -57,7 +57,6 @@ class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
         force_setattr(self, "namespace", intern(self.namespace))
         force_setattr(self, "creation_timestamp", _shared_text(self.creation_timestamp))
         if self.labels:
-            force_setattr(self, "name", intern(self.name))
             force_setattr(self, "labels", _shared_labels(self.labels))
         if _LAST_APPLIED in self.annotations:
             force_setattr(self, "annotations", {k: v for k, v in self.annotations.items() if k != _LAST_APPLIED})

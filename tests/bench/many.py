@@ -7,8 +7,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
-import msgspec
-
 from common.control.plan import Manifest
 from common.kube.client import Client
 from common.kube.objects import Object
@@ -44,7 +42,7 @@ class ManyRun:
 
     async def _namespaces(self) -> list[str]:
         """Create the additional namespaces, which are deleted with the first one, and return all."""
-        uid = msgspec.json.decode(await self.client.get(NAMESPACE, None, self.namespace), type=Object).metadata.uid
+        uid = (await self.client.get_as(NAMESPACE, None, self.namespace, Object)).metadata.uid
         owner = {"apiVersion": "v1", "kind": "Namespace", "name": self.namespace, "uid": uid}
         more = [f"{self.namespace}-{i}" for i in range(CLUSTERS_PER_NAMESPACE, self.clusters, CLUSTERS_PER_NAMESPACE)]
         for name in more:

@@ -76,6 +76,7 @@ class Installation:
         self._timers: dict[str, _Timers] = defaultdict(_Timers)
         self._deferred_namespaces: set[str] = set()
         self._writes: dict[str, asyncio.Task[bool]] = {}
+        self._failed: set[Key] = set()
 
     def why_unmanaged(self, resource: CustomResource, world: World) -> str:
         """Extend `Operator.why_unmanaged` to the resources that this installation does not hold.
@@ -104,7 +105,9 @@ class Installation:
         try:
             while True:
                 self.sweep()
-                await asyncio.sleep(SWEEP_SECONDS * max(1, len(self._timers) / RESOURCES_PER_SWEEP))
+                for _ in range(max(1, round(len(self._timers) / RESOURCES_PER_SWEEP))):
+                    await asyncio.sleep(SWEEP_SECONDS)
+                    self._retry_failed_writes()
         finally:
             for store in self._world.custom.values():
                 store.on_change.remove(self._on_change)
@@ -129,6 +132,12 @@ class Installation:
             self._examine(resource)
         for held in others.values():
             self._probe(held)
+
+    def _retry_failed_writes(self) -> None:
+        """The next sweep of a large fleet can be too late for the answer to a probe."""
+        while self._failed:
+            key = self._failed.pop()
+            self._on_change(None, self._world.custom[key.kind].get(key.namespace, key.name))
 
     def _resources(self) -> list[CustomResource]:
         return [resource for store in self._world.custom.values() for resource in store.all()]
@@ -195,13 +204,15 @@ class Installation:
         self, resource: CustomResource, annotations: Mapping[str, str | None],
         then_acquire: Sequence[CustomResource] = (),
     ) -> None:  # fmt: skip
-        """Write in the background, once at a time for each resource. The next sweep retries after a failure."""
+        """Write in the background, once at a time for each resource."""
         meta = resource.metadata
 
         def done(write: asyncio.Task[bool]) -> None:
             del self._writes[meta.uid]
             if write.cancelled():
                 return
+            if not write.result():
+                self._failed.add(_key(resource))
             for other in then_acquire if write.result() else ():
                 self._start(other, self._as_holder(other))
             cached = self._world.custom[resource.kind.key].get(meta.namespace, meta.name)

@@ -7,10 +7,10 @@ from dataclasses import replace
 import pytest
 
 from common.control.events import EventRecorder
-from common.control.installation import DEFER_SECONDS, HOLDER, PROBE_SECONDS, TAKEOVER_SECONDS, Installation
+from common.control.installation import DEFER_SECONDS, HOLDER, PROBE, PROBE_SECONDS, TAKEOVER_SECONDS, Installation
 from common.control.operator import World
 from common.resources.decode import decode
-from tests.support.kube.api_server import ApiServer, failure
+from tests.support.kube.api_server import ApiServer, failure, until
 from tests.toy.operator import BOX, OPERATOR
 from tests.unit.common.control.test_controller import box
 
@@ -97,6 +97,27 @@ async def test_all_resources_are_taken_over_only_from_a_silent_holder(answered):
         await first.sweep()
         winner, loser = (first, second) if answered else (second, first)
         assert (winner.acts_on(), loser.acts_on()) == ({"x", "y"}, set())
+
+
+async def test_a_failed_answer_is_retried_between_the_rare_sweeps_of_a_large_fleet(monkeypatch):
+    monkeypatch.setattr("common.control.installation.SWEEP_SECONDS", 0.01)
+    monkeypatch.setattr("common.control.installation.RESOURCES_PER_SWEEP", 1e-6)
+    async with installations("x") as (api, first, second):
+        await first.sweep()
+        await second.sweep()
+        first.watch()
+
+        def is_probed():
+            return PROBE in next(iter(api.objects["boxes"].values()))["metadata"]["annotations"]
+
+        assert is_probed()
+        api.answers += [failure(401, "Unauthorized"), failure(409, "Conflict"), failure(409, "Conflict")]
+        running = asyncio.create_task(first.installation.run())
+        try:
+            await until(lambda: not is_probed())
+        finally:
+            running.cancel()
+        assert not api.answers
 
 
 async def test_a_new_resource_is_first_left_to_the_holder_of_its_neighbors():

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from common.control.outcome import format_names, proceed, wait
 from common.control.plan import Call, Delete, Manifest, Plan, Reason
-from common.kube.resource import STATEFUL_SET
+from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.workload.pvc import ObservedPVC
 
 
@@ -39,6 +39,16 @@ def expansion_unsupported(field: str, pvc: ObservedPVC, note: str = "") -> Reaso
     advice = "Set its allowVolumeExpansion if the driver supports it, or restore the previous size"
     message = f"{field}: StorageClass {pvc.storage_class} does not allow volume expansion. {advice}. {note}"
     return Reason("VolumesCannotGrow", message.strip())
+
+
+def delete_unbound_pvc(namespace: str, pvc: ObservedPVC, pod: str, pod_uid: str) -> tuple[Delete, ...]:
+    """Delete a PVC unless it has changed, then its Pending pod if `pod_uid` is set. The StatefulSet recreates both.
+
+    The StatefulSet controller does not watch PVCs. With the pod left in place, it would notice only when the scheduler
+    next updates that pod, up to five minutes later.
+    """
+    delete = Delete(PVC.api_version, PVC.kind, namespace, pvc.name, pvc.uid, pvc.resource_version)
+    return (delete, Delete(POD.api_version, POD.kind, namespace, pod, pod_uid)) if pod_uid else (delete,)
 
 
 def orphan_stateful_set(

@@ -102,7 +102,9 @@ class Projection:
                 self._observed.workloads != planned_for
             ):
                 break
-            self._take(step)
+            deleted_pod = step.action.name if isinstance(step.action, Delete) and step.action.kind == "Pod" else ""
+            if not deleted_pod or self._observed.pod(deleted_pod) is not None:  # the model deletes a pod with its PVC
+                self._take(step)
         self._observed = model.with_shards_moved(model.with_pods(self._observed))
         self._observed = model.with_annotations(self._observed, plan.annotations)
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from common.control.outcome import format_names, step, wait
-from common.control.plan import Delete, Plan
-from common.kube.resource import PVC
+from common.control.plan import Plan
+from common.control.storage import delete_unbound_pvc
 from es_operator.observation.calls import DropSurplusCopies, ReplaceVolume
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ShardCopy
@@ -44,12 +44,14 @@ def _may_recreate(observed: Observation, group: NodeGroup) -> bool:
 
 
 def replace_unbound_pvcs(observed: Observation) -> Plan | None:
-    """Delete a PVC to replace that was never bound, and so holds nothing. The StatefulSet recreates it for its pod."""
+    """Delete a PVC to replace that was never bound, and so holds nothing."""
     for pvc in observed.pvcs_to_replace:
         group = observed.layout.group(pvc.group)
         if pvc.waits and group is not None and has_current_template(observed, group):
-            delete = Delete(PVC.api_version, PVC.kind, observed.key.namespace, pvc.name, pvc.uid, pvc.resource_version)
-            return step(delete, why=f"Replacing PVC {pvc.name}: it was never bound, and the spec has changed")
+            pod = observed.pod(pvc.node)
+            pod_uid = "" if pod is None or pod.started else pod.uid
+            deletions = delete_unbound_pvc(observed.key.namespace, pvc, pvc.node, pod_uid)
+            return step(*deletions, why=f"Replacing PVC {pvc.name}: it was never bound, and the spec has changed")
     return None
 
 

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Action, Apply, Delete, Plan, Refused, Step
-from common.control.storage import orphan_stateful_set
+from common.control.storage import delete_unbound_pvc, orphan_stateful_set
 from common.kube.resource import JOB, POD, PVC
 from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
 from common.snapshot.failure import VOLUME_TOO_SMALL
@@ -79,8 +79,9 @@ def move_volumes(observed: Workload) -> Plan:
 
 def _start(observed: Workload) -> Plan | None:
     for pod, pvc in replicas_to_move(observed)[:1]:
-        if pvc.waits:  # the StatefulSet controller recreates the PVC of a Pending pod
-            unbound = _moving(f"Deleting PVC {pvc.name}, which never got a volume", _delete_pvc(observed, pvc))
+        if pvc.waits:
+            deletions = delete_unbound_pvc(observed.meta.namespace, pvc, pod, _pending_pod_uid(observed, pod))
+            unbound = _moving(f"Deleting PVC {pvc.name}, which never got a volume", *deletions)
             return _await_stateful_set(observed, pod) or unbound
         if observed.operations.window.is_closed:
             return _await_window(pod)
@@ -231,6 +232,12 @@ def _other_pods(observed: Workload, pod: str) -> Iterator[str]:
 
 def _ready_pods(observed: Workload) -> set[str]:
     return {pod.name for pod in observed.pods if pod.ready}
+
+
+def _pending_pod_uid(observed: Workload, pod: str) -> str:
+    """Return an empty string if the pod runs or does not exist."""
+    uids = {f"{shard.name}-{found.ordinal}": found.uid for shard in observed.shards for found in shard.pods}
+    return "" if any(running.name == pod for running in observed.pods) else uids.get(pod, "")
 
 
 def _is_failing(observed: Workload, pod: str) -> bool:

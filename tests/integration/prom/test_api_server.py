@@ -9,6 +9,7 @@ from typing import Any
 from kubernetes import client as official
 
 from tests.integration.prom.conftest import Process, Space, found
+from tests.support.prom.simulated import storage
 from tests.support.waiting import eventually
 
 Start = Callable[..., Process]
@@ -185,6 +186,18 @@ def test_larger_pvc_recreates_the_stateful_set(space: Space, start: Start) -> No
 
     live = eventually(after)
     assert live.spec.volume_claim_templates[0].spec.resources.requests["storage"] == "2Gi"
+
+
+def test_pvc_that_was_never_bound_follows_the_spec(space: Space, start: Start) -> None:
+    def pvcs() -> list[str]:
+        listed = space.core.list_namespaced_persistent_volume_claim(space.name).items
+        return [pvc.spec.storage_class_name for pvc in listed]
+
+    start(space)
+    space.create("Prometheus", "p", {"replicas": 2, "storage": storage(storage_class="fats")})
+    eventually(lambda: pvcs() == ["fats"] * 2, pvcs)
+    space.edit("Prometheus", "p", {"spec": {"storage": storage(storage_class="fast")}})
+    eventually(lambda: pvcs() == ["fast"] * 2, lambda: (pvcs(), space.read("Prometheus", "p")), 60)
 
 
 def test_fewer_shards(space: Space, start: Start) -> None:

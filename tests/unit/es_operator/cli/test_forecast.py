@@ -121,7 +121,7 @@ def test_renamed_node_set_needs_room_for_the_shards(size, blocked):
     assert [loss.replicated for loss in predicted.data_loss] == [True, True]
 
 
-def test_storage_class_without_a_rename_has_no_effect():
+def test_storage_class_that_an_earlier_release_refused_has_no_effect_without_an_edit():
     predicted = after(cluster(), spec_of(MASTER, DATA | {"storage": {"storageClassName": "ssd"}}))
     assert (predicted.restarts, predicted.data_loss) == ((), ())
 
@@ -163,6 +163,15 @@ def test_tighter_retention_deletes_snapshots():
     spec = SPEC | {"snapshots": [SCHEDULE]}
     (loss,) = after(cluster(spec), SPEC | {"snapshots": [SCHEDULE | {"retention": {"count": 2}}]}).data_loss
     assert (loss.kind, loss.replicated) == ("ElasticsearchCluster", False)
+
+
+def test_unbound_pvc_and_its_pending_pod_are_replaced():
+    before = cluster(spec_of(node_set("all", 1)))
+    pending = replace(before.pods[0], ready=False, started=False, trouble="Unschedulable")
+    before = replace(before, pods=(pending,), claims=(replace(before.claims[0], waits=True, capacity=0),), cluster=None)
+    predicted = after(replace(before, edited=True), spec_of(node_set("all", 1, storage={"storageClassName": "ssd"})))
+    assert [loss.name for loss in predicted.data_loss] == ["data-c-es-all-0"]
+    assert (predicted.added, predicted.blocked) == ((), None)
 
 
 def test_kibana_is_added_upgraded_last_and_removed():

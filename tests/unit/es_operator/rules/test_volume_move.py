@@ -151,4 +151,13 @@ def test_pvc_that_was_never_bound_is_replaced_although_no_node_runs():
     unbound = replace(observed.claims[0], waits=True, capacity=0, resource_version="9")
     pending = replace(observed.pods[0], ready=False, started=False, trouble="Unschedulable")
     plan = analyze(replaced(observed, claims=(unbound,), pods=(pending,), cluster=None))
-    assert Delete("v1", "PersistentVolumeClaim", "ns", unbound.name, unbound.uid, "9") in [s.action for s in plan.steps]
+    assert [step.action for step in plan.steps if isinstance(step.action, Delete)] == [
+        Delete("v1", "PersistentVolumeClaim", "ns", unbound.name, unbound.uid, "9"),
+        Delete("v1", "Pod", "ns", pending.name, pending.uid),
+    ]
+
+
+def test_pod_that_has_started_is_not_deleted_with_an_unbound_pvc():
+    observed = recreated(recorded(edited(count=1)))
+    plan = analyze(replaced(observed, claims=(replace(observed.claims[0], waits=True, capacity=0),)))
+    assert [step.action.kind for step in plan.steps if isinstance(step.action, Delete)] == ["PersistentVolumeClaim"]

@@ -209,13 +209,17 @@ def test_a_move_starts_although_the_operator_stopped_while_it_recorded_the_edit(
     assert_settled(world, NEW)
 
 
-def test_an_unbound_pvc_is_replaced_without_a_copy():
+@pytest.mark.parametrize(("phase", "deleted"), [("Pending", [CLAIM, POD]), ("Running", [CLAIM])])
+def test_an_unbound_pvc_is_replaced_without_a_copy(phase, deleted):
     world = moving()
     world.put({**world.pvcs[POD], "spec": storage()["volumeClaimTemplate"]["spec"], "status": {"phase": "Pending"}})
     world.step()
     world.step()
     world.tick()
-    assert [item.name for item in actions(world.next_plan(), Delete)] == [CLAIM]
+    pod, stateful_set = world.objects["Pod", POD], world.objects["StatefulSet", "prometheus-x"]
+    pod["metadata"]["ownerReferences"][0]["uid"] = stateful_set["metadata"]["uid"]  # it has adopted the pod
+    world.write({**pod, "status": {"phase": phase}})
+    assert [item.name for item in actions(world.next_plan(), Delete)] == deleted
 
 
 def test_a_pvc_that_merely_differs_from_the_spec_stays():

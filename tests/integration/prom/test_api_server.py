@@ -195,7 +195,7 @@ def test_pvc_that_was_never_bound_follows_the_spec(space: Space, start: Start) -
 
     start(space)
     space.create("Prometheus", "p", {"replicas": 2, "storage": storage(storage_class="fats")})
-    eventually(lambda: pvcs() == ["fats"] * 2, pvcs)
+    eventually(lambda: pvcs() == ["fats"] * 2 and space.condition("p", "SpecRecorded").get("status") == "True", pvcs)
     space.edit("Prometheus", "p", {"spec": {"storage": storage(storage_class="fast")}})
     eventually(lambda: pvcs() == ["fast"] * 2, lambda: (pvcs(), space.read("Prometheus", "p")), 60)
 

@@ -48,7 +48,8 @@ async def _volumes_can_follow(pod: PodConstraints, nodes: Sequence[Node], world:
     """A pod without a PVC of its cluster would lose its data."""
     pvcs = [pvc for name in pod.pvcs if (pvc := world.store(PVC).get(pod.metadata.namespace, name)) is not None]
     for pvc in pvcs:
-        volume = await lookup.get(PERSISTENT_VOLUME, None, pvc.spec.volume_name, PersistentVolume)
+        name = pvc.spec.volume_name
+        volume = await lookup.get(PERSISTENT_VOLUME, None, name, PersistentVolume) if name else None
         if volume is None or pvc.metadata.deletion_timestamp is not None:
             return False
         nodes = list(filter(volume.is_available_on, nodes))

@@ -15,6 +15,8 @@ from tests.support.kubelet.api import Api
 
 RENEW_SECONDS = 5.0
 LEASE_SECONDS = 40
+TAINT = {"key": "triad.dev/fake-kubelet", "effect": "NoSchedule"}
+"""Keeps the Node from counting as free for the clusters of a test that runs at the same time."""
 
 
 class Node:
@@ -26,7 +28,8 @@ class Node:
 
     async def __aenter__(self) -> Self:
         await self._api.open()
-        await self._api.put(f"/api/v1/nodes/{self.name}", {"apiVersion": "v1", "kind": "Node", **_named(self.name)})
+        manifest = {"apiVersion": "v1", "kind": "Node", **_named(self.name), "spec": {"taints": [TAINT]}}
+        await self._api.put(f"/api/v1/nodes/{self.name}", manifest)
         await self._report_ready()
         self._renewing = asyncio.create_task(self._renew())
         return self

@@ -18,7 +18,7 @@ def selector(key, operator, *values):
     return {"nodeSelectorTerms": [{"matchExpressions": [{"key": key, "operator": operator, "values": values}]}]}
 
 
-def imbalance(placed="aab", free=None, pod=None, volume=None, *, forbidden=False):
+def imbalance(placed="aab", free=None, pod=None, volume=None, *, forbidden=False, bound=True):
     """Pod db-N runs on the node that is letter N of `placed`. Node c has the spec `free`."""
     world, objects = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0), {}
     for number, node in enumerate(placed):
@@ -28,7 +28,7 @@ def imbalance(placed="aab", free=None, pod=None, volume=None, *, forbidden=False
         ready = {"conditions": [{"type": "Ready", "status": "True"}]}
         objects["Pod", name] = {"metadata": metadata, "spec": spec, "status": ready}
         objects["PersistentVolume", name] = {"metadata": metadata, "spec": volume or {}}
-        claim = {"metadata": metadata, "spec": {"volumeName": name}}
+        claim = {"metadata": metadata, "spec": {"volumeName": name} if bound else {}}
         world.store(PVC).put(msgspec.convert(claim, PersistentVolumeClaim))
     nodes = [{"metadata": {"name": n, "labels": {"zone": n}}, "spec": (n == "c" and free) or {}} for n in "abc"]
 
@@ -82,6 +82,7 @@ def test_crowded_node_is_reported(case):
         {"volume": {"hostPath": {"path": "/data"}}},
         {"pod": {"volumes": []}},
         {"forbidden": True},
+        {"bound": False},  # the cache of PVCs lags behind that of pods
     ],
 )
 def test_pod_stays_unless_its_data_is_known_to_follow(case):

@@ -50,7 +50,7 @@ class Node:
 
     @property
     def roles(self) -> tuple[str, ...]:
-        return tuple(self.settings["node.roles"])
+        return _roles(self.settings)
 
     @property
     def master(self) -> bool:
@@ -64,6 +64,11 @@ class Node:
     def initial_masters(self) -> tuple[str, ...]:
         """The nodes that may bootstrap a new cluster."""
         return tuple(self.settings.get("cluster.initial_master_nodes", ()))
+
+
+def _roles(settings: Mapping[str, Any]) -> tuple[str, ...]:
+    """A node without the setting has every role."""
+    return tuple(settings.get("node.roles", ROLE_LETTERS))
 
 
 @lru_cache(4096)
@@ -80,6 +85,6 @@ def startup_error(disk: Disk, version: Version, settings: Mapping[str, Any], hol
         return f"java.lang.IllegalArgumentException: unknown setting [{unknown}] please check that any required plugins"
     if disk.version > version:
         return f"{STATE}: cannot downgrade a node from version [{disk.version}] to version [{version}]"
-    if holds_shards and "data" not in settings["node.roles"]:
+    if holds_shards and "data" not in _roles(settings):
         return f"{STATE}: node does not have the data role but has shard data"
     return ""

@@ -35,6 +35,8 @@ class Repositories:
         match method, path.strip("/").split("/"):
             case "POST", ["_nodes", "reload_secure_settings"]:
                 return 200, {}
+            case "GET", ["_nodes", "settings"]:
+                return 200, {}  # the filter matches nothing: no node has an S3 client setting or a role
             case "GET", ["_features"]:
                 return 200, {"features": []}
             case "GET", ["_recovery"]:

@@ -211,10 +211,11 @@ class Installation:
             del self._writes[meta.uid]
             if write.cancelled():
                 return
-            if not write.result():
+            if write.result():
+                for other in then_acquire:
+                    self._start(other, self._as_holder(other))
+            else:
                 self._failed.add(_key(resource))
-            for other in then_acquire if write.result() else ():
-                self._start(other, self._as_holder(other))
             cached = self._world.custom[resource.kind.key].get(meta.namespace, meta.name)
             if cached is not None and cached is not resource:
                 self._examine(cached)

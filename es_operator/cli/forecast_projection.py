@@ -102,9 +102,7 @@ class Projection:
                 self._observed.workloads != planned_for
             ):
                 break
-            deleted_pod = step.action.name if isinstance(step.action, Delete) and step.action.kind == "Pod" else ""
-            if not deleted_pod or self._observed.pod(deleted_pod) is not None:  # the model deletes a pod with its PVC
-                self._take(step)
+            self._take(step)
         self._observed = model.with_shards_moved(model.with_pods(self._observed))
         self._observed = model.with_annotations(self._observed, plan.annotations)
 
@@ -134,8 +132,10 @@ class Projection:
                 self._observed = model.without_volume(observed, name, node)
             case Delete(kind="PersistentVolumeClaim", name=name) if pvc := _unbound_pvc(observed, name):
                 self._effects.delete_pvc(name, "it was never bound")
-                self._observed = model.without_volume(observed, name, pvc.node)
-            case Delete(kind="Pod" | "PersistentVolumeClaim"):
+                self._observed = model.without_volume(observed, name, pvc.node)  # this includes its pod
+            case Delete(kind=kind, name=name) if kind == "PersistentVolumeClaim" or (
+                kind == "Pod" and observed.pod(name) is not None
+            ):
                 self._effects.unknown.append(unknown_effect(step))
             case _ if not isinstance(action, Apply | Delete):
                 self._effects.describe(observed, action)

@@ -21,7 +21,7 @@ from prom_operator.server.objects import moves as objects
 from prom_operator.server.objects.moves import Task, move_job_name
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMove
-from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observation.workload import ShardPod, Workload
 from prom_operator.server.rules.move_record import replaced_pvcs
 from prom_operator.server.rules.rollout import immutable_changes, is_on_delete
 from prom_operator.server.rules.status import combine_plans
@@ -236,12 +236,17 @@ def _ready_pods(observed: Workload) -> set[str]:
 
 def _pending_pod_uid(observed: Workload, pod: str) -> str:
     """Return an empty string if the pod runs or does not exist."""
-    uids = {f"{shard.name}-{found.ordinal}": found.uid for shard in observed.shards for found in shard.pods}
-    return "" if any(running.name == pod for running in observed.pods) else uids.get(pod, "")
+    found = _shard_pod(observed, pod)
+    return "" if found is None or any(running.name == pod for running in observed.pods) else found.uid
 
 
 def _is_failing(observed: Workload, pod: str) -> bool:
-    return any(found.failing and f"{s.name}-{found.ordinal}" == pod for s in observed.shards for found in s.pods)
+    found = _shard_pod(observed, pod)
+    return found is not None and found.failing
+
+
+def _shard_pod(observed: Workload, pod: str) -> ShardPod | None:
+    return next((found for s in observed.shards for found in s.pods if f"{s.name}-{found.ordinal}" == pod), None)
 
 
 def _record(move: ReplicaMove, phase: Phase, why: str, *checks: Action) -> Plan:

@@ -1,4 +1,4 @@
-"""Keeps the Python names of earlier releases working, from the table in aliases.toml.
+"""Keeps the Python names of earlier releases working, from the tables in aliases/.
 
 An import hook serves modules that no longer exist, and adds the old names to the others when they are imported.
 The public surface is declared in docs/reference/python.md.
@@ -8,17 +8,19 @@ from __future__ import annotations
 
 import functools
 import inspect
-import os
 import sys
 import tomllib
 from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder
+from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-with open(os.path.join(os.path.dirname(__file__), "aliases.toml"), "rb") as _file:
-    ALIASES: Mapping[str, Mapping[str, Any]] = tomllib.load(_file)
+_FILES = [tomllib.loads(path.read_text()) for path in sorted(Path(__file__).with_name("aliases").glob("*.toml"))]
+ALIASES: Mapping[str, Mapping[str, Any]] = {
+    section: {module: entry for file in _FILES for module, entry in file[section].items()} for section in _FILES[0]
+}
 _MODULES, _NAMES, _MEMBERS, _PARAMETERS = (ALIASES[key] for key in ("modules", "names", "members", "parameters"))
 
 

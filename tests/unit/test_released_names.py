@@ -1,6 +1,6 @@
 """Every public Python name of each release can still be imported and called with its old arguments.
 
-After a move or a rename, add the old name to common/aliases.toml. Leave the baseline as it is.
+After a move or a rename, add the old name to common/aliases/. Leave the baseline as it is.
 """
 
 import importlib

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, Literal
+from typing import Any, Generic, Literal
 
 import msgspec
+from typing_extensions import TypeVar
 
 from common.kube.objects import Object
 from common.kube.resource import Resource
+
+SpecT = TypeVar("SpecT", covariant=True, default=Any)
 
 MAX_LABEL_LENGTH = 63  # limit of both label values and DNS labels
 DEFAULT_STATUS = {"observedGeneration": 0}
@@ -103,19 +106,19 @@ class LegacyAPI:
     """For backups and restores: describes the fields of a spec that are set but have no effect."""
 
 
-class CustomResource(Object, kw_only=True):
+class CustomResource(Object, Generic[SpecT], kw_only=True):
     """A decoded resource. Instances are shared through the cache and must not be modified."""
 
-    kind: Kind
-    spec: Any
-    """An instance of `kind.spec`, or None where it cannot be decoded."""
+    kind: Kind[SpecT]
+    spec: SpecT
+    """None if there is a `problem`. Such a resource is never passed to `observe`."""
     status: dict[str, Any]
     """Empty until the operator has written one."""
     problem: Problem | None = None
     """Why `spec` is None."""
     spec_json: bytes = b""
     """The spec as submitted, with sorted keys. Kept only for kinds that record their last accepted spec."""
-    submitted: CustomResource | None = None
+    submitted: CustomResource[SpecT] | None = None
     """Set if `spec` is the last accepted one: the resource with the rejected edit."""
     ignored_keys: tuple[str, ...] = ()
     """For legacy kinds: describes the keys of the spec that set no field."""
@@ -142,12 +145,12 @@ def no_conversion(resource: CustomResource) -> Any:
 
 
 @dataclass(frozen=True, eq=False)
-class Kind:
+class Kind(Generic[SpecT]):
     """One version of a resource kind. Its CRD, decoding and conversion are derived from this declaration."""
 
     resource: Resource
-    spec: type[Any]
-    status: type[Any] | None
+    spec: type[SpecT]
+    status: type | None
     """None for a status without a schema."""
     singular: str
     short_names: tuple[str, ...] = ()

@@ -35,7 +35,7 @@ async def forecast(edit: Edit) -> Forecast:
         if observed.taking_over and not observed.workloads:
             return predict_takeover(observed, edit.plan)
         effects = predict(await observe_edit(edit))
-        return replace(effects, notes=(*effects.notes, *commit_notes(observed)))
+        return replace(effects, messages=(*effects.messages, *commit_notes(observed)))
     if resource is None or resource.kind.one_shot is None:
         new = resource is not None and not resource.status and resource.hub.restore_from is None
         return (
@@ -45,7 +45,7 @@ async def forecast(edit: Edit) -> Forecast:
     found = find_cluster(edit.before, edit.key.namespace, spec.cluster_name)
     if found is None or found[1].spec is None:
         creates = restores and spec.template is not None
-        return Forecast(notes=(f"Cluster {spec.cluster_name} is created from spec.template.",) if creates else ())
+        return Forecast(messages=(f"Cluster {spec.cluster_name} is created from spec.template.",) if creates else ())
     effects = predict_restore(spec, await closed_indices(*found, edit.before)) if restores else Forecast()
     if edit.after.offline and not restores and spec.destination is not None:
         return Forecast(unknown=("Whether the nodes restart to reach the destination: its Secret cannot be read.",))
@@ -67,7 +67,7 @@ def predict(start: Start) -> Forecast:
     observed = start.observed
     if await_backup_search(observed) is not None and observed.hub.snapshots:
         effects = predict(replace(start, observed=replace(observed, hub=replace(observed.hub, restore_from=None))))
-        return replace(effects, notes=(*effects.notes, OPTIONAL_RESTORE_NOTE))
+        return replace(effects, messages=(*effects.messages, OPTIONAL_RESTORE_NOTE))
     try:
         effects = Projection(replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False)))).run()
     except Refused as refused:
@@ -89,9 +89,9 @@ def _deferred(effects: Forecast) -> Forecast:
     }
     pending = ", ".join(f"{what}: {len(items)}" for what, items in counts.items() if items)
     if not pending and effects.blocked is None:
-        return Forecast(notes=("spec.paused is set: the operator does not update, repair or scale the cluster.",))
+        return Forecast(messages=("spec.paused is set: the operator does not update, repair or scale the cluster.",))
     message = "spec.paused is set, so nothing changes until the cluster is resumed"
     return Forecast(
         blocked=Reason("SpecPaused", f"{message} ({pending})." if pending else f"{message}."),
-        notes=(f"After it is resumed: {effects.blocked.message}",) if effects.blocked else (),
+        messages=(f"After it is resumed: {effects.blocked.message}",) if effects.blocked else (),
     )

@@ -21,14 +21,14 @@ def predict_config(observed: ConfigObservation) -> Forecast:
     if (unavailable := observed.unavailable) is not None:
         if unavailable.code == CLUSTER_UNREACHABLE:
             return Forecast(unknown=(f"Which items change. {unavailable.message}.",))
-        return Forecast(notes=(f"{unavailable.message}, so no item is applied yet.",))
-    notes = [_describe_write(observed, item) for item in rules.items_to_write(observed)]
-    if notes:
-        notes.append("The cluster validates an item only when it is applied.")
+        return Forecast(messages=(f"{unavailable.message}, so no item is applied yet.",))
+    messages = [_describe_write(observed, item) for item in rules.items_to_write(observed)]
+    if messages:
+        messages.append("The cluster validates an item only when it is applied.")
     for item in rules.items_to_remove(observed):
         kept = "is no longer managed, and is not deleted"
-        notes.append(f"{item} {'is deleted from the cluster' if rules.is_deleted(observed, item) else kept}.")
-    return Forecast(notes=tuple(notes))
+        messages.append(f"{item} {'is deleted from the cluster' if rules.is_deleted(observed, item) else kept}.")
+    return Forecast(messages=tuple(messages))
 
 
 def _describe_write(observed: ConfigObservation, item: Item) -> str:

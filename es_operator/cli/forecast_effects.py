@@ -31,7 +31,7 @@ class Effects:
         self._added: list[str] = []
         self._stopped: list[str] = []
         self._losses: list[DataLoss] = []
-        self._notes: list[str] = []
+        self._messages: list[str] = []
         self._emptied: set[str] = set()
         """The nodes that are drained before they restart without the data role."""
         self.removed: list[str] = []
@@ -43,7 +43,7 @@ class Effects:
 
     def note(self, sentence: str) -> None:
         """Record another effect. Repeated ones are reported once."""
-        self._notes.append(sentence)
+        self._messages.append(sentence)
 
     def describe(self, observed: Observation, call: Call) -> None:
         """Record a call that users would expect to restart nodes, or that changes their data."""
@@ -124,13 +124,13 @@ class Effects:
         existing.update(pod.name for pod in first.pods)
         added = [name for name in final.layout.nodes if name not in existing and final.pod(name) is not None]
         added += [name for name in self.removed if name not in existing and not name.endswith("*")]
-        notes = (*self._notes, *self._availability_notes(), *self._volume_notes(final, added))
+        messages = (*self._messages, *self._availability_notes(), *self._volume_notes(final, added))
         return Forecast(
             restarts=tuple(self._restarts),
             added=(*added, *self._added),
             removed=(*self.removed, *self._stopped),
             data_loss=tuple(self._losses),
-            notes=tuple(dict.fromkeys(notes)),
+            messages=tuple(dict.fromkeys(messages)),
             blocked=blocked,
             unknown=tuple(dict.fromkeys((*self._start.unknown, *self.unknown, *unknown))),
         )

@@ -44,7 +44,7 @@ def predict_restore(restore: ElasticsearchRestoreSpec, closed: Sequence[str] | N
     unknown = "Whether the restore replaces closed indices: the nodes could not be queried."
     return Forecast(
         data_loss=losses,
-        notes=("Open indices are never replaced.", *([safety] if losses else [])),
+        messages=("Open indices are never replaced.", *([safety] if losses else [])),
         unknown=(unknown,) if closed is None else (),
     )
 

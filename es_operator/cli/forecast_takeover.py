@@ -18,15 +18,15 @@ def predict_takeover(observed: Observation, plan: Plan) -> Forecast:
         return Forecast(unknown=("Whether the spec matches the source: its objects and nodes cannot be read.",))
     pods = sorted(observed.pods, key=lambda pod: restart_rank(observed, pod))
     sets = format_names([found.workload.name for found in observed.source.stateful_sets])
-    notes = [f"StatefulSet {sets} is recreated around its running pods. Each node restarts on its own volume."]
+    messages = [f"StatefulSet {sets} is recreated around its running pods. Each node restarts on its own volume."]
     if sum(node.electable for node in (observed.cluster.nodes if observed.cluster else ())) == 1:
-        notes.append("The cluster is unavailable while its only master restarts.")
+        messages.append("The cluster is unavailable while its only master restarts.")
     copies = observed.cluster.copies or () if observed.cluster else ()
     if alone := sorted({c.index for c in copies if observed.cluster and len(observed.cluster.copies_of(c)) == 1}):
-        notes.append(f"Indices without a replica are unavailable while their node restarts: {format_names(alone)}.")
+        messages.append(f"Indices without a replica are unavailable while their node restarts: {format_names(alone)}.")
     return Forecast(
         restarts=tuple(Restart(pod.name, "takeover", wave) for wave, pod in enumerate(pods, start=1)),
-        notes=(*notes, *commit_notes(observed)),
+        messages=(*messages, *commit_notes(observed)),
         blocked=next((reason for reason in plan.reasons if reason.code != TAKING_OVER), None),
     )
 

@@ -70,32 +70,32 @@ async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
     if observed.importing:
         return forecast_import(observed, None if before is None else before.spec)
     if live is None and not awaits_restore(observed) and (created := edit.created_pods()):
-        return Forecast(added=created, notes=tuple(_creation_notes(observed)))
+        return Forecast(added=created, messages=tuple(_creation_notes(observed)))
     if edit.after.secrets is None:
         observed = reported.with_presumed_secrets(observed, {} if live is None else live.metadata.annotations)
     out_of_reach = reported.is_out_of_reach(observed, report)
     current = reported.with_reported_members(observed, report) if out_of_reach else observed
     result = dry_run(_without_waits(current), await read_templates(before or observed, edit.before))
-    notes = [*_creation_notes(observed), *result.notes]
+    messages = [*_creation_notes(observed), *result.messages]
     losses = list(result.data_loss)
     if before is not None:
-        notes += _spec_notes(before, observed)
+        messages += _spec_notes(before, observed)
         losses += retention_losses(
             observed.resource.kind, edit.key.name, before.spec.snapshots, observed.spec.snapshots
         )
     if accepted is not None and accepted.corrections_deferred and not resource.corrections_deferred:
-        notes.append("The edit also applies the corrections to legacy fields that were deferred to avoid a restart.")
+        messages.append("The edit also applies the corrections to legacy fields that were deferred to avoid a restart.")
     if result.restarts and current.leader is None:
         result = replace(result, restarts=tuple(_unordered(result.restarts)))
-        notes.append(
+        messages.append(
             "The leader is not known, so neither is the order: members restart one at a time, the leader last."
         )
     elif result.restarts and out_of_reach:
-        notes.append("The members could not be queried, so their health and the leader are taken from the status.")
+        messages.append("The members could not be queried, so their health and the leader are taken from the status.")
     return replace(
         result,
         data_loss=tuple(losses),
-        notes=tuple(notes),
+        messages=tuple(messages),
         blocked=_missing_snapshot(observed, edit.after) or result.blocked,
         unknown=(*result.unknown, *_unknown(current, live, report)),
     )
@@ -112,7 +112,7 @@ async def _baseline(edit: Edit, accepted: CustomResource | None) -> Observation 
 
 def _paused(spec: EtcdClusterSpec, accepted: EtcdClusterSpec | None) -> Forecast:
     if accepted is not None and replace(accepted, paused=True) == spec:
-        return Forecast(notes=("While spec.paused is set, the operator neither changes nor repairs the cluster.",))
+        return Forecast(messages=("While spec.paused is set, the operator neither changes nor repairs the cluster.",))
     return Forecast(blocked=Reason("Paused", "spec.paused is set; the edit takes effect when the cluster is resumed"))
 
 
@@ -121,7 +121,7 @@ def _hibernation(observed: Observation) -> Forecast:
     if blocker is not None and blocker.code == HIBERNATION_REFUSED:
         return Forecast(blocked=blocker)
     pods = tuple(sorted((pod.name for pod in observed.pods), reverse=True))
-    return Forecast(removed=pods, notes=(HIBERNATION_NOTE,) if pods or blocker else (), blocked=blocker)
+    return Forecast(removed=pods, messages=(HIBERNATION_NOTE,) if pods or blocker else (), blocked=blocker)
 
 
 def _standby(observed: Observation, accepted: EtcdClusterSpec | None) -> Forecast:
@@ -133,12 +133,12 @@ def _standby(observed: Observation, accepted: EtcdClusterSpec | None) -> Forecas
     )
     if observed.spec.standby is None or not observed.spec.standby.promote:
         note = "The pods follow the primary's backup, and serve no clients until spec.standby.promote is set."
-        return changes if observed.spec == accepted else replace(changes, notes=(note,))
+        return changes if observed.spec == accepted else replace(changes, messages=(note,))
     waves = ("etcd starts on the standby's copy", "The restore containers are removed, one member at a time")
     return replace(
         changes,
         restarts=tuple(Restart(pod, why, wave) for wave, why in enumerate(waves, 1) for pod in names),
-        notes=("The promotion cannot be undone. Writes that are not in the primary's backup by then are missing.",),
+        messages=("The promotion cannot be undone. Writes that are not in the primary's backup by then are missing.",),
     )
 
 
@@ -258,7 +258,7 @@ def _restore(edit: Edit, resource: CustomResource) -> Forecast:
     return Forecast(
         restarts=tuple(Restart(pod, why, wave) for wave, why in enumerate(waves, 1) for pod in pods),
         data_loss=(DataLoss(cluster.kind.resource.kind, name, "The snapshot replaces all keys, users and roles"),),
-        notes=("The cluster is unavailable during the restore. A safety snapshot is attempted first.",),
+        messages=("The cluster is unavailable during the restore. A safety snapshot is attempted first.",),
     )
 
 

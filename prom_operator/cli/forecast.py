@@ -82,7 +82,9 @@ async def forecast(edit: Edit) -> Forecast:
     if resource.spec.paused:
         live = edit.before.resource(key)
         if live is not None and live.spec is not None and replace(live.spec, paused=True) == resource.spec:
-            return Forecast(notes=("While spec.paused is set, the operator changes neither pods nor configuration.",))
+            return Forecast(
+                messages=("While spec.paused is set, the operator changes neither pods nor configuration.",)
+            )
         return Forecast(blocked=Reason("Paused", "spec.paused is set; edits take effect when it is removed"))
     observed = await _observe(key, resource, edit.after)
     if observed.previous is not None and edit_must_wait(observed, BUILDERS[key.kind].apply):
@@ -93,17 +95,17 @@ async def forecast(edit: Edit) -> Forecast:
     result = with_rebalancing_restart(with_moves(result, observed), edit.plan, observed)
     if observed.operations.hibernation.requested and observed.stop_blocker is not None:
         result = replace(result, blocked=observed.stop_blocker)
-    notes, losses = [*result.notes, *storage_notes(before, after)], list(result.data_loss)
-    notes += configuration_notes(before, after, restarts=bool(result.restarts))
-    notes += (*growth_notes(before, after), *budget_notes(observed))
+    messages, losses = [*result.messages, *storage_notes(before, after)], list(result.data_loss)
+    messages += configuration_notes(before, after, restarts=bool(result.restarts))
+    messages += (*growth_notes(before, after), *budget_notes(observed))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
-        notes.append(OPTIONAL_RESTORE_NOTE)
+        messages.append(OPTIONAL_RESTORE_NOTE)
     if before is not None and (running.pods or running.pvcs):
         losses += shortened_retention(before.observed, observed)
     return replace(
         result,
         data_loss=tuple(losses),
-        notes=tuple(notes),
+        messages=tuple(messages),
         unknown=tuple(_unknown(edit, before, after)) if running.pods or running.pvcs else (),
         # The plan lacks these while an adoption or a recreation comes first.
         findings=(*after.findings, *(item.finding for item in after.skipped)),

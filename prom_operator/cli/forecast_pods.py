@@ -79,7 +79,7 @@ def predict_pods(running: Running, before: Desired | None, after: Desired) -> Fo
         added=tuple(added),
         removed=tuple(prediction.removed),
         data_loss=tuple(prediction.losses),
-        notes=tuple(prediction.notes),
+        messages=tuple(prediction.messages),
         blocked=Reason(PVC_TERMINATING, message) if blocked else None,
     )
 
@@ -91,7 +91,7 @@ def predict_hibernation(running: Running, after: Desired) -> Forecast:
         if shard.name not in after.stateful_sets and not after.observed.retains_shards:
             prediction.retire(shard)
     pods = tuple(pod.metadata.name for pod in running.pods)
-    return Forecast(removed=pods, data_loss=tuple(prediction.losses), notes=(HIBERNATION_NOTE, *prediction.notes))
+    return Forecast(removed=pods, data_loss=tuple(prediction.losses), messages=(HIBERNATION_NOTE, *prediction.messages))
 
 
 def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
@@ -108,7 +108,7 @@ def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
         forecast,
         restarts=(*forecast.restarts, *restarts),
         data_loss=(*forecast.data_loss, *losses),
-        notes=(*forecast.notes, note),
+        messages=(*forecast.messages, note),
     )
 
 
@@ -129,7 +129,7 @@ class _Prediction:
     restarts: list[Restart] = field(default_factory=list)
     removed: list[str] = field(default_factory=list)
     losses: list[DataLoss] = field(default_factory=list)
-    notes: list[str] = field(default_factory=list)
+    messages: list[str] = field(default_factory=list)
 
     def update(self, shard: Shard, desired: Manifest) -> None:
         """Add the effects of applying, and perhaps first recreating, the StatefulSet of a shard."""
@@ -142,7 +142,9 @@ class _Prediction:
         else:
             waves = self._rolling_update(shard, desired, kept, changed=bool(why))
             if immutable:
-                self.notes.append(f"StatefulSet {shard.name} is recreated to change {immutable}, and adopts its pods.")
+                self.messages.append(
+                    f"StatefulSet {shard.name} is recreated to change {immutable}, and adopts its pods."
+                )
         for together in waves:
             wave = self.restarts[-1].wave + 1 if self.restarts else 1
             self.restarts += (Restart(pod.metadata.name, why or "The rollout continues", wave) for pod in together)
@@ -168,7 +170,9 @@ class _Prediction:
             if old is not None and shard.number >= old.shard_count and retention_seconds(old) == period:
                 return
             when = f" after {duration(period)}" if period else ""
-            self.notes.append(f"Shard {shard.name} keeps running without targets{when and ', and is deleted'}{when}.")
+            self.messages.append(
+                f"Shard {shard.name} keeps running without targets{when and ', and is deleted'}{when}."
+            )
             if not period:
                 return
         else:
@@ -205,13 +209,13 @@ class _Prediction:
         due = [n for n, pod in pods.items() if changed or (n in held and pod.revision != latest)]
         replaced = [] if is_on_delete(strategy) else [n for n in due if n >= partition]
         if changed and (waiting := [pods[n].metadata.name for n in due if n not in replaced]):
-            self.notes.append(
+            self.messages.append(
                 f"Because of spec.updateStrategy, {', '.join(waiting)} keep the old template until deleted."
             )
         if replaced and (unready := [pod.metadata.name for pod in pods.values() if not pod.ready]):
-            self.notes.append(f"The rollout can stall while {', '.join(unready)} is not ready.")
+            self.messages.append(f"The rollout can stall while {', '.join(unready)} is not ready.")
         if len(replaced) > 1 and rolling.get("maxUnavailable", 1) != 1:
-            self.notes.append("Several pods restart at once if Kubernetes honors maxUnavailable.")
+            self.messages.append("Several pods restart at once if Kubernetes honors maxUnavailable.")
             return [[pods[n] for n in replaced]]
         return [[pods[n]] for n in replaced]
 
@@ -246,7 +250,7 @@ class _Prediction:
             why = f"Deleted{when}, because persistentVolumeClaimRetentionPolicy.{policy} is Delete"
             self.losses += (DataLoss(PVC.kind, name, why, replicated) for name in pvcs)
         elif pvcs:
-            self.notes.append(f"These PVCs are kept: {', '.join(pvcs)}.")
+            self.messages.append(f"These PVCs are kept: {', '.join(pvcs)}.")
 
 
 def _number(value: Any) -> int:

@@ -34,7 +34,7 @@ class Outcome:
     document: Document | None = None
     rejection: str = ""
     unknown: str = ""
-    notes: tuple[str, ...] = ()
+    messages: tuple[str, ...] = ()
 
     @property
     def changed(self) -> bool:
@@ -75,7 +75,7 @@ def dry_run(api: Api, resource: Resource, namespace: str, document: Document, ki
         msgspec.convert(after["metadata"], ObjectMeta)
     except msgspec.ValidationError as invalid:
         return replace(outcome, rejection=format_validation_error(str(invalid), "metadata"))
-    return replace(outcome, after=after, notes=(f"{cause}, so the API server has not validated the manifest.",))
+    return replace(outcome, after=after, messages=(f"{cause}, so the API server has not validated the manifest.",))
 
 
 def _schema(kind: Kind | None) -> Object:
@@ -110,4 +110,4 @@ def _update(api: Api, outcome: Outcome, update: Update) -> Outcome:
         return replace(outcome, after=api.json("PATCH", path, body, query=query, content_type=APPLY_PATCH))
     except Conflict as conflict:
         forced = api.json("PATCH", path, body, query={**query, "force": "true"}, content_type=APPLY_PATCH)
-        return replace(outcome, after=forced, notes=(f"Server-side apply must force conflicts. {conflict.message}",))
+        return replace(outcome, after=forced, messages=(f"Server-side apply must force conflicts. {conflict.message}",))

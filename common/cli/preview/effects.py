@@ -45,23 +45,23 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
     """Return the effects of an edit. Raises Refused if the operator rejects it. `client` is None under --offline."""
     resource = submitted(edit.after, edit.key)
     if resource.metadata.deletion_timestamp is not None:
-        return Forecast(notes=("The resource is being deleted, so the operator ignores the edit.",))
+        return Forecast(messages=("The resource is being deleted, so the operator ignores the edit.",))
     if one_shot.is_final(resource.kind, resource.status):
-        return Forecast(notes=("It has already run, and an edit does not repeat it.",))
+        return Forecast(messages=("It has already run, and an edit does not repeat it.",))
     plan = await compute_plan(edit.operator, edit.key, resource, edit.after)
     if plan.reasons and plan.reasons[0].code in _REPEATED_RESTORE:
-        return Forecast(notes=(plan.reasons[0].message,))
+        return Forecast(messages=(plan.reasons[0].message,))
     if one_shot.blocked(resource, edit.after) is not None:
-        return Forecast(notes=("It carries the record of an earlier run, so it does not run again.",))
+        return Forecast(messages=("It carries the record of an earlier run, so it does not run again.",))
     if (rejection := _rejection(resource, plan)) is not None:
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
-    notes = () if client is None else await _validate_objects(client, plan, edit, resource)
+    messages = () if client is None else await _validate_objects(client, plan, edit, resource)
     module = application.feature("forecast")
     forecast = await _across_windows(module.forecast, dataclasses.replace(edit, plan=plan))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
     return replace(
         forecast,
-        notes=(*forecast.notes, *notes),
+        messages=(*forecast.messages, *messages),
         unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
         findings=(*plan_findings(resource, plan), *forecast.findings),
     )

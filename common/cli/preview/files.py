@@ -131,9 +131,9 @@ async def _offline(application: Application, documents: Sequence[Document], name
             continue
         if key not in new:
             forecast = Forecast(
-                notes=await _next_steps(edit, key), findings=forecast.findings, selected=forecast.selected
+                messages=await _next_steps(edit, key), findings=forecast.findings, selected=forecast.selected
             )
-            preview = replace(preview, action="update" if forecast.notes else "unchanged")
+            preview = replace(preview, action="update" if forecast.messages else "unchanged")
         previews.append(replace(preview, forecast=forecast))
     return previews
 

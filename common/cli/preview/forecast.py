@@ -82,7 +82,7 @@ class Forecast(msgspec.Struct, frozen=True, rename="camel"):
     removed: tuple[str, ...] = ()
     """Pods that are deleted for good, in order."""
     data_loss: tuple[DataLoss, ...] = ()
-    notes: tuple[str, ...] = ()
+    messages: tuple[str, ...] = msgspec.field(default=(), name="notes")
     """Other effects, as sentences: expanded or retained PVCs, downtime, fields without effect."""
     blocked: Reason | None = None
     """Why the operator would accept the edit but not carry it out now."""

@@ -90,7 +90,7 @@ class _Planner:
             if hidden := needed & worlds.forbidden.get(key.namespace, set()):
                 self._add(key, Forecast(unknown=(f"{_may_not_list(hidden, key)}, so its effects are not known.",)))
             elif partial and any(kind.key == key.kind for kind in operator.dependents):
-                self._add(key, Forecast(notes=("You cannot see whether servers in other namespaces select it.",)))
+                self._add(key, Forecast(messages=("You cannot see whether servers in other namespaces select it.",)))
 
     async def _plan(self, application: Application, edit: Edit, worlds: Worlds, client: Client) -> None:
         key = edit.key
@@ -114,15 +114,15 @@ class _Planner:
         self._previews[key] = replace(preview, forecast=forecast)
         self._add(key, preview.forecast)
         if edit.after.offline and edit.after.owned(key, POD):
-            self._add(key, Forecast(notes=("You may not list Secrets, so those in the spec were not checked.",)))
-        self._add(key, Forecast(notes=tuple(self._tunnels.errors.values())[:1]))
+            self._add(key, Forecast(messages=("You may not list Secrets, so those in the spec were not checked.",)))
+        self._add(key, Forecast(messages=tuple(self._tunnels.errors.values())[:1]))
 
     def _add(self, key: Key, more: Forecast) -> None:
-        """Add notes and unknown effects to the forecast of an object."""
+        """Add messages and unknown effects to the forecast of an object."""
         preview = self._previews[key]
         forecast = preview.forecast
-        notes, unknown = (*forecast.notes, *more.notes), (*forecast.unknown, *more.unknown)
-        forecast = replace(forecast, notes=tuple(dict.fromkeys(notes)), unknown=tuple(dict.fromkeys(unknown)))
+        messages, unknown = (*forecast.messages, *more.messages), (*forecast.unknown, *more.unknown)
+        forecast = replace(forecast, messages=tuple(dict.fromkeys(messages)), unknown=tuple(dict.fromkeys(unknown)))
         self._previews[key] = replace(preview, forecast=forecast)
 
 
@@ -165,7 +165,7 @@ def _describe(outcome: Outcome) -> Preview:
         return replace(preview, action="unknown", forecast=Forecast(unknown=(outcome.unknown,)))
     if not outcome.changed:
         return replace(preview, forecast=_reported(after))
-    preview = replace(preview, forecast=Forecast(notes=outcome.notes))
+    preview = replace(preview, forecast=Forecast(messages=outcome.messages))
     if before is None:
         return replace(preview, action="create")
     hide = outcome.resource in (SECRET, CONFIG_MAP)
@@ -177,5 +177,5 @@ def _reported(stored: Object) -> Forecast:
     names = ("type", "status", "reason", "message")
     conditions = [Condition(*(c.get(name, "") for name in names)) for c in mappings(stored, "status", "conditions")]
     rejections = (c.message for c in conditions if (c.type, c.status) == ("Accepted", "False"))
-    notes = tuple(f"The operator rejects it: {message}" for message in rejections)
-    return Forecast(notes=notes, findings=tuple(verdict.findings(conditions)))
+    messages = tuple(f"The operator rejects it: {message}" for message in rejections)
+    return Forecast(messages=messages, findings=tuple(verdict.findings(conditions)))

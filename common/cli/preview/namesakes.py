@@ -43,7 +43,7 @@ def with_namesakes(
             return preview
         if doubtful:
             return replace(preview, forecast=replace(forecast, unknown=(*forecast.unknown, f"{text} {_REMEDY}")))
-        return replace(preview, forecast=replace(forecast, notes=(*forecast.notes, text)))
+        return replace(preview, forecast=replace(forecast, messages=(*forecast.messages, text)))
 
     return list(map(checked, previews))
 

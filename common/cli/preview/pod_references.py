@@ -40,14 +40,14 @@ def with_pod_references(session: Session, previews: Sequence[Preview], documents
     def checked(preview: Preview) -> Preview:
         if preview.document is None or preview.action not in ("create", "update"):
             return preview
-        findings, notes = list(preview.forecast.findings), list(preview.forecast.notes)
+        findings, messages = list(preview.forecast.findings), list(preview.forecast.messages)
         for path, resource, name in _references(preview.document.object.get("spec"), ("spec",)):
             if (found := exists(resource, preview.namespace, name)) is None:
-                notes.append(f"You may not read {resource.kind} {name}, so it was not checked.")
+                messages.append(f"You may not read {resource.kind} {name}, so it was not checked.")
             elif not found:
                 message = f"{resource.kind} {name} does not exist, so no pod can be created. Add it, or name another"
                 findings.append(SpecFinding(FAILED_CREATE, message, format_path(path)))
-        forecast = replace(preview.forecast, findings=tuple(findings), notes=tuple(dict.fromkeys(notes)))
+        forecast = replace(preview.forecast, findings=tuple(findings), messages=tuple(dict.fromkeys(messages)))
         return replace(preview, forecast=forecast)
 
     return list(map(checked, previews))

@@ -81,7 +81,7 @@ def forecast_lines(forecast: Forecast) -> Iterator[Line]:
     yield from _section("Waits", "yellow", [waits] if forecast.deferred_until else [])
     yield from _section("Blocked", "bold red", [f"{blocked.code}: {blocked.message}"] if blocked else [])
     yield from _section("Unknown", "bold red", forecast.unknown)
-    yield from _section("Note", "", forecast.notes)
+    yield from _section("Note", "", forecast.messages)
 
 
 def _restarts(forecast: Forecast) -> Iterator[str]:

@@ -22,7 +22,7 @@ class Effects:
     """The effects so far."""
 
     def __init__(self, observed: Observation) -> None:
-        self.notes: list[str] = []
+        self.messages: list[str] = []
         self.unknown: list[str] = []
         self._handover = "" if observed.leader is None else "; the leader, which hands over first"
         self._restarts: list[Restart] = []
@@ -53,11 +53,11 @@ class Effects:
             case calls.MoveLeader() if observed.leader is not None:
                 self._former_leader = observed.leader.pod
             case calls.ChangeAuth(differences=differences) if differences:
-                self.notes.append(f"{step.why}.")
+                self.messages.append(f"{step.why}.")
             case Certify(instead_of=replaced) if any(replaced):
-                self.notes.append(f"{step.why}; this restarts no member.")
+                self.messages.append(f"{step.why}; this restarts no member.")
             case Delete(kind=PVC.kind | STATEFUL_SET.kind) | calls.MakeRootPassword() | RotateAuthority():
-                self.notes.append(f"{step.why}.")
+                self.messages.append(f"{step.why}.")
             case _:  # mypy rejects this assignment for a known call that is neither reported above nor listed here
                 _unreported: Apply | Delete | InertCall | MembershipCall | CertificateCall | RecordPeerTls = action
 
@@ -69,7 +69,7 @@ class Effects:
             if after.pod(pod.name) is None and pod.ordinal >= after.spec.size:
                 self._removed.append(pod.name)
                 if self._former_leader == pod.name:
-                    self.notes.append(f"Leadership moves away from {pod.name} before it is removed.")
+                    self.messages.append(f"Leadership moves away from {pod.name} before it is removed.")
                 if before.ephemeral:
                     self._losses.append(DataLoss(POD.kind, pod.name, "Its emptyDir goes with the pod", replicated=True))
 
@@ -87,23 +87,23 @@ class Effects:
             why = f"It is being deleted, and only pod {pod.name} keeps it"
             self._losses.append(DataLoss(PVC.kind, pvc.name, why, replicated=True))
         if member is not None and member.alive and len(observed.voters) < MIN_VOTERS_WITHOUT_OUTAGE:
-            self.notes.append("With fewer than three members, the cluster is unavailable during each restart.")
+            self.messages.append("With fewer than three members, the cluster is unavailable during each restart.")
 
     def forecast(self) -> Forecast:
         """Return the effects."""
-        notes = list(self.notes)
+        messages = list(self.messages)
         if self._expanded:
             condition = "" if self._expandable else ", if their StorageClass allows it"
             size = next(iter(self._expanded.values()))
-            notes.insert(0, f"The PVCs {', '.join(self._expanded)} expand to {size}{condition}.")
+            messages.insert(0, f"The PVCs {', '.join(self._expanded)} expand to {size}{condition}.")
         if len({restart.pod for restart in self._restarts}) < len(self._restarts):
-            notes.append("There is more than one rollout. The order of a later one depends on who leads by then.")
+            messages.append("There is more than one rollout. The order of a later one depends on who leads by then.")
         return Forecast(
             restarts=tuple(self._restarts),
             added=tuple(self._added),
             removed=tuple(self._removed),
             data_loss=tuple({(loss.kind, loss.name): loss for loss in self._losses}.values()),
-            notes=tuple(dict.fromkeys(notes)),
+            messages=tuple(dict.fromkeys(messages)),
             unknown=tuple(dict.fromkeys(self.unknown)),
         )
 

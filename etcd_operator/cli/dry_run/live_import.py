@@ -27,21 +27,21 @@ def forecast_import(observed: Observation, accepted: EtcdClusterSpec | None) -> 
     cuts_over = state.stage in ("Promoting", "Removing")
     if state.stage == "Aborting" or (requested.abort and not cuts_over):
         return _abort(observed)
-    notes = [_CHECKS] if state.stage == "Checking" else []
+    messages = [_CHECKS] if state.stage == "Checking" else []
     if requested.abort:
-        notes.append("spec.importFrom.abort has no effect, because the cutover has begun.")
+        messages.append("spec.importFrom.abort has no effect, because the cutover has begun.")
     missing = tuple(name for name in map(observed.pod_name, range(observed.spec.size)) if observed.pod(name) is None)
     edited = accepted is not None and replace(accepted, import_from=requested) != observed.spec
     unknown = (_OTHER_EDITS,) if edited and observed.pods else ()
     if not (cuts_over or requested.cutover):
         if missing:
-            notes.append("Some pods may be added only at the cutover, so that the source keeps its majority.")
-        return Forecast(added=() if observed.pods else missing, notes=(*notes, _NO_CUTOVER), unknown=unknown)
+            messages.append("Some pods may be added only at the cutover, so that the source keeps its majority.")
+        return Forecast(added=() if observed.pods else missing, messages=(*messages, _NO_CUTOVER), unknown=unknown)
     why = "After the import, members accept only each other as peers"
     return Forecast(
         restarts=tuple(Restart(pod.name, why, 1) for pod in observed.pods if observed.tls.config.peer),
         added=missing,
-        notes=(*notes, _CUTOVER),
+        messages=(*messages, _CUTOVER),
         unknown=(_OTHER_EDITS,) if _has_deferred_changes(observed) else unknown,
     )
 
@@ -56,7 +56,7 @@ def _abort(observed: Observation) -> Forecast:
     return Forecast(
         removed=tuple(sorted((pod.name for pod in observed.pods), reverse=True)),
         data_loss=tuple(DataLoss(kind, name, why, replicated=True) for kind, name in holders),
-        notes=(f"{why}.",),
+        messages=(f"{why}.",),
     )
 
 

@@ -44,9 +44,9 @@ def dry_run(observed: Observation, templates: Templates) -> Forecast:
     if temporary is not None and blocked is None and len(effects) > immediate:
         blocked = temporary
     elif temporary is not None and temporary != blocked:
-        effects.notes.append(f"The cluster is not healthy: {temporary.message}.")
+        effects.messages.append(f"The cluster is not healthy: {temporary.message}.")
     if model.observed.tls.rotating:
-        effects.notes.append(SECOND_ROLLOUT)
+        effects.messages.append(SECOND_ROLLOUT)
     return replace(effects.forecast(), blocked=blocked)
 
 
@@ -74,7 +74,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
             effects.step(step, step.action, model)
             model.take(step.action)
         if previous.spec.snapshots and target_release(previous).awaits_snapshot:
-            effects.notes.append("The version changes only after a new snapshot has succeeded.")
+            effects.messages.append("The version changes only after a new snapshot has succeeded.")
             model.observed = replace(model.observed, spec=replace(previous.spec, snapshots=[]))
     return None
 

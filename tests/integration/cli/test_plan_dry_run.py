@@ -83,10 +83,10 @@ def test_removed_fields_go_and_those_of_other_managers_stay(kubectl, expect, fla
 
     assert (stored["spec"]["size"], stored["spec"]["paused"]) == (5, True)
     assert stored["spec"]["podTemplate"]["metadata"]["annotations"].keys() == {"a", "restarted"}
-    assert (visible(by_server.after), by_server.notes) == (visible(stored), ())
+    assert (visible(by_server.after), by_server.messages) == (visible(stored), ())
     assert visible(local.after) == visible(stored)
     assert local.after["metadata"]["generation"] == stored["metadata"]["generation"]
-    assert local.notes == ("You may not patch etcdclusters, so the API server has not validated the manifest.",)
+    assert local.messages == ("You may not patch etcdclusters, so the API server has not validated the manifest.",)
     assert not expect("admin", etcd(SECOND)).changed
     assert not expect("view", etcd(SECOND)).changed
 
@@ -112,7 +112,7 @@ def test_conflict_of_a_server_side_apply_is_noted(kubectl, expect):
     kubectl("scale", "etcdclusters.data.triad.dev/db", "--replicas=5")
     outcome = expect("admin", etcd({**FIRST, "size": 3}))
     assert outcome.after["spec"]["size"] == 3
-    assert "must force conflicts" in outcome.notes[0]
+    assert "must force conflicts" in outcome.messages[0]
 
 
 def test_new_object_gets_the_same_defaults_locally(kubectl, expect):
@@ -136,4 +136,4 @@ def test_kind_without_a_crd_is_new(expect):
     absent = Resource("absent.triad.dev", "v1", "EtcdCluster", "etcdclusters")
     outcome = expect("admin", {**etcd(FIRST), "apiVersion": absent.api_version}, absent)
     assert outcome.changed
-    assert outcome.notes[0].startswith("The CRD of EtcdCluster is not installed")
+    assert outcome.messages[0].startswith("The CRD of EtcdCluster is not installed")

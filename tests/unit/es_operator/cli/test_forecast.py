@@ -69,7 +69,7 @@ def order(predicted):
 
 
 def noted(predicted, text):
-    return any(text in note for note in predicted.notes)
+    return any(text in note for note in predicted.messages)
 
 
 def test_tiers_restart_from_cold_to_hot_and_the_elected_master_last():

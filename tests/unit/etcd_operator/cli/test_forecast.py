@@ -124,7 +124,7 @@ async def test_unchanged_resource_has_no_effects(kind):
 async def test_status_names_the_leader():
     predicted = await (await Cluster().start()).edit(**DEBUG)
     assert (waves(predicted), predicted.unknown) == ([("db-2", 1), ("db-0", 2), ("db-1", 3)], ())
-    assert "taken from the status" in predicted.notes[-1]
+    assert "taken from the status" in predicted.messages[-1]
 
 
 @pytest.mark.parametrize("kind", [coreos_v1beta2.KIND, coreos_v1beta1.KIND], ids=lambda kind: kind.key)
@@ -151,7 +151,7 @@ async def test_deferred_corrections_come_only_with_a_rollout():
     assert (await cluster.edit(size=5)).restarts == ()
     predicted = await cluster.edit(unknownField=1)
     assert len(predicted.restarts) == 3
-    assert any("corrections" in note for note in predicted.notes)
+    assert any("corrections" in note for note in predicted.messages)
 
 
 async def test_pause_holds_back_an_edit_until_resume():
@@ -207,7 +207,7 @@ async def test_new_cluster_only_adds_pods():
     assert await cluster.apply(cluster.world(None), cluster.world(SPEC)) == Forecast(added=PODS)
     restored = {**SPEC, "restoreFrom": {"destination": {"bucket": "backups"}}}
     predicted = await cluster.apply(cluster.world(None), cluster.world(restored))
-    assert (predicted.added, predicted.blocked, len(predicted.notes)) == (PODS, None, 1)
+    assert (predicted.added, predicted.blocked, len(predicted.messages)) == (PODS, None, 1)
     missing = {**SPEC, "restoreFrom": {"key": "somewhere"}}
     assert "location is unknown" in (await cluster.apply(cluster.world(None), cluster.world(missing))).blocked.message
 
@@ -219,7 +219,7 @@ async def test_smaller_cluster_over_retained_pvcs_deletes_the_surplus():
     predicted = await cluster.apply(cluster.world(None), cluster.world(spec))
     assert (predicted.added, predicted.removed, predicted.blocked) == (PODS, ("db-2", "db-1"), None)
     assert {loss.name for loss in predicted.data_loss} == {"data-db-1", "data-db-2"}
-    assert "retained PVCs" in predicted.notes[0]
+    assert "retained PVCs" in predicted.messages[0]
 
 
 async def test_allowing_a_rebuild_after_quorum_loss_discards_writes():
@@ -251,14 +251,14 @@ async def test_enabling_tls_takes_two_rollouts(storage, plaintext, note):
     predicted = await cluster.edit(tls={"mode": "Own", "plaintextClients": plaintext})
     causes = [restart.why.partition(";")[0] for restart in predicted.restarts]
     assert causes == ["It loads its certificates"] * 3 + ["It switches to peer TLS"] * 3
-    assert (predicted.blocked, predicted.unknown, note in predicted.notes[-2]) == (None, (), True)
+    assert (predicted.blocked, predicted.unknown, note in predicted.messages[-2]) == (None, (), True)
 
 
 async def test_denying_plaintext_takes_one_rollout():
     cluster = await Cluster({**SPEC, "tls": {"plaintextClients": "Allow"}}).start()
     assert await cluster.edit() == Forecast()
     predicted = await cluster.edit(tls={})
-    assert (len(predicted.restarts), "will be refused" in predicted.notes[0]) == (3, True)
+    assert (len(predicted.restarts), "will be refused" in predicted.messages[0]) == (3, True)
 
 
 async def test_continuous_backup_restarts_no_member():
@@ -266,7 +266,7 @@ async def test_continuous_backup_restarts_no_member():
     specs = [{**SPEC, "snapshots": [{**schedule, "continuous": continuous}]} for continuous in (False, True)]
     for (before, after), word in ((specs, "starts"), (specs[::-1], "stops")):
         predicted = await (await Cluster(before).start()).edit(**after)
-        assert (predicted, word in predicted.notes[0]) == (Forecast(notes=predicted.notes[:1]), True)
+        assert (predicted, word in predicted.messages[0]) == (Forecast(messages=predicted.messages[:1]), True)
 
 
 async def test_import_is_forecast_without_its_source():
@@ -274,12 +274,12 @@ async def test_import_is_forecast_without_its_source():
     cluster = await Cluster({**SPEC, "tls": {"mode": "Off"}}).start()
     cluster.spec = {**cluster.spec, "importFrom": source}
     created = await cluster.apply(Cluster().world(None), Cluster().world(cluster.spec))
-    assert created == Forecast(added=PODS, notes=created.notes)
+    assert created == Forecast(added=PODS, messages=created.messages)
 
     cluster.objects[CONFIG_MAP][0]["data"][IMPORT_KEY] = encode_import_state(ImportState(stage="Joining"))
     cluster.status = status_of(v1.KIND, cluster.spec)
     cutover = await cluster.edit(importFrom={**source, "cutover": True})
-    assert (cutover, "cannot be undone" in cutover.notes[0]) == (Forecast(notes=cutover.notes), True)
+    assert (cutover, "cannot be undone" in cutover.messages[0]) == (Forecast(messages=cutover.messages), True)
     aborted = await cluster.edit(importFrom={**source, "abort": True})
     assert (aborted.removed, [loss.replicated for loss in aborted.data_loss]) == (PODS[::-1], [True] * 3)
     assert "import is in progress" in (await cluster.edit(**DEBUG)).unknown[0]

@@ -55,7 +55,7 @@ def test_new_flag_restarts_the_highest_ordinal_first(kind):
 
 def test_a_new_disruption_budget_restarts_nothing():
     result = predict({}, annotate={"triad.dev/disruption-budget": "true"})
-    assert (result.restarts, result.notes) == ((), ("PodDisruptionBudget prometheus-x is created.",))
+    assert (result.restarts, result.messages) == ((), ("PodDisruptionBudget prometheus-x is created.",))
 
 
 @pytest.mark.parametrize("ignores_windows", [False, True])
@@ -74,7 +74,7 @@ def test_hibernation_stops_the_pods_and_deletes_no_volume():
 
 
 def test_a_limit_of_growth_is_noted():
-    (note,) = predict({}, annotate={"triad.dev/storage-max-size": "10Gi"}).notes
+    (note,) = predict({}, annotate={"triad.dev/storage-max-size": "10Gi"}).messages
     assert note.startswith("A PVC that is over 70% full is expanded, up to 10")
 
 
@@ -87,7 +87,7 @@ def test_a_smaller_size_moves_one_replica_at_a_time():
 def test_configuration_is_reloaded():
     result = predict({"scrapeInterval": "10s"}, service_monitor("new"))
     assert not result.restarts
-    assert result.notes == (
+    assert result.messages == (
         "The configuration is reloaded without a restart.",
         "Added to the configuration: ServiceMonitor default/new.",
     )
@@ -124,7 +124,7 @@ def test_leaving_on_delete_restarts_outdated_pods():
 def test_scale_down_deletes_pvcs_only_by_policy():
     kept, deleted = predict({"replicas": 1}), predict({"replicas": 1, **DELETE})
     assert (kept.removed, kept.data_loss) == (("prometheus-x-1",), ())
-    assert kept.notes == ("These PVCs are kept: prometheus-x-db-prometheus-x-1.",)
+    assert kept.messages == ("These PVCs are kept: prometheus-x-db-prometheus-x-1.",)
     assert losses(deleted) == [("PersistentVolumeClaim", "prometheus-x-db-prometheus-x-1", False)]
 
 
@@ -165,13 +165,13 @@ def test_lower_retention_is_data_loss(before, after, lost):
 def test_new_volume_name_restarts_all_pods_together():
     result = predict({"storage": claim(name="other")})
     assert (waves(result), result.data_loss) == ([(1, "1"), (1, "0")], ())
-    assert "The PVCs prometheus-x-db-* are kept, but no longer used." in result.notes[-1]
+    assert "The PVCs prometheus-x-db-* are kept, but no longer used." in result.messages[-1]
 
 
 def test_immutable_field_recreates_the_stateful_set_without_a_restart():
     result = predict({"podManagementPolicy": "OrderedReady"})
     assert not result.restarts
-    assert "recreated to change podManagementPolicy" in result.notes[0]
+    assert "recreated to change podManagementPolicy" in result.messages[0]
 
 
 def test_restart_loses_an_empty_dir():
@@ -206,7 +206,7 @@ def test_terminating_pvc_blocks_the_edit():
 
 def test_invalid_rule_is_skipped():
     result = predict({}, rules("bad", {"record": "a", "expr": "("}), ruleSelector={})
-    assert result.notes[0].startswith("Skipped: PrometheusRule default/bad")
+    assert result.messages[0].startswith("Skipped: PrometheusRule default/bad")
 
 
 def test_selection_in_hidden_namespaces_is_unknown_only_if_it_changes():

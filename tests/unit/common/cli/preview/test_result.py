@@ -11,7 +11,7 @@ PVC = "PersistentVolumeClaim"
 @pytest.mark.parametrize(
     ("forecast", "matched"),
     [
-        (Forecast(added=("db-3",), removed=("db-4",), notes=("x",)), []),
+        (Forecast(added=("db-3",), removed=("db-4",), messages=("x",)), []),
         (Forecast(restarts=(Restart("db-0", "", 1),)), ["restart"]),
         (Forecast(data_loss=(DataLoss("Pod", "db-0", ""),)), ["data-loss"]),
         (Forecast(data_loss=(DataLoss("Pod", "db-0", "", replicated=True),)), []),

@@ -48,7 +48,7 @@ def test_text_cannot_become_a_command_or_markup():
 
 
 def test_long_comment_fits_and_starts_with_what_matches_the_gate():
-    harmless = [updated(f"db{number}", notes=("x" * 100,)) for number in range(1000)]
+    harmless = [updated(f"db{number}", messages=("x" * 100,)) for number in range(1000)]
     report = Report([*harmless, updated("last", restarts=(Restart("last-0", "why", 1),))], gates=["restart"])
     text = markdown(report)
     assert len(text) < 65536

@@ -63,14 +63,14 @@ def test_leader_restarts_last_after_handing_over():
 
 
 def test_single_member_is_unavailable_during_its_restart():
-    assert "unavailable" in edited(cluster("a"), etcd=DEBUG).notes[0]
+    assert "unavailable" in edited(cluster("a"), etcd=DEBUG).messages[0]
 
 
 def test_scale_down_deletes_pvcs_and_moves_the_leader():
     forecast = edited(cluster("abcde", leader="e"), size=3)
     assert forecast.removed == ("db-4", "db-3")
     assert sorted(losses(forecast)) == [("data-db-3", True), ("data-db-4", True)]
-    assert forecast.notes == ("Leadership moves away from db-4 before it is removed.",)
+    assert forecast.messages == ("Leadership moves away from db-4 before it is removed.",)
 
 
 def test_scale_up_clears_a_pvc_that_was_left_behind():
@@ -85,7 +85,7 @@ def test_expansion_recreates_the_stateful_set_without_restarts():
     before = replace(before, claims=tuple(replace(pvc, capacity=pvc.requested) for pvc in before.claims))
     before = replace(before, stateful_set=replace(before.stateful_set, token="db-uid-of-db"))
     assert edited(before, storage={"size": "16Gi"}) == Forecast(
-        notes=(
+        messages=(
             "The PVCs data-db-0, data-db-1, data-db-2 expand to 16Gi, if their StorageClass allows it.",
             "Recreating StatefulSet db; its pods keep running.",
         )
@@ -103,7 +103,7 @@ def test_upgrade_that_waits_for_a_snapshot_also_applies_the_template():
     before = cluster(snapshots=SCHEDULES)
     alone = edited(before, version="3.7.3")
     assert (restarts(alone), alone.restarts[0].why, alone.blocked) == ("210", "etcd 3.6.16 to 3.7.3", None)
-    assert "snapshot" in alone.notes[0]
+    assert "snapshot" in alone.messages[0]
     assert restarts(edited(before, version="3.7.3", etcd=DEBUG)) == "210"
 
 
@@ -128,7 +128,7 @@ def test_stalled_rollout_is_blocked():
 
 def test_member_that_is_down_does_not_block_an_edit_without_effects():
     forecast = edited(cluster(down="b", complaints={"b": "OOMKilled"}), service={"type": "NodePort"})
-    assert forecast == Forecast(notes=("The cluster is not healthy: No response from db-1; db-1: OOMKilled.",))
+    assert forecast == Forecast(messages=("The cluster is not healthy: No response from db-1; db-1: OOMKilled.",))
 
 
 def test_rollout_waits_for_a_quorum():
@@ -154,13 +154,13 @@ def test_only_empty_dir_is_never_given_up():
 
 def test_new_certificate_names_restart_nothing():
     forecast = edited(with_own_ca(), tls={"names": ["db.example"]})
-    assert forecast == Forecast(notes=("Reissuing certificates whose names changed; this restarts no member.",))
+    assert forecast == Forecast(messages=("Reissuing certificates whose names changed; this restarts no member.",))
 
 
 def test_ca_rotation_restarts_twice_only_if_the_overlap_is_waived():
     rotation = edited(with_own_ca(), {ROTATE_CA: "now"})
     assert (restarts(rotation), rotation.restarts[0].why, rotation.blocked) == ("210", "The trusted CAs change", None)
-    assert "once more" in rotation.notes[-1]
+    assert "once more" in rotation.messages[-1]
     assert restarts(edited(with_own_ca(), {ROTATE_CA: "now", REMOVE_PREVIOUS_CA: "now"})) == "210201"
 
 
@@ -169,7 +169,7 @@ def test_deleted_user_is_named():
     live = LiveAuth(enabled=True, users=users, roles={"root": frozenset()})
     auth = AuthObservation(live=live, managed=ManagedAuth(users=frozenset(users), enabled=True))
     forecast = edited(replace(with_own_ca(), auth=auth), auth={})
-    assert forecast == Forecast(notes=("Updating users and roles: DeleteUser app.",))
+    assert forecast == Forecast(messages=("Updating users and roles: DeleteUser app.",))
 
 
 def test_equal_quantities_restart_nothing():

@@ -26,7 +26,7 @@ class Migration(msgspec.Struct, rename="camel"):
 
 def find_migration(api: Api, namespace: str, name: str) -> Migration:
     """Ask each application for a cluster of this name that a predecessor runs."""
-    for application in (a for a in applications() if find_spec(f"{a.package}.cli.migrate")):
+    for application in (a for a in applications() if a.registered is None and find_spec(f"{a.package}.cli.migrate")):
         migration: Migration | None = application.feature("migrate").find(api, namespace, name)
         if migration is not None:
             return migration

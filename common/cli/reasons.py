@@ -14,6 +14,8 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from common.cli.applications import PACKAGES
+
 _LINK = re.compile(r"\[([^\]]+)\]\(([^)]+)\)")
 
 
@@ -26,7 +28,9 @@ class Explanation(NamedTuple):
 
 @cache
 def sections(package: str) -> list[dict[str, Any]]:
-    """Return the sections of `common` or of an operator's package."""
+    """Return the sections of `common` or of one of triad's operators. A registered application has none."""
+    if package not in ("common", *PACKAGES):
+        return []
     text = files(f"{package}.cli").joinpath("reasons.yaml").read_text(encoding="utf-8")
     return list(yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)))  # noqa: S506
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from common.kube.objects import Object
+from common.kube.unstructured import OWNER_NAMESPACE
 from common.workload import names
 
 
@@ -24,4 +25,5 @@ def owner_key(observed: Object) -> Key | None:
     """Return the key of the resource that an object belongs to, according to its labels."""
     labels = observed.metadata.labels
     kind, instance = labels.get(names.KIND), labels.get(names.INSTANCE)
-    return Key(kind, observed.metadata.namespace, instance) if kind and instance else None
+    namespace = observed.metadata.namespace or labels.get(OWNER_NAMESPACE, "")
+    return Key(kind, namespace, instance) if kind and instance else None

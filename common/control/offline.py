@@ -16,6 +16,7 @@ from common.control.operator import Operator, World
 from common.control.plan import Refused
 from common.kube.informer import Watch
 from common.kube.objects import Object
+from common.kube.unstructured import Unstructured, decode_unstructured
 from common.manifests.document import Document, InputError, Unreadable
 from common.manifests.read import read_manifests
 from common.resources.decode import Malformed, decode, format_validation_error
@@ -87,7 +88,10 @@ def _watched(operator: Operator) -> dict[tuple[str, str], Watch[Any]]:
 
 def _decode_watched(document: Document, manifest: dict[str, Any], watch: Watch[Any]) -> Object:
     try:
-        observed: Object = msgspec.json.decode(msgspec.json.encode(manifest), type=watch.view)
+        text = msgspec.json.encode(manifest)
+        observed: Object = (
+            decode_unstructured(text) if watch.view is Unstructured else msgspec.json.decode(text, type=watch.view)
+        )
     except msgspec.ValidationError as error:
         raise _invalid(document, format_validation_error(str(error), "").lstrip(".")) from None
     return observed

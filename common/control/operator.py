@@ -5,7 +5,9 @@ from __future__ import annotations
 import argparse
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Generic
+
+from typing_extensions import TypeVar
 
 from common.control import accepted_spec, legacy
 from common.control.key import Key
@@ -13,13 +15,19 @@ from common.control.metrics import Instrumentation
 from common.control.plan import Call, Plan
 from common.kube.client import Client
 from common.kube.informer import Watch
+from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup
 from common.kube.objects import Object, Secret
-from common.kube.resource import SECRET, STATEFUL_SET, Resource
+from common.kube.resource import SECRET, STATEFUL_SET, Resource, declare
 from common.kube.secrets import SecretCache
 from common.kube.store import Store
 from common.resources.kind import CustomResource, Kind
 from common.workload.registry import Registry
+
+SpecT = TypeVar("SpecT", default=Any)
+ObservationT = TypeVar("ObservationT", default=Any)
+StatusT = TypeVar("StatusT", default=Any)
+ViewT = TypeVar("ViewT", bound=Object)
 
 
 class World:
@@ -86,6 +94,14 @@ class World:
     def owned(self, key: Key, resource: Resource) -> list[Any]:
         """Return a cluster's objects of one kind, sorted by name."""
         return self.stores[resource].of(key)
+
+    def objects(self, key: Key, watch: Watch[ViewT]) -> list[ViewT]:
+        """Like `owned`, with the type that the watch decodes."""
+        return self.owned(key, watch.resource)
+
+    def find(self, watch: Watch[ViewT], namespace: str, name: str) -> ViewT | None:
+        """Return a watched object by name. The namespace of a cluster-scoped one is empty."""
+        return self.stores[watch.resource].get(namespace, name)
 
     def runs(self, kind: Kind, namespace: str, cluster: str) -> list[CustomResource]:
         """Return the valid snapshot or restore resources of one cluster, sorted by name."""
@@ -171,7 +187,7 @@ def _if_pending(run: CustomResource) -> tuple[str] | None:
     return (run.metadata.namespace,) if run.status.get("phase") == "Pending" else None
 
 
-def nothing_affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
+def nothing_affected(resource: Resource, old: object, new: object, world: World) -> Iterable[Key]:
     """The default `Operator.affected`, for operators whose watched objects each belong to one cluster."""
     return ()
 
@@ -184,7 +200,7 @@ def owned_state(*resources: Resource) -> StateObjects:
     return lambda key, world: [(resource, found) for resource in resources for found in world.owned(key, resource)]
 
 
-def standard_status(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
+def standard_status(resource: CustomResource, status: JsonDict) -> JsonDict:
     """The default `Operator.shape_status`, which leaves the status unchanged."""
     return status
 
@@ -192,6 +208,11 @@ def standard_status(resource: CustomResource, status: dict[str, Any]) -> dict[st
 def always_managed(resource: CustomResource, world: World) -> str:
     """The default `Operator.why_unmanaged`, for operators that reconcile every resource that they watch."""
     return ""
+
+
+async def no_calls(call: Call, key: Key, world: World, client: Client) -> None:
+    """The `act` of a reconciler whose plans contain no calls."""
+    raise TypeError(f"{key.kind} does not support the call {type(call).__name__}")
 
 
 @dataclass(frozen=True)
@@ -206,20 +227,24 @@ class Flags:
 
 
 @dataclass(frozen=True)
-class Operator:
-    """Everything that the core needs to run an operator."""
+class Operator(Generic[SpecT, ObservationT, StatusT]):
+    """Everything that the core needs to run an operator, generic in its spec, observation and status types."""
 
     name: str
     """Such as `etcd-operator`. Used as the field manager, in the Lease name and as the source of events."""
-    kinds: tuple[Kind, ...]
+    kinds: tuple[Kind[SpecT], ...]
     """The kinds that it reconciles, newest version first."""
     watches: tuple[Watch[Any], ...]
-    observe: Callable[[Key, CustomResource, World], Awaitable[Any]]
-    analyze: Callable[[Any], Plan]
-    act: Callable[[Call, Key, World, Client], Awaitable[None]]
+    """The other kinds that it caches. A change to an owned object requeues its owner."""
+    observe: Callable[[Key, CustomResource[SpecT], World], Awaitable[ObservationT]]
+    """Reads the caches and the application. It must not write."""
+    analyze: Callable[[ObservationT], Plan[StatusT]]
+    """Decides what to do. It must be pure, and raises Refused for a spec that cannot be carried out."""
+    act: Callable[[Call, Key, World, Client], Awaitable[None]] = field(default=no_calls)
+    """Executes the calls of a plan. Each must be safe to interrupt and to repeat."""
     affected: Callable[[Resource, Any, Any, World], Iterable[Key]] = field(default=nothing_affected)
     """Returns the keys to enqueue, besides the owner's, when a watched object changes."""
-    shape_status: Callable[[CustomResource, dict[str, Any]], dict[str, Any]] = field(default=standard_status)
+    shape_status: Callable[[CustomResource, JsonDict], JsonDict] = field(default=standard_status)
     """Converts the standard status to the format of the resource's API version, just before it is written."""
     dependents: tuple[Kind, ...] = ()
     """Other kinds that it registers and watches but does not reconcile, such as ServiceMonitor."""
@@ -234,23 +259,23 @@ class Operator:
     """Says why a resource is left to another operator instance, or returns an empty string. Nothing is written to such
     a resource or its objects."""
     background: Callable[[World, Client], Coroutine[Any, Any, None]] | None = None
-    """Work that belongs to no resource. The leader runs it beside the reconciles, and exits if it raises."""
+    """Work that belongs to no resource. The leader runs it alongside the reconciles, and exits if it raises."""
     instrumentation: Instrumentation = field(default_factory=Instrumentation)
+    unwatched: tuple[Resource, ...] = ()
+    """Kinds that it applies or deletes without a watch, such as those of an optional CRD."""
 
-
-async def no_calls(call: Call, key: Key, world: World, client: Client) -> None:
-    """The `act` of a reconciler whose plans contain no calls."""
-    raise TypeError(f"{key.kind} does not support the call {type(call).__name__}")
+    def __post_init__(self) -> None:
+        declare((*(watch.resource for watch in self.watches), *self.unwatched, *(k.resource for k in self.kinds)))
 
 
 @dataclass(frozen=True)
-class Reconciler:
+class Reconciler(Generic[SpecT, ObservationT, StatusT]):
     """The observe, analyze and act functions for some kinds."""
 
-    kinds: tuple[Kind, ...]
-    observe: Callable[[Key, CustomResource, World], Awaitable[Any]]
+    kinds: tuple[Kind[SpecT], ...]
+    observe: Callable[[Key, CustomResource[SpecT], World], Awaitable[ObservationT]]
     """Returns an observation whose `key` attribute identifies the resource."""
-    analyze: Callable[[Any], Plan]
+    analyze: Callable[[ObservationT], Plan[StatusT]]
     act: Callable[[Call, Key, World, Client], Awaitable[None]] = no_calls
 
 

@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, Literal
+from typing import Generic, Literal, cast
 
 import msgspec
+from typing_extensions import TypeVar
 
 from common.compat import ALIASES
+from common.kube.json_types import JsonMapping
 
-Manifest = Mapping[str, Any]
+Manifest = JsonMapping
+"""A Kubernetes object, or a part of one, as plain values."""
+StatusT = TypeVar("StatusT", covariant=True, default=JsonMapping)
+_Struct = TypeVar("_Struct", bound=msgspec.Struct)
 
 
 class Apply(msgspec.Struct, frozen=True):
@@ -104,13 +109,13 @@ class Event(msgspec.Struct, frozen=True):
     note: str
 
 
-class Plan(msgspec.Struct, frozen=True, repr_omit_defaults=True):
+class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=True):
     """The result of analyzing a cluster in one reconcile."""
 
     steps: tuple[Step, ...] = ()
     conditions: tuple[Condition, ...] = ()
-    status: Manifest = msgspec.field(default_factory=dict)
-    """The status in the format of the resource's API version, without the conditions' transition times."""
+    status: StatusT = msgspec.field(default_factory=dict)  # type: ignore[assignment]
+    """A mapping, or an instance of the kind's status type. The core adds the conditions and observedGeneration."""
     reasons: tuple[Reason, ...] = ()
     requeue_after: float | None = None
     """Seconds until the next reconcile at the latest; None if watches report every relevant change."""
@@ -122,9 +127,9 @@ class Plan(msgspec.Struct, frozen=True, repr_omit_defaults=True):
     provisional: bool = False
     """The spec can be validated only after these steps, so it is not recorded as accepted yet."""
     # The field names of 0.1.0. An alias is not enough for them, because msgspec.structs.replace accepts only fields.
-    look_again: Any = msgspec.UNSET
-    news: Any = msgspec.UNSET
-    figures: Any = msgspec.UNSET
+    look_again: object = msgspec.UNSET
+    news: object = msgspec.UNSET
+    figures: object = msgspec.UNSET
     annotations: Mapping[str, str | None] = msgspec.field(default_factory=dict)
     """Annotations of the resource itself, recorded before the steps unless it is new. None removes one."""
     unready_pods: tuple[str, ...] = ()
@@ -135,6 +140,11 @@ class Plan(msgspec.Struct, frozen=True, repr_omit_defaults=True):
             if (value := slot.__get__(self)) is not msgspec.UNSET:
                 msgspec.structs.force_setattr(self, name, value)
                 slot.__set__(self, msgspec.UNSET)
+
+    def with_status(self, status: _Struct, *conditions: Condition) -> Plan[_Struct]:
+        """Return the plan with a typed status, and with these conditions in addition."""
+        changed = msgspec.structs.replace(self, status=status, conditions=(*self.conditions, *conditions))
+        return cast("Plan[_Struct]", changed)
 
     @property
     def rejects_spec(self) -> bool:

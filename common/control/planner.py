@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from typing import Any
 
 import msgspec
 
@@ -22,6 +23,7 @@ from common.control.plan import (
 from common.kube.resource import STATEFUL_SET
 from common.resources.kind import CustomResource, InvalidResource
 from common.workload.claim_templates import with_live_claim_templates
+from common.workload.manifests import to_unstructured
 from common.workload.registry import Registry
 
 
@@ -79,12 +81,22 @@ async def _observe_and_analyze(
         implausible.refuse_new_mistakes(key, resource, world)
         observed = await operator.observe(key, resource, world)
         await acquire_slot()
-        plan = implausible.with_mistakes(_with_registry(operator.analyze(observed), world.registry), resource)
+        plan = _with_registry(with_plain_status(operator.analyze(observed)), world.registry)
+        plan = implausible.with_mistakes(plan, resource)
         return legacy.complete(_with_claim_templates(plan, world), resource)
     except Refused as refused:
         return legacy.complete(refused_plan(refused.reason, refused.requeue_after), resource)
     except InvalidResource as invalid:
         return refused_plan(Reason(invalid.problem.code, str(invalid)))
+
+
+def with_plain_status(plan: Plan[Any]) -> Plan:
+    """Convert a typed status to JSON values, without the fields that the core writes."""
+    if not isinstance(plan.status, msgspec.Struct):
+        return plan
+    own = ("conditions", "observedGeneration", accepted_spec.FIELD)
+    status = {name: value for name, value in to_unstructured(plan.status).items() if name not in own}
+    return msgspec.structs.replace(plan, status=status)
 
 
 def _with_registry(plan: Plan, registry: Registry) -> Plan:

@@ -17,6 +17,7 @@ from msgspec import Raw
 
 from common.kube.objects import PAYLOAD, OwnerReference, RawObject
 from common.kube.quantity import QuantityError, parse
+from common.kube.unstructured import Unstructured
 
 APPLIED_HASH = "triad.dev/applied-hash"
 """Annotation with the hash of the last applied manifest, which makes a removed field show up as a difference."""
@@ -100,6 +101,8 @@ def _differing_values(desired: Manifest, live: RawObject | None) -> Iterator[_Di
             raw = getattr(live, name)
             observed = msgspec.json.decode(raw) if isinstance(raw, Raw) else None
             yield from _diff(value, observed, field, field in QUANTITY_MAPS)
+        elif isinstance(live, Unstructured) and field not in ("apiVersion", "kind", "metadata", "status"):
+            yield from _diff(value, live.fields.get(field), field, field in QUANTITY_MAPS)
 
 
 def covers(observed: Any, desired: Any) -> bool:

@@ -10,6 +10,7 @@ from common.kube.compare import APPLIED_HASH, PREEXISTING, Manifest
 from common.kube.errors import Conflict, Invalid, NameTaken
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import Resource, resource_of
+from common.kube.unstructured import OWNER_NAMESPACE
 
 _MANAGED_BY, _INSTANCE, _KIND = "app.kubernetes.io/managed-by", "app.kubernetes.io/instance", "triad.dev/kind"
 
@@ -132,7 +133,7 @@ def _has_same_owner(manifest: Manifest, found: ObjectMeta) -> bool:
 
 def _has_same_identity(labels: Mapping[str, str], found: ObjectMeta) -> bool:
     """Whether triad wrote the object for a resource of this name. Orphaning and an import remove only its owner."""
-    identity = {key: labels[key] for key in (_MANAGED_BY, _INSTANCE) if key in labels}
+    identity = {key: labels[key] for key in (_MANAGED_BY, _INSTANCE, OWNER_NAMESPACE) if key in labels}
     if APPLIED_HASH in found.annotations:  # a label that was removed is restored
         return all(found.labels.get(key, value) == value for key, value in identity.items())
     return _KIND in found.labels and bool(identity) and identity.items() <= found.labels.items()

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Iterable
 
 import msgspec
+
+from common.kube.json_types import JsonMapping
 
 
 class Resource(msgspec.Struct, frozen=True):
@@ -73,6 +74,15 @@ BUILT_IN = (
 _BY_KIND = {(r.api_version, r.kind): r for r in BUILT_IN}
 
 
-def resource_of(manifest: Mapping[str, Any]) -> Resource:
-    """Return the resource type of a manifest. Raises KeyError for a kind that is not in BUILT_IN."""
-    return _BY_KIND[manifest["apiVersion"], manifest["kind"]]
+def declare(resources: Iterable[Resource]) -> None:
+    """Make further resource types known to `resource_of`. Every Operator declares those that it names."""
+    for resource in resources:
+        _BY_KIND.setdefault((resource.api_version, resource.kind), resource)
+
+
+def resource_of(manifest: JsonMapping) -> Resource:
+    """Return the resource type of a manifest. Raises KeyError for one that is neither built in nor declared."""
+    version, kind = manifest["apiVersion"], manifest["kind"]
+    if (found := _BY_KIND.get((version, kind))) is None:
+        raise KeyError(f"The kind {kind} of {version} is unknown. Add it to Operator.watches or Operator.unwatched.")
+    return found

@@ -9,6 +9,7 @@ from typing import Any, Generic, Literal
 import msgspec
 from typing_extensions import TypeVar
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object
 from common.kube.resource import Resource
 
@@ -52,7 +53,7 @@ class ValidationRule:
     message: str
 
 
-def _phase(status: Mapping[str, Any]) -> str:
+def _phase(status: JsonMapping) -> str:
     return str(status.get("phase", ""))
 
 
@@ -60,7 +61,7 @@ def _phase(status: Mapping[str, Any]) -> str:
 class OneShot:
     """Marks a kind whose resources run once: snapshots and restores."""
 
-    phase: Callable[[Mapping[str, Any]], str] = _phase
+    phase: Callable[[JsonMapping], str] = _phase
     """The phase in a stored status. `Succeeded` and `Failed` are final."""
     overwrites: Callable[[CustomResource], str] | None = None
     """For restores: the name of the cluster whose data it replaces."""
@@ -68,7 +69,7 @@ class OneShot:
     """Every restore of a cluster must have the same name, so re-creating one manually is a deliberate repeat."""
 
 
-def _never(status: Mapping[str, Any]) -> bool:
+def _never(status: JsonMapping) -> bool:
     return False
 
 
@@ -84,11 +85,11 @@ class Readiness:
     """Reasons of Degraded that do not affect Ready."""
     conditions: tuple[str, ...] = ()
     """The application's own condition types that report what blocks the spec."""
-    scheduled: Callable[[Mapping[str, Any]], bool] = _never
+    scheduled: Callable[[JsonMapping], bool] = _never
     """For snapshots: whether a status is that of a schedule that is in effect."""
 
 
-def _nothing_ignored(spec: Any) -> Iterable[str]:
+def _nothing_ignored(spec: object) -> Iterable[str]:
     return ()
 
 
@@ -112,7 +113,7 @@ class CustomResource(Object, Generic[SpecT], kw_only=True):
     kind: Kind[SpecT]
     spec: SpecT
     """None if there is a `problem`. Such a resource is never passed to `observe`."""
-    status: dict[str, Any]
+    status: JsonDict
     """Empty until the operator has written one."""
     problem: Problem | None = None
     """Why `spec` is None."""
@@ -134,12 +135,12 @@ class CustomResource(Object, Generic[SpecT], kw_only=True):
         """The resource converted to the hub version."""
         return self.kind.to_hub(self)
 
-    def condition(self, type_: str) -> dict[str, Any]:
+    def condition(self, type_: str) -> JsonDict:
         """Return the condition of this type from the status, or an empty dict."""
         return next((c for c in self.status.get("conditions") or () if c.get("type") == type_), {})
 
 
-def no_conversion(resource: CustomResource) -> Any:
+def no_conversion(resource: CustomResource) -> CustomResource:
     """Return the resource unchanged."""
     return resource
 

@@ -25,6 +25,15 @@ def bin_folder(packages: Sequence[str]) -> Path:
     return cache_folder() / "prebuilt" / "+".join(packages).replace("=", "-")
 
 
+def create(prefix: Path, packages: Sequence[str], *options: str) -> None:
+    """Install `name=version` packages in a new environment."""
+    installer = client()
+    if installer is None:
+        raise Trouble(f"{', '.join(packages)} comes from conda-forge: install one of {', '.join(CLIENTS)}")
+    channel = ("--override-channels", "--channel", "conda-forge")
+    run([installer, "create", "--yes", *options, *channel, "--prefix", prefix, *packages], timeout=TIMEOUT_SECONDS)
+
+
 def fetch(packages: Sequence[str]) -> Path:
     """Download `name=version` packages once, without their dependencies, and return the folder of their programs."""
     for package in packages:
@@ -33,13 +42,9 @@ def fetch(packages: Sequence[str]) -> Path:
     with locked("conda", cache_folder() / "locks"):
         if folder.is_dir():
             return folder
-        installer = client()
-        if installer is None:
-            raise Trouble(f"{', '.join(packages)} comes from conda-forge: install one of {', '.join(CLIENTS)}")
         folder.parent.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(prefix=".", dir=folder.parent) as scratch:
             prefix = Path(scratch, "prefix")
-            options = ["--yes", "--no-deps", "--override-channels", "--channel", "conda-forge"]
-            run([installer, "create", *options, "--prefix", prefix, *packages], timeout=TIMEOUT_SECONDS)
+            create(prefix, packages, "--no-deps")
             (prefix / "bin").rename(folder)
     return folder

@@ -28,6 +28,7 @@ from deploy.local import settings
 from tests.e2e.bucket import Bucket
 from tests.e2e.dump import dump
 from tests.support import operator_process
+from tests.support.cli.installed import scripts  # noqa: F401 - a fixture
 
 NAMESPACE_DELETION_SECONDS = 180  # includes the pods' grace periods
 KUBECTL_SECONDS = 120

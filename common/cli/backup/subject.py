@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from common.cli.api import Api, Object
-from common.cli.applications import Application, ClusterKind
+from common.cli.applications import Application, ClusterKind, applications
 from common.cli.backup.model import Backup, Subject
 from common.cli.backup.places import snapshot_resources
 from common.cli.clusters import Cluster, ClusterNotFound, find_cluster, list_clusters, parse_reference
@@ -95,12 +95,15 @@ def _with_resource(subject: Subject, resource: CustomResource) -> Subject:
 
 
 def _kind(application: Application, kind: ClusterKind) -> Kind | None:
+    if not application.has_backups:
+        return None
     feature: Backup = application.feature("backup")
     return next((known for known in feature.CLUSTER_KINDS if known.key == kind.key), None)
 
 
 def _no_snapshots(what: str) -> CommandError:
-    return CommandError(f"{what} has no snapshots. They exist for etcd, Elasticsearch and Prometheus.")
+    titles = ", ".join(application.title for application in applications() if application.has_backups)
+    return CommandError(f"{what} has no snapshots. They exist for {titles}.")
 
 
 def require_elasticsearch(subject: Subject, fields: Object) -> Object:

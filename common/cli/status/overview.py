@@ -64,11 +64,11 @@ def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
     with ThreadPoolExecutor() as pool:
         # StatefulSets count their ready pods without an operator, and are far fewer than the pods.
         stateful_sets = pool.submit(reader.list_, STATEFUL_SET)
-        snapshots = {a.package: pool.submit(reader.list_, a.snapshot) for a in applications()}
+        snapshots = {a.package: pool.submit(reader.list_, a.snapshot) for a in applications() if a.has_backups}
         listing = list_clusters(api, namespace, reference)
     workloads = _workloads_by_owner(stateful_sets.result() or ())
     by_cluster: dict[tuple[str, str, str], list[Object]] = defaultdict(list)
-    for application in applications():
+    for application in (a for a in applications() if a.has_backups):
         field = application.feature("status").CLUSTER_FIELD
         for run in snapshots[application.package].result() or ():
             by_cluster[application.package, run["metadata"]["namespace"], value(run, str, "spec", field)].append(run)

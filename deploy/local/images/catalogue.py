@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 from ..builds import Build, build_all
 from ..progress import Schedule
 from ..shell import Trouble
-from . import elasticsearch, old_etcd, opensearch, operators, prebuilt, programs
+from . import elasticsearch, old_etcd, opensearch, operators, postgres, prebuilt, programs
 from .oci import Image
 from .recipe import Recipe
 
@@ -21,6 +21,7 @@ RECIPES = {
         *operators.RECIPES,
         *elasticsearch.RECIPES,
         *opensearch.RECIPES,
+        *postgres.RECIPES,
     )
 }
 

@@ -40,7 +40,7 @@ UNUSED = ("lib2to3", "idlelib", "tkinter", "turtledemo", "pydoc_data", "ensurepi
 def make() -> Image:
     """Build the image, reusing unchanged layers."""
     python = _python_layer()
-    version = _python_version(python)
+    version = python_version(python)
     return Image(
         (REFERENCE,),
         (python, _dependencies_layer(version), _code_layer(version)),
@@ -71,7 +71,7 @@ def _python_layer() -> Layer:
     return cached_layer("python", PYTHON_PACKAGES, entries)
 
 
-def _python_version(layer: Layer) -> str:
+def python_version(layer: Layer) -> str:
     """Return the image's Python version, such as `3.11`. Bytecode and wheels are specific to it."""
     with tarfile.open(layer.path) as archive:
         found = (re.fullmatch(r"usr/bin/python(3\.\d+)", name) for name in archive.getnames())

@@ -3,9 +3,7 @@
 import json
 import os
 import re
-import shutil
 import subprocess
-import sys
 import tarfile
 from dataclasses import replace
 from pathlib import Path
@@ -16,7 +14,6 @@ import yaml
 from deploy.demo.tour import ElasticsearchTour, EtcdTour, PrometheusTour
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import ENDPOINT, SECRET
-from tests.support.cli import ROOT
 from tests.support.servers import program
 
 CLIENTS = {
@@ -24,30 +21,6 @@ CLIENTS = {
     "elasticsearch": (("curl", "-sS", "{url}/tour/_count"), '"count":50'),
     "prometheus": (("curl", "-sS", "{url}/api/v1/query?query=up"), '"resultType":"vector"'),
 }
-
-
-def run(*command):
-    subprocess.run(list(map(str, command)), check=True)
-
-
-def wheel(folder):
-    run(sys.executable, "-m", "pip", "wheel", "--quiet", "--no-deps", "--wheel-dir", folder / "dist", ROOT)
-    (built,) = (folder / "dist").glob("*.whl")
-    return built
-
-
-def git_url(_):
-    return f"git+{ROOT.as_uri()}"
-
-
-@pytest.fixture(scope="module", params=[wheel, git_url])
-def scripts(request, tmp_path_factory):
-    """The scripts of a new virtual environment, with the newest dependencies instead of the locked ones."""
-    folder = tmp_path_factory.mktemp("installed")
-    run(sys.executable, "-m", "venv", folder / "venv")
-    run(folder / "venv/bin/pip", "install", "--quiet", "--disable-pip-version-check", request.param(folder))
-    yield folder / "venv/bin"
-    shutil.rmtree(folder)
 
 
 @pytest.fixture

@@ -1,0 +1,1 @@
+"""Gives the commands to the applications that installed packages register."""

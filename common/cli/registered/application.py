@@ -1,0 +1,76 @@
+"""Builds an Application from the object that an entry point names."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from common.cli.api import Api, Object
+from common.cli.applications import Application, ClusterKind
+from common.cli.clusters import Cluster
+from common.cli.doctor.permissions import permissions
+from common.cli.doctor.profile import Profile
+from common.cli.editing import RESTARTED_AT
+from common.cli.registered.backup import ReplicatedBackup
+from common.cli.registered.forecast import Forecaster
+from common.cli.status.facts import Facts, Summary
+from common.cli.status.values import value
+from common.control.operator import Operator
+from common.kube.resource import CRON_JOB, POD, PVC
+from common.replicated.api import ClusterSpec
+from common.replicated.application import ReplicatedApplication
+from common.replicated.operator import build_operator
+from common.resources.kind import CustomResource
+
+
+def adapt(name: str, module: str, target: object) -> Application:
+    """Return the application of an entry point, whose name users write before `/NAME`. Raises TypeError."""
+    app = target if isinstance(target, ReplicatedApplication) else None
+    operator = target if app is None else build_operator(app)
+    if not isinstance(operator, Operator):
+        raise TypeError(f"expected an Operator or a ReplicatedApplication, but got {type(target).__name__}")
+    kinds = [kind for kind in operator.kinds if kind.is_cluster]
+    clusters = tuple(
+        ClusterKind(k.resource, (name if len(kinds) == 1 else k.singular, *k.short_names), hasattr(k.spec, "paused"))
+        for k in kinds
+    )
+    features = _Features(operator, app)
+    registered: dict[str, object] = {"operator": operator, "status": features, "doctor": features}
+    registered["forecast"] = Forecaster(app)
+    if app is None:
+        package, unused = module.partition(".")[0], operator.kinds[0].resource
+        return Application(name, package, operator.name, clusters, unused, unused, False, registered)
+    registered |= {"restart": features, "backup": ReplicatedBackup(app)}
+    snapshot, restore = (kind.resource for kind in app.run_kinds)
+    return Application(name, app.package, operator.name, clusters, snapshot, restore, bool(app.backups), registered)
+
+
+class _Features:
+    """Stands in for the modules `status`, `doctor` and `restart`."""
+
+    ADVISORY_REASONS = frozenset[str]()
+    CLUSTER_FIELD = "clusterName"
+
+    def __init__(self, operator: Operator, app: ReplicatedApplication | None) -> None:
+        self.BACKUP_KINDS = frozenset([app.kind.resource.kind] if app and app.backups else ())
+        runs = (kind for kind in operator.kinds if not kind.is_cluster)
+        self.RUN_KINDS = tuple(ClusterKind(kind.resource, (kind.singular, kind.family)) for kind in runs)
+        self.PROFILE = Profile(_secret_names, permissions("delete", POD, PVC, CRON_JOB) if app else ())
+
+    def summary(self, cluster: Cluster) -> Summary:
+        size = value(cluster.spec, int, "size") or value(cluster.spec, int, "replicas")
+        return Summary(value(cluster.status, int, "readyMembers"), size, "")
+
+    def facts(self, cluster: Cluster, pods: Sequence[Object]) -> Facts:
+        leader = value(cluster.status, str, "leader")
+        return Facts({"leader": leader}, {leader: {"role": "leader"}} if leader else {})
+
+    def live_facts(self, api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
+        return Facts()
+
+    def restart_patch(self, cluster: Cluster, time: str) -> Object:
+        return {"podTemplate": {"metadata": {"annotations": {RESTARTED_AT: time}}}}
+
+
+def _secret_names(resource: CustomResource[object]) -> Iterable[str]:
+    schedules = resource.spec.snapshots if isinstance(resource.spec, ClusterSpec) else ()
+    return {name for schedule in schedules for name in schedule.destination.secret_names}

@@ -1,0 +1,174 @@
+"""The resource types of a replicated application: the cluster, its snapshots and its restores."""
+
+from __future__ import annotations
+
+from typing import Annotated, ClassVar, TypeVar
+
+from msgspec import Meta, Struct, defstruct
+
+from common.control.accepted_spec import LastAcceptedSpec
+from common.kube.quantity import to_bytes
+from common.kube.resource import Resource
+from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
+from common.resources import fields
+from common.resources.fields import Embedded, Image, Label, ObjectName, Quantity, Resources, Text, doc, keyed
+from common.resources.kind import AGE, Column, Kind, OneShot, Readiness, Scale
+from common.snapshot import api as snapshot
+from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES, JOB_RESOURCES, JobSettings
+
+_STALLED = frozenset({"LeaderMustChange", "RestoreFailed", "VolumesCannotGrow"})
+
+
+class Storage(Struct, rename="camel", frozen=True, kw_only=True):
+    """The volume of each member."""
+
+    size: Annotated[Quantity, doc("Requested size. Raising it expands the volumes.", defaulted=True)] = "1Gi"
+    storage_class_name: Annotated[
+        ObjectName | None, doc("StorageClass. Changing it rebuilds one member at a time on a new volume.")
+    ] = None
+    max_size: MaxSize = None
+
+    def __post_init__(self) -> None:
+        if to_bytes(self.size) <= 0:
+            raise ValueError("size must be positive, such as 10Gi")
+
+
+class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
+    """A stored snapshot."""
+
+    destination: Destination
+    key: Annotated[Text, doc("Key of the snapshot. Defaults to the newest one under the destination's prefix.")] = ""
+
+
+class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
+    """The fields that every replicated application has. Subclass it to add your own."""
+
+    size: Annotated[int, Meta(ge=1, le=9), doc("Number of members.", defaulted=True)] = 1
+    version: Annotated[str, fields.matching(r"\w[\w.-]{0,63}", "an image tag such as 1.2"), doc("Version to run.")]
+    image: Annotated[Image | None, doc("Image without a tag. Defaults to the application's.")] = None
+    storage: Storage = Storage()
+    resources: Resources = Resources()
+    pod_template: Annotated[Embedded, doc("Strategic merge patch for the pod template of the members.")] = {}
+    snapshots: Annotated[
+        list[SnapshotSchedule], doc("Schedules of snapshots."), keyed("name"), Meta(max_length=16)
+    ] = []
+    restore_from: Annotated[
+        RestoreSource | None, doc("Snapshot to create the cluster from. Ignored if the cluster has PVCs.")
+    ] = None
+    jobs: JobSettings = JobSettings()
+    maintenance_windows: MaintenanceWindows = []
+    hibernated: Hibernated = False
+    paused: Annotated[bool, doc("Stop changing the cluster. The status is still updated.")] = False
+    rebalancing: ClassVar[str] = "Report"
+
+
+class SnapshotInfo(Struct, rename="camel", frozen=True, kw_only=True):
+    """A complete snapshot."""
+
+    key: Annotated[str, doc("Object key of the snapshot.")]
+    schedule: snapshot.ScheduleName = ""
+    time: snapshot.SnapshotTime
+    size: Annotated[int, doc("Size of the snapshot in bytes.")]
+
+
+class ClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
+    """The status fields that the core fills in. Subclass it to add your own."""
+
+    size: Annotated[int, doc("Number of members.")] = 0
+    ready_members: Annotated[int, doc("Number of healthy members.")] = 0
+    leader: Annotated[str, doc("Name of the pod that the Service selects, if the application has a leader.")] = ""
+    selector: Annotated[str, doc("Label selector of the member pods, for the scale subresource.")] = ""
+    snapshots: Annotated[list[SnapshotInfo], doc("Most recent snapshots, newest first.")] = []
+    last_snapshot_time: snapshot.LastSnapshotTime = ""
+    certificates_expire: fields.CertificatesExpire = ""
+    last_accepted_spec: LastAcceptedSpec = ""
+    conditions: fields.Conditions = []
+    observed_generation: fields.ObservedGeneration = 0
+
+
+class SnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
+    """The snapshot to take. It is taken once; later edits have no effect."""
+
+    cluster_name: Annotated[Label, doc("Name of the cluster in the same namespace.")]
+    destination: Annotated[
+        Destination | None, doc("Where to store it. Defaults to the destination of the cluster's first schedule.")
+    ] = None
+
+
+class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
+    """The snapshot to restore, and the cluster to create from it."""
+
+    cluster_name: Annotated[Label, doc("Name of the new cluster in the same namespace.")]
+    source: RestoreSource
+    template: ClusterSpec
+
+
+class RunStatus(Struct, rename="camel", frozen=True, kw_only=True):
+    """Observed state of the snapshot or restore."""
+
+    phase: Annotated[str, doc("Pending, Running, Succeeded or Failed.")] = ""
+    message: fields.StatusMessage = ""
+    bucket: snapshot.StatusBucket = ""
+    key: Annotated[str, doc("Object key of the snapshot.")] = ""
+    size: Annotated[int, doc("Size of the snapshot in bytes.")] = 0
+    start_time: fields.StartTime = ""
+    completion_time: fields.CompletionTime = ""
+    conditions: fields.Conditions = []
+    observed_generation: fields.ObservedGeneration = 0
+
+
+SpecT = TypeVar("SpecT", bound=ClusterSpec)
+
+
+def cluster_kind(
+    resource: Resource, spec: type[SpecT], status: type[ClusterStatus], *columns: Column, revision: int = 1
+) -> Kind[SpecT]:
+    """Declare the kind of a replicated application. Increase `revision` whenever its fields change."""
+    return Kind(
+        resource,
+        spec,
+        status,
+        resource.kind.lower(),
+        columns=(
+            Column("Size", ".spec.size", "integer"),
+            Column("Ready", ".status.readyMembers", "integer"),
+            *columns,
+            AGE,
+        ),
+        scale=Scale(selector_path=".status.selector"),
+        doc=spec.__doc__ or "",
+        revision=revision,
+        accepted_spec="status",
+        live_status=("size", "readyMembers", "leader"),
+        readiness=Readiness(_STALLED),
+        container_resources={"StatefulSet": "spec.resources", **JOB_RESOURCES},
+        operations="spec",
+    )
+
+
+def run_kinds(cluster: Kind[ClusterSpec]) -> tuple[Kind[SnapshotSpec], Kind[RestoreSpec]]:
+    """Return the snapshot and restore kinds of a cluster kind: FooSnapshot and FooRestore for FooCluster."""
+    template = ("template", Annotated[cluster.spec, doc("Spec of the cluster to create.")])
+    restore = defstruct(
+        "RestoreSpec", [template], bases=(RestoreSpec,), kw_only=True, namespace={"__doc__": RestoreSpec.__doc__}
+    )
+
+    def kind(family: str, spec: type, one_shot: OneShot) -> Kind:
+        name = cluster.resource.kind.removesuffix("Cluster") + family.title()
+        return Kind(
+            Resource(cluster.resource.group, cluster.resource.version, name, f"{name.lower()}s"),
+            spec,
+            RunStatus,
+            name.lower(),
+            columns=(Column("Cluster", ".spec.clusterName"), Column("Phase", ".status.phase"), AGE),
+            family=family,
+            doc=f"A one-time {family} of a {cluster.resource.kind}.",
+            revision=cluster.revision,
+            one_shot=one_shot,
+            readiness=Readiness(),
+            container_resources=CLUSTER_JOB_RESOURCES,
+        )
+
+    overwrites = OneShot(overwrites=lambda resource: str(resource.spec.cluster_name))
+    return kind("snapshot", SnapshotSpec, OneShot()), kind("restore", restore, overwrites)

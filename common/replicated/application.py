@@ -1,0 +1,100 @@
+"""What an application tells the core about itself."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import Generic
+
+from common.control.plan import Call, Manifest, Plan
+from common.replicated.api import ClusterStatus, RestoreSpec, SnapshotSpec, run_kinds
+from common.replicated.observation import AppSpecT, ClusterObservation, FactsT, Member
+from common.resources.kind import Kind
+
+DATA_DIRECTORY = "/var/lib/data/current"
+"""Where a member keeps its data. It does not exist on a new volume; the parent directory is the mount point."""
+TLS_DIRECTORY = "/var/run/tls"
+"""Has `tls.crt`, `tls.key` and `ca.crt` in each member. The certificate's common name is `member`."""
+
+
+@dataclass(frozen=True)
+class Connection:
+    """How to reach a member or the Service, with the client certificate whose common name is `admin`."""
+
+    address: str
+    """The IP address or host name to connect to."""
+    port: int
+    server_name: str
+    """The name to verify in the server's certificate."""
+    tls: Path
+    """A directory with `tls.crt`, `tls.key` and `ca.crt`."""
+    member: str = ""
+    """The pod that is expected at the address; empty for the Service."""
+
+
+@dataclass(frozen=True)
+class Backups:
+    """How to take and load a snapshot. The core adds schedules, storage backends, encryption and retention."""
+
+    take: Callable[[Connection], Iterable[bytes]]
+    """Yields a snapshot. It raises Failure, at the latest after the last chunk, unless that is complete."""
+    load: Callable[[Iterator[bytes], Path], None]
+    """Unpacks a snapshot into an empty directory, which becomes the first member's DATA_DIRECTORY."""
+    extension: str = "tar"
+
+
+@dataclass(frozen=True, kw_only=True)
+class ReplicatedApplication(Generic[AppSpecT, FactsT]):
+    """An application whose members each hold all the data, and copy it from the others when their volume is empty.
+
+    The core relies on that: it deletes the PVC of a removed or moved member once all others are healthy.
+    """
+
+    name: str
+    """Such as `postgres`. It names the container, the operator (`postgres-operator`) and the kind in `triad`."""
+    package: str
+    """The module whose `__main__` calls `run_application`. Jobs run it with `python -m`."""
+    kind: Kind[AppSpecT]
+    """The result of `cluster_kind`."""
+    image: str
+    """The default image, without a tag."""
+    port: int
+    user: int
+    """The UID and GID of the pods."""
+    container: Callable[[ClusterObservation[AppSpecT, FactsT]], Manifest]
+    """Returns the container's own fields, such as `command` and `readinessProbe`. A change restarts the members."""
+    probe: Callable[[Connection], Awaitable[FactsT]]
+    """Asks one member for its state, and raises any exception if it does not answer. It must not write."""
+    problem: Callable[[ClusterObservation[AppSpecT, FactsT], str, FactsT], str] | None = None
+    """Says why the named member is unhealthy although it answers, such as `is not streaming`; empty if it is fine."""
+    leader: Callable[[ClusterObservation[AppSpecT, FactsT]], str] | None = None
+    """Names the pod that the Service selects, which restarts last and is never removed. None if all are equal."""
+    validate: Callable[[AppSpecT], None] | None = None
+    """Raises Refused for a spec that cannot be carried out. The last accepted spec then stays in effect."""
+    rules: Sequence[Callable[[ClusterObservation[AppSpecT, FactsT]], Plan | None]] = ()
+    """Pure rules. The first that returns a plan decides, and postpones scaling down, restarts and volume moves."""
+    act: Callable[[Call, Mapping[str, Connection]], Awaitable[None]] | None = None
+    """Executes the calls of those rules, given the running members by name. It checks their preconditions again."""
+    restarts: Callable[[ClusterObservation[AppSpecT, FactsT]], Mapping[str, str]] | None = None
+    """For `triad plan`: the pods that those rules will restart, and why. Without it, their effects are unknown."""
+    status: Callable[[ClusterObservation[AppSpecT, FactsT]], ClusterStatus] | None = None
+    """Returns a status with the application's own fields."""
+    used_bytes: Callable[[FactsT], int] | None = None
+    """The space that a member uses. With it, nearly full volumes grow up to `spec.storage.maxSize`."""
+    backups: Backups | None = None
+
+    @property
+    def operator_name(self) -> str:
+        """The field manager and the value of the managed-by label."""
+        return f"{self.name}-operator"
+
+    @cached_property
+    def run_kinds(self) -> tuple[Kind[SnapshotSpec], Kind[RestoreSpec]]:
+        """The kinds of its snapshots and restores, which are served only if it has `backups`."""
+        return run_kinds(self.kind)
+
+    def is_leader(self, observed: ClusterObservation[AppSpecT, FactsT], member: Member[FactsT]) -> bool:
+        """Whether a member is the leader."""
+        return self.leader is not None and self.leader(observed) == member.name

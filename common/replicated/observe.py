@@ -1,0 +1,163 @@
+"""Reads a replicated cluster from the caches, and probes its members."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+from collections.abc import AsyncIterator, Mapping
+from contextlib import asynccontextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import msgspec
+from msgspec.structs import replace
+
+from common.certificates.observation import ObservedCertificates
+from common.certificates.observe import observe_managed
+from common.certificates.secret_keys import STANDARD_KEYS
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Refused
+from common.kube.objects import Pod, StatefulSet
+from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
+from common.operations.observe import observe_operations
+from common.replicated import objects
+from common.replicated.api import ClusterSpec, SnapshotInfo
+from common.replicated.application import Connection, ReplicatedApplication
+from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
+from common.resources.kind import CustomResource
+from common.snapshot import observe as snapshots
+from common.snapshot.observation import SnapshotOutcome
+from common.snapshot.result import decode_result
+from common.workload.manifests import has_previous_owner
+from common.workload.pvc import observe_pvc
+from common.workload.pvc_expansion import allows_expansion
+
+PROBE_TIMEOUT_SECONDS = 5.0
+
+
+def snapshot_format(app: ReplicatedApplication) -> snapshots.SnapshotJobFormat[SnapshotInfo]:
+    """Return how to find and read the application's snapshot Jobs."""
+
+    def read(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None:
+        return snapshots.snapshot_outcome(decode_result(message, JobResult), lambda taken: taken)
+
+    return snapshots.SnapshotJobFormat(f"{app.name}-snapshot", SnapshotInfo, read)
+
+
+def observe_objects(
+    app: ReplicatedApplication, key: Key, resource: CustomResource[ClusterSpec], world: World
+) -> ClusterObservation:
+    """Return what the caches know about a cluster."""
+
+    def is_current(found: StatefulSet) -> bool:
+        return not has_previous_owner(found.metadata, resource.metadata) and not found.metadata.deletion_timestamp
+
+    live: StatefulSet | None = next(filter(is_current, world.owned(key, STATEFUL_SET)), None)
+    state = next(filter(is_current, world.owned(key, CONFIG_MAP)), None)
+    members = _members(key, world)
+    count = max(resource.spec.size, max(members, default=0) + 1) if live is None else max(live.resumed_replicas, 1)
+    managed = observe_managed(key, resource, objects.desired_certificates(key), objects.labels(app, key), world)
+    if managed.taken:
+        message = f"Secret {managed.taken[0]} belongs to something else. Delete it, or give the cluster another name."
+        raise Refused("NameTaken", message, 30.0)
+    secrets = [name for schedule in resource.spec.snapshots for name in schedule.destination.secret_names]
+    restores = snapshots.jobs_with_pods(key, world, f"{app.name}-restore")
+    data = state.data if state is not None and isinstance(state.data, msgspec.Raw) else b"{}"
+    return ClusterObservation(
+        resource=resource,
+        now=world.now,
+        members=tuple(members.get(n) or Member(name=f"{key.name}-{n}", problem="has no pod") for n in range(count)),
+        removed=tuple(member for ordinal, member in sorted(members.items()) if ordinal >= count),
+        state=msgspec.json.decode(data),
+        state_version="" if state is None else state.metadata.resource_version,
+        workload=None
+        if live is None
+        else Workload(metadata=live.metadata, is_observed=live.status.observed_generation >= live.metadata.generation),
+        certificates=ObservedCertificates(authority=managed.authority, leaves=managed.leaves),
+        operations=observe_operations(resource, filter(None, [live]), world),
+        snapshots=snapshots.observe_snapshot_jobs(key, resource, world, secrets, snapshot_format(app)),
+        restore=next(
+            (
+                snapshots.observe_job(job, pods, JobResult)
+                for job, pods in restores
+                if not has_previous_owner(job.metadata, resource.metadata)
+            ),
+            None,
+        ),
+    )
+
+
+def _members(key: Key, world: World) -> dict[int, Member]:
+    """Return the ordinals that have a pod or a PVC."""
+    pods: dict[str, Pod] = {pod.metadata.name: pod for pod in world.owned(key, POD)}
+    pvcs = {pvc.metadata.name.removeprefix("data-"): observe_pvc(pvc) for pvc in world.owned(key, PVC)}
+    members = {}
+    for name in pods.keys() | pvcs.keys():
+        if (ordinal := name.removeprefix(f"{key.name}-")).isdecimal() and ordinal != name:
+            pod = pods.get(name)
+            ready = pod is not None and pod.ready
+            problem = "has no pod" if pod is None else f"is not ready. {snapshots.pod_start_error([pod])}".rstrip(". ")
+            members[int(ordinal)] = Member(
+                name=name,
+                pod=pod.metadata if pod else None,
+                ready=ready,
+                pvc=pvcs.get(name),
+                problem="" if ready else problem,
+            )
+    return members
+
+
+async def observe(
+    app: ReplicatedApplication, key: Key, resource: CustomResource[ClusterSpec], world: World
+) -> ClusterObservation:
+    """Observe a cluster."""
+    observed = observe_objects(app, key, resource, world)
+    async with connections(app, key, world) as reachable:
+        members = await asyncio.gather(*(_probe(app, member, reachable) for member in observed.members))
+    classes = {member.pvc.storage_class for member in members if member.pvc is not None}
+    fixed = {name for name in classes if await allows_expansion(name, world.lookup) is False}
+    destinations = [schedule.destination for schedule in resource.spec.snapshots]
+    stored = await snapshots.with_destinations(observed.snapshots, key.namespace, destinations, world)
+    return with_problems(
+        app, replace(observed, members=tuple(members), fixed_classes=frozenset(fixed), snapshots=stored)
+    )
+
+
+def with_problems(app: ReplicatedApplication, observed: ClusterObservation[SpecT]) -> ClusterObservation[SpecT]:
+    """Add the application's verdict on the members that answer."""
+    if app.problem is None:
+        return observed
+    members = (m if m.problem else replace(m, problem=app.problem(observed, m.name, m.facts)) for m in observed.members)
+    return replace(observed, members=tuple(members))
+
+
+async def _probe(app: ReplicatedApplication, member: Member, reachable: Mapping[str, Connection]) -> Member:
+    if member.name not in reachable:
+        return replace(member, problem=member.problem or "was not probed")
+    try:
+        return replace(member, facts=await asyncio.wait_for(app.probe(reachable[member.name]), PROBE_TIMEOUT_SECONDS))
+    except Exception as error:  # each client library has its own
+        cause = " ".join(str(error).split())[:200] or type(error).__name__
+        return replace(member, problem=member.problem or f"does not answer: {cause}")
+
+
+@asynccontextmanager
+async def connections(app: ReplicatedApplication, key: Key, world: World) -> AsyncIterator[dict[str, Connection]]:
+    """Yield the running members by name. The certificate is in files, because many client libraries need that."""
+    names = {member.name for member in _members(key, world).values()}
+    pods = [p for p in world.owned(key, POD) if p.metadata.name in names and p.status.pod_ip]
+    secret = await world.secret(key.namespace, objects.desired_certificates(key).secrets["admin"]) if pods else None
+    if secret is None:
+        yield {}
+        return
+    with TemporaryDirectory() as directory:
+        for name in STANDARD_KEYS.all:
+            with open(Path(directory, name), "wb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:  # noqa: ASYNC230
+                file.write(secret.data.get(name, b""))
+        found = {}
+        for pod in pods:
+            name = pod.metadata.name
+            host, port = world.route(key.namespace, name, app.port) if world.route else (pod.status.pod_ip, app.port)
+            found[name] = Connection(host, port, objects.service_host(key), Path(directory), name)
+        yield found

@@ -1,0 +1,93 @@
+# Resource types
+from common.kube.resource import Resource as Resource
+from common.resources.fields import Conditions as Conditions
+from common.resources.fields import Embedded as Embedded
+from common.resources.fields import Label as Label
+from common.resources.fields import ObservedGeneration as ObservedGeneration
+from common.resources.fields import Quantity as Quantity
+from common.resources.fields import doc as doc
+from common.resources.fields import matching as matching
+from common.resources.kind import Column as Column
+from common.resources.kind import CustomResource as CustomResource
+from common.resources.kind import Kind as Kind
+from common.resources.kind import OneShot as OneShot
+from common.resources.kind import Readiness as Readiness
+from common.resources.kind import Scale as Scale
+
+# isort: split
+# Operators
+from common.control.cli import main as main
+from common.control.key import Key as Key
+from common.control.operator import Operator as Operator
+from common.control.operator import Reconciler as Reconciler
+from common.control.operator import Reconcilers as Reconcilers
+from common.control.operator import World as World
+from common.control.owned import owned_object as owned_object
+from common.control.owned import watch_owned as watch_owned
+from common.kube.client import Client as Client
+from common.kube.errors import Conflict as Conflict
+from common.kube.informer import Watch as Watch
+
+# isort: split
+# Plans
+from common.control.outcome import format_names as format_names
+from common.control.outcome import proceed as proceed
+from common.control.outcome import step as step
+from common.control.outcome import wait as wait
+from common.control.plan import Apply as Apply
+from common.control.plan import Call as Call
+from common.control.plan import Condition as Condition
+from common.control.plan import Delete as Delete
+from common.control.plan import Event as Event
+from common.control.plan import Manifest as Manifest
+from common.control.plan import Plan as Plan
+from common.control.plan import Reason as Reason
+from common.control.plan import Refused as Refused
+from common.control.plan import SpecFinding as SpecFinding
+from common.control.plan import Step as Step
+from common.control.plan import apply_all as apply_all
+from common.operations.window import defer as defer
+
+# isort: split
+# Kubernetes objects
+from common.kube.objects import Job as Job
+from common.kube.objects import Object as Object
+from common.kube.objects import ObjectMeta as ObjectMeta
+from common.kube.objects import PersistentVolumeClaim as PersistentVolumeClaim
+from common.kube.objects import Pod as Pod
+from common.kube.objects import RawObject as RawObject
+from common.kube.objects import StatefulSet as StatefulSet
+from common.kube.resource import CONFIG_MAP as CONFIG_MAP
+from common.kube.resource import JOB as JOB
+from common.kube.resource import POD as POD
+from common.kube.resource import PVC as PVC
+from common.kube.resource import SECRET as SECRET
+from common.kube.resource import SERVICE as SERVICE
+from common.kube.resource import STATEFUL_SET as STATEFUL_SET
+from common.kube.unstructured import Unstructured as Unstructured
+
+# isort: split
+# Replicated applications
+from common.replicated.api import ClusterSpec as ClusterSpec
+from common.replicated.api import ClusterStatus as ClusterStatus
+from common.replicated.api import Storage as Storage
+from common.replicated.api import cluster_kind as cluster_kind
+from common.replicated.application import DATA_DIRECTORY as DATA_DIRECTORY
+from common.replicated.application import TLS_DIRECTORY as TLS_DIRECTORY
+from common.replicated.application import Backups as Backups
+from common.replicated.application import Connection as Connection
+from common.replicated.application import ReplicatedApplication as ReplicatedApplication
+from common.replicated.observation import ClusterObservation as ClusterObservation
+from common.replicated.observation import Member as Member
+from common.replicated.observation import record as record
+from common.replicated.observation import restart as restart
+from common.replicated.operator import build_operator as build_operator
+from common.replicated.operator import run_application as run_application
+from common.snapshot.failure import Failure as Failure
+
+# isort: split
+# Tests
+from common.testing.crashes import killed_after_each_write as killed_after_each_write
+from common.testing.offline import observe_example as observe_example
+from common.testing.offline import plan_example as plan_example
+from common.testing.offline import plan_manifests as plan_manifests

@@ -1,0 +1,84 @@
+# Installs the example operator for all namespaces. It creates its CRDs when it starts.
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: postgres-operator, namespace: default}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: postgres-example-operator}
+rules:
+  - apiGroups: [apiextensions.k8s.io]
+    resources: [customresourcedefinitions]
+    verbs: [create]
+  - apiGroups: [apiextensions.k8s.io]
+    resources: [customresourcedefinitions]
+    resourceNames:
+      [postgresclusters.example.triad.dev, postgressnapshots.example.triad.dev, postgresrestores.example.triad.dev]
+    verbs: [get, patch]
+  - apiGroups: [example.triad.dev]
+    resources: ["*"]
+    verbs: [get, list, watch, create, patch, update]
+  - apiGroups: ["", apps, batch, policy]
+    resources:
+      [configmaps, secrets, services, persistentvolumeclaims, statefulsets, jobs, cronjobs, poddisruptionbudgets]
+    verbs: [get, list, watch, create, patch, delete]
+  - {apiGroups: [""], resources: [pods], verbs: [get, list, watch, delete]}
+  - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get]}
+  - {apiGroups: [events.k8s.io], resources: [events], verbs: [create, list]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: postgres-example-edit
+  labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true"}
+rules:
+  - apiGroups: [example.triad.dev]
+    resources: [postgresclusters, postgresclusters/scale, postgressnapshots, postgresrestores]
+    verbs: [get, list, watch, create, patch, update, delete]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: postgres-example-operator}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: postgres-example-operator}
+subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: default}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: postgres-operator, namespace: default}
+rules: [{apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, patch]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: postgres-operator, namespace: default}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: postgres-operator}
+subjects: [{kind: ServiceAccount, name: postgres-operator, namespace: default}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: postgres-operator
+  namespace: default
+  labels: {app.kubernetes.io/name: postgres-operator}
+spec:
+  selector:
+    matchLabels: {app.kubernetes.io/name: postgres-operator}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: postgres-operator}
+    spec:
+      serviceAccountName: postgres-operator
+      securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      containers:
+        - name: operator
+          image: localhost/postgres-operator:example
+          args: [postgres_operator, run, --all-namespaces, --leader-elect]
+          env:
+            - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            # The image of the Jobs.
+            - {name: TRIAD_IMAGE, value: "localhost/postgres-operator:example"}
+          readinessProbe: {httpGet: {path: /readyz, port: 8080}, periodSeconds: 2}
+          resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 512Mi}}
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          # libpq reads the client certificate from files.
+          volumeMounts: [{name: tmp, mountPath: /tmp}]
+      volumes: [{name: tmp, emptyDir: {medium: Memory}}]

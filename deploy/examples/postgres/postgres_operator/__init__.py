@@ -1,0 +1,1 @@
+"""An example operator for PostgreSQL. It does no automatic failover, and is not meant for production."""

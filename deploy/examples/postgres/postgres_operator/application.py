@@ -1,0 +1,23 @@
+"""Declares the application to the core."""
+
+from common.sdk import Backups, ReplicatedApplication
+from postgres_operator import api, backup, client, pod, rules
+
+POSTGRES = ReplicatedApplication[api.PostgresSpec, api.Facts](
+    name="postgres",
+    package="postgres_operator",
+    kind=api.KIND,
+    image="docker.io/library/postgres",
+    port=5432,
+    user=999,
+    container=pod.container,
+    probe=client.probe,
+    problem=rules.problem,
+    leader=rules.leader,
+    validate=rules.validate,
+    rules=rules.RULES,
+    act=client.act,
+    restarts=rules.restarts,
+    used_bytes=lambda facts: facts.used_bytes,
+    backups=Backups(backup.take, backup.load),
+)

@@ -1,0 +1,64 @@
+"""Reads the state of a server, and executes the calls that the rules return."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from psycopg import AsyncConnection
+from psycopg.conninfo import make_conninfo
+
+from common.sdk import Call, Conflict, Connection
+from postgres_operator.api import Facts
+from postgres_operator.rules import Disconnect, Promote, promotion_blocker
+
+FACTS_QUERY = """
+    SELECT pg_is_in_recovery(),
+           CASE WHEN pg_is_in_recovery() THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
+                ELSE pg_current_wal_lsn() END - '0/0',
+           array(SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'),
+           (SELECT sum(pg_database_size(oid)) FROM pg_database) + (SELECT sum(size) FROM pg_ls_waldir())
+"""
+DISCONNECT_QUERY = """
+    SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+    WHERE pg_is_in_recovery() AND pid <> pg_backend_pid() AND backend_type IN ('client backend', 'walsender')
+"""
+
+
+def conninfo(to: Connection) -> str:
+    """Return a connection string that verifies the server and logs in as the superuser."""
+    return make_conninfo(
+        host=to.server_name,
+        hostaddr=to.address if to.member else None,
+        port=to.port,
+        user="postgres",
+        connect_timeout=5,
+        sslmode="verify-full",
+        sslrootcert=str(to.tls / "ca.crt"),
+        sslcert=str(to.tls / "tls.crt"),
+        sslkey=str(to.tls / "tls.key"),
+    )
+
+
+async def query(to: Connection, statement: str) -> tuple[Any, ...]:
+    """Return the first row. A pod's address can pass to another member, so the server's name is checked first."""
+    async with await AsyncConnection.connect(conninfo(to), autocommit=True) as session:
+        if await (await session.execute("SHOW cluster_name")).fetchone() != (to.member,):
+            raise ConnectionError(f"{to.address} is no longer the address of {to.member}")
+        return await (await session.execute(statement)).fetchone() or ()
+
+
+async def probe(to: Connection) -> Facts:
+    """Ask a server for its role and position."""
+    in_recovery, position, replicas, used = await query(to, FACTS_QUERY)
+    return Facts(in_recovery=in_recovery, position=int(position), replicas=frozenset(replicas), used_bytes=int(used))
+
+
+async def act(call: Call, members: Mapping[str, Connection]) -> None:
+    """Execute a call. A promotion cannot be undone, so its precondition is read again."""
+    match call:
+        case Promote(member=name, after=others):
+            facts = {other: await probe(members[other]) if other in members else None for other in (*others, name)}
+            if blocker := promotion_blocker(name, facts):
+                raise Conflict(409, "Changed", blocker)
+            await query(members[name], "SELECT pg_promote() WHERE pg_is_in_recovery()")
+        case Disconnect(member=name) if name in members:
+            await query(members[name], DISCONNECT_QUERY)

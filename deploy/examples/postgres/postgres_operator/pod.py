@@ -1,0 +1,28 @@
+"""The container of a member."""
+
+from importlib.resources import files
+
+from common.sdk import DATA_DIRECTORY, TLS_DIRECTORY, Manifest
+from postgres_operator.api import Observation
+
+START_SCRIPT = files("postgres_operator").joinpath("start.sh").read_text()
+
+
+def container(observed: Observation) -> Manifest:
+    """Return what the core cannot know. It adds the image, the volumes, the port and the security context."""
+    upstream = (
+        f"host={observed.key.name}.{observed.key.namespace}.svc user=postgres connect_timeout=5 sslmode=verify-full "
+        f"sslrootcert={TLS_DIRECTORY}/ca.crt sslcert={TLS_DIRECTORY}/tls.crt sslkey={TLS_DIRECTORY}/tls.key"
+    )
+    variables = {"PGDATA": DATA_DIRECTORY, "PGHOST": "/tmp", "TLS": TLS_DIRECTORY, "UPSTREAM": upstream}
+    return {
+        "command": ["sh", "-c", START_SCRIPT],
+        "env": [{"name": name, "value": value} for name, value in variables.items()],
+        "readinessProbe": {
+            "exec": {"command": ["pg_isready", "-U", "postgres"]},
+            "periodSeconds": 2,
+            "timeoutSeconds": 5,
+        },
+        # A fast shutdown ends all sessions, and sends the remaining WAL to the replicas.
+        "lifecycle": {"preStop": {"exec": {"command": ["pg_ctl", "stop", "--mode=fast", "--no-wait"]}}},
+    }

@@ -92,8 +92,8 @@ class World:
         return self.stores[resource]
 
     def owned(self, key: Key, resource: Resource) -> list[Any]:
-        """Return a cluster's objects of one kind, sorted by name."""
-        return self.stores[resource].of(key)
+        """Return a cluster's objects of one kind, sorted by name. There are none of a kind that is not watched."""
+        return self.stores[resource].of(key) if resource in self.stores else []
 
     def objects(self, key: Key, watch: Watch[ViewT]) -> list[ViewT]:
         """Like `owned`, with the type that the watch decodes."""

@@ -21,7 +21,7 @@ ViewT = TypeVar("ViewT", bound=Object)
 def watch_owned(operator: str, resource: Resource, view: type[ViewT]) -> Watch[ViewT]:
     """Watch the objects of one kind that `owned_object` builds for this operator, and decode them as `view`.
 
-    `Unstructured` fits every kind. A view of a kind that plans apply must extend RawObject.
+    `Unstructured` fits every kind. Manual changes to an object are reverted only if its view extends RawObject.
     """
     decode = decode_unstructured if view is Unstructured else None
     return Watch(resource, view, f"{names.MANAGED_BY}={operator}", owner_key, decode=decode)  # type: ignore[arg-type]

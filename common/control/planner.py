@@ -120,6 +120,8 @@ def _rewrite_images(action: Action, registry: Registry) -> Action:
 
 def _with_claim_templates(plan: Plan, world: World) -> Plan:
     """Give each StatefulSet that the plan updates the volumeClaimTemplates that the API server has stored."""
+    if STATEFUL_SET not in world.stores:
+        return plan
     steps, deleted = [], set()
     for step in plan.steps:
         match step.action:

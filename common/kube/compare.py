@@ -97,7 +97,7 @@ def _differing_values(desired: Manifest, live: RawObject | None) -> Iterator[_Di
             yield f"metadata.ownerReferences.{reference['uid']}", None
     for field, value in desired.items():
         name = _PAYLOAD.get(field)
-        if name is not None:
+        if name is not None and isinstance(live, RawObject):  # another view has only its metadata compared
             raw = getattr(live, name)
             observed = msgspec.json.decode(raw) if isinstance(raw, Raw) else None
             yield from _diff(value, observed, field, field in QUANTITY_MAPS)

@@ -64,7 +64,7 @@ class OneShot:
     phase: Callable[[JsonMapping], str] = _phase
     """The phase in a stored status. `Succeeded` and `Failed` are final."""
     overwrites: Callable[[CustomResource], str] | None = None
-    """For restores: the name of the cluster whose data it replaces."""
+    """For restores: the name of the cluster whose data it replaces. The operator must watch ConfigMaps and PVCs."""
     reuses_name: bool = False
     """Every restore of a cluster must have the same name, so re-creating one manually is a deliberate repeat."""
 

@@ -1,0 +1,74 @@
+"""The size, the types and the use of the public interface."""
+
+import ast
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from common import sdk
+from tests.support.purity import read_modules
+
+ROOT = Path(__file__).parents[3]
+EXAMPLES = ROOT / "deploy/examples"
+MISTAKES = {
+    "tier_operator.py": {
+        "spec.max_memory}": ("spec.max_memroy}", '"TierSpec" has no attribute "max_memroy"'),
+        "TierStatus(priority_class=": ("TierStatus(class_name=", 'Unexpected keyword argument "class_name"'),
+        ".metadata.name if": (".metadata.nmae if", '"ObjectMeta" has no attribute "nmae"'),
+        "observe, analyze,": ("observe, lambda observed: observed.teir,", '"Observation" has no attribute "teir"'),
+    },
+    "postgres/postgres_operator/rules.py": {
+        "observed.spec.primary": ("observed.spec.primray", '"PostgresSpec" has no attribute "primray"'),
+        "member.facts.replicas": ("member.facts.replica", '"Facts" has no attribute "replica"'),
+    },
+}
+
+
+def imports(source):
+    for node in ast.walk(ast.parse(source)):
+        if isinstance(node, ast.ImportFrom):
+            yield from ((node.module, alias.name) for alias in node.names)
+        elif isinstance(node, ast.Import):
+            yield from ((alias.name, "") for alias in node.names)
+
+
+def test_it_has_at_most_80_names_and_all_resolve():
+    assert 0 < len(sdk.__all__) <= 80
+    assert all(getattr(sdk, name) is not None for name in sdk.__all__)
+    assert not hasattr(sdk, "Controller")
+
+
+def test_a_rule_that_imports_it_does_not_load_the_client():
+    script = "import sys; from common.sdk import Plan, wait; sys.exit('aiohttp' in sys.modules)"
+    assert subprocess.run([sys.executable, "-c", script], cwd=ROOT).returncode == 0
+
+
+def test_the_examples_import_nothing_else_from_triad():
+    found = {pair for path in EXAMPLES.rglob("*.py") for pair in imports(path.read_text())}
+    assert {module for module, name in found if module.startswith("common") and name != "sdk"} == {"common.sdk"}
+
+
+def test_the_operators_import_its_names_from_it():
+    modules = {name: text for name, text in read_modules(ROOT).items() if not name.startswith("common")}
+    direct = [
+        (name, pair) for name, text in modules.items() for pair in imports(text) if sdk._MODULES.get(pair[1]) == pair[0]
+    ]
+    assert direct == []
+
+
+@pytest.mark.timeout(600)
+def test_mypy_finds_mistakes_in_the_types_of_a_user(tmp_path):
+    files = [tmp_path / Path(name).name for name in MISTAKES]
+    for file, (name, mistakes) in zip(files, MISTAKES.items(), strict=True):
+        text = (EXAMPLES / name).read_text()
+        for right, (wrong, _) in mistakes.items():
+            assert right in text
+            text = text.replace(right, wrong)
+        file.write_text(text)
+    command = [sys.executable, "-m", "mypy", f"--cache-dir={tmp_path}/cache", *files]
+    errors = subprocess.run(command, cwd=ROOT, capture_output=True, text=True).stdout
+    assert [error for mistakes in MISTAKES.values() for _, error in mistakes.values() if error not in errors] == [], (
+        errors
+    )

@@ -13,6 +13,7 @@ from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State, eventually
 from deploy.local.images.postgres import VERSIONS
+from tests.support.crds import await_crd
 
 EXAMPLE = ROOT / "deploy/examples/postgres"
 API_VERSION, KIND = "example.triad.dev/v1", "PostgresCluster"
@@ -30,10 +31,7 @@ class Postgres:
         return manifest | {"metadata": {"name": self.name}, "spec": manifest["spec"] | spec}
 
     def create(self, **spec):
-        def served():
-            return State(API_VERSION in str(self.cluster.request("GET", "/apis")), "the CRD is not served")
-
-        eventually(served, 120, "the CRD")
+        await_crd(self.cluster, "postgresclusters.example.triad.dev")
         self.cluster.apply(self.manifest(**spec), self.namespace)
         return self.wait()
 

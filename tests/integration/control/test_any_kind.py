@@ -6,6 +6,7 @@ import pytest
 
 from common.sdk import killed_after_each_write
 from deploy.install.waiting import State, eventually
+from tests.support.crds import await_crd
 from tests.support.planning import resource
 
 GROUP = "sample.triad.dev/v1"
@@ -26,7 +27,7 @@ def test_any_kind_is_created_watched_and_repaired(cluster, kubeconfig, namespace
 
     target = "deploy.examples.tier_operator:OPERATOR"
     with killed_after_each_write(target, kubeconfig, namespace, tmp_path / "log") as steps:
-        until(lambda: b"sample.triad.dev" in cluster.request("GET", "/apis"), "the CRD")
+        await_crd(cluster, "tiers.sample.triad.dev")
         cluster.apply(resource("Tier", "gold", {"priority": 5, "description": "Ours"}, GROUP), namespace)
         until(lambda: status("gold").get("priorityClass") == name, "the typed status")
         assert cluster.get("v1", "LimitRange", namespace, "gold")["metadata"]["ownerReferences"][0]["kind"] == "Tier"

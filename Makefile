@@ -10,6 +10,9 @@ BIN := $(VENV)/bin
 LOCK := $(firstword $(shell cksum requirements/dev.lock))
 INSTALLED := $(VENV)/.installed-$(LOCK)
 OUT := .out
+SITE_VENV := $(OUT)/site-venv
+SITE_INSTALLED := $(SITE_VENV)/.installed-$(firstword $(shell cksum requirements/docs.lock))
+MKDOCS := $(SITE_VENV)/bin/python -m mkdocs
 TOOL := $(PYTHON3) -m deploy.local tool
 # Names of the control-plane-only clusters for integration tests and parity tests.
 INTEGRATION := triad-it
@@ -17,6 +20,8 @@ PARITY := triad-parity
 # Name of the cluster for tests that install the operators themselves.
 FRESH := triad-fresh
 ARGS ?=
+# The port of `make site-serve`.
+PORT ?= 8000
 # The released commits that `make upgrade-test` starts from (tests/upgrade/release.py).
 FROM := 41a4e2e 76570d8
 DURATION ?= 600
@@ -60,15 +65,23 @@ help: ## List the targets
 .PHONY: venv
 venv: $(INSTALLED) ## Create .venv with the locked dependencies
 
+# Creates the virtual environment that contains the marker $@. $(1): its lock file.
 # The marker's name contains the lock file's checksum, so pip runs only when the lock file changes.
+define locked_venv
+@$(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "Python 3.11 or later is required. Select an interpreter with PYTHON3=...")'
+@$(PYTHON3) -c 'import ensurepip' 2>/dev/null || { echo "python3 cannot create virtual environments. Run: apt-get install python3-venv" >&2; exit 1; }
+@echo "Installing the locked dependencies into $(@D)" >&2
+@test -x $(@D)/bin/python || $(PYTHON3) -m venv $(@D)
+@$(@D)/bin/python -m pip install --quiet --disable-pip-version-check --no-input --require-hashes -r $(1)
+@rm -f $(@D)/.installed-*
+@touch $@
+endef
+
 $(INSTALLED):
-	@$(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "Python 3.11 or later is required. Select an interpreter with PYTHON3=...")'
-	@$(PYTHON3) -c 'import ensurepip' 2>/dev/null || { echo "python3 cannot create virtual environments. Run: apt-get install python3-venv" >&2; exit 1; }
-	@echo "Installing the locked dependencies into $(VENV)" >&2
-	@test -x $(BIN)/python || $(PYTHON3) -m venv $(VENV)
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-input --require-hashes -r requirements/dev.lock
-	@rm -f $(VENV)/.installed-*
-	@touch $@
+	$(call locked_venv,requirements/dev.lock)
+
+$(SITE_INSTALLED):
+	$(call locked_venv,requirements/docs.lock)
 
 .PHONY: lint
 lint: venv ## Run ruff, mypy, import-linter, actionlint and shellcheck, and check file lengths
@@ -88,8 +101,16 @@ format: venv ## Format the code and apply ruff's fixes
 	$(BIN)/ruff format .
 
 .PHONY: docs
-docs: venv ## Regenerate the pages under docs/reference
+docs: venv ## Regenerate the pages under docs/reference, and the picture of `triad plan`
 	$(BIN)/python -m tests.reference
+
+.PHONY: site
+site: $(SITE_INSTALLED) ## Build the manual into .out/site; a broken link or anchor is an error
+	$(MKDOCS) build --strict
+
+.PHONY: site-serve
+site-serve: $(SITE_INSTALLED) ## Serve the manual on http://127.0.0.1:8000 (PORT), and rebuild it after each edit
+	$(MKDOCS) serve --livereload --dev-addr 127.0.0.1:$(PORT)
 
 .PHONY: version
 version: ## Copy the version in common/version.py into the chart, the manifests and the docs
@@ -238,6 +259,8 @@ bench: venv ## Run the benchmarks on new local clusters, and print JSON with eac
 lock: ## Regenerate the lock files from pyproject.toml (needs uv)
 	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal pyproject.toml -o requirements/runtime.lock
 	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal --extra dev -c requirements/runtime.lock pyproject.toml -o requirements/dev.lock
+	$(PYTHON3) -c 'import tomllib; print(*tomllib.load(open("pyproject.toml", "rb"))["project"]["optional-dependencies"]["docs"], sep="\n")' | \
+		uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal - -o requirements/docs.lock
 
 .PHONY: clean
 clean: ## Delete .venv and generated files; the build cache and running clusters are kept

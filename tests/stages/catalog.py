@@ -60,6 +60,7 @@ CI = (
             "Found 0 errors in 2 files",
         ),
     ),
+    Stage("site", "make site", output=(r"Documentation built in [\d.]+ seconds",)),
     Stage(
         "test",
         "make --keep-going test",

@@ -48,8 +48,9 @@ def test_anchors_name_a_heading(page: Path) -> None:
     assert [f"{file.name}#{fragment}" for file, fragment in links(page) if broken_anchor(file, fragment)] == []
 
 
-def test_every_page_is_reachable_from_the_readme() -> None:
-    reached = {ROOT / "README.md"}
+def test_every_page_is_reachable_from_the_readme_or_the_navigation() -> None:
+    navigation = re.findall(r"^ *- .*: (\S+\.md)$", (ROOT / "mkdocs.yml").read_text(), re.M)
+    reached = {ROOT / "README.md", *(ROOT / "docs" / name for name in navigation if (ROOT / "docs" / name).exists())}
     while more := {file for page in reached for file, _ in links(page) if file in PAGES} - reached:
         reached |= more
     assert [str(page.relative_to(ROOT)) for page in PAGES if page not in reached] == []

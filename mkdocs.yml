@@ -1,0 +1,182 @@
+# The manual. `make site` builds it, and `make site-serve` serves it.
+site_name: triad
+site_description: Kubernetes operators for etcd, Elasticsearch and Prometheus
+site_dir: .out/site
+use_directory_urls: false
+hooks: [tests/site/hooks.py]
+extra_css: [stylesheets/manual.css]
+
+validation:
+  omitted_files: warn
+  absolute_links: warn
+  unrecognized_links: warn
+  anchors: warn
+
+theme:
+  name: material
+  font: false # Web fonts would come from another host.
+  icon: {logo: material/triangle-outline}
+  favicon: images/favicon.svg
+  features:
+    - content.code.copy
+    - navigation.footer
+    - navigation.prune
+    - navigation.tabs
+    - search.highlight
+    - toc.follow
+  palette:
+    - media: "(prefers-color-scheme: light)"
+      scheme: default
+      toggle: {icon: material/weather-night, name: Switch to the dark theme}
+    - media: "(prefers-color-scheme: dark)"
+      scheme: slate
+      toggle: {icon: material/weather-sunny, name: Switch to the light theme}
+
+plugins:
+  - search:
+      # Also split at dots and slashes, so that `maxSize` finds `spec.storage.maxSize`.
+      separator: '[\s\-,:=\[\]()"/]+|\.(?!\d)'
+
+markdown_extensions:
+  - attr_list
+  - sane_lists
+  - tables
+  - toc: {permalink: true, toc_depth: 3}
+  - pymdownx.escapeall
+  - pymdownx.highlight
+  - pymdownx.superfences
+
+# A path under repository/ is a file outside docs/ that some page links to.
+nav:
+  - Get started:
+      - Overview: README.md
+      - Quickstart: quickstart.md
+      - Install:
+          - Installation: installation.md
+          - Helm and kustomize: helm.md
+          - OpenShift: openshift.md
+          - GitOps: gitops.md
+      - Migrate to triad: migrating.md
+      - Upgrade the operators: upgrading.md
+      - Evaluate:
+          - Limits: limits.md
+          - What is tested: compatibility.md
+          - Benchmarks: benchmarks.md
+          - Roadmap: roadmap.md
+  - etcd:
+      - Create a cluster: etcd/clusters.md
+      - Operate:
+          - Scale: etcd/scaling.md
+          - Upgrade or downgrade: etcd/upgrades.md
+          - Requests during an upgrade: etcd/mixed-versions.md
+          - Compact and defragment: etcd/maintenance.md
+      - Secure:
+          - Configure TLS: etcd/tls.md
+          - Turn TLS on: etcd/enable-tls.md
+          - Manage users and roles: etcd/authentication.md
+      - Back up and recover:
+          - Back up: etcd/backup.md
+          - Restore: etcd/restore.md
+          - Back up continuously: etcd/continuous-backup.md
+          - Recover to a point in time: etcd/point-in-time-recovery.md
+          - Run a standby: etcd/standby.md
+      - Migrate:
+          - Import a running cluster: etcd/import.md
+          - Import a snapshot file: etcd/import-snapshot.md
+          - Use the legacy APIs: etcd/legacy-apis.md
+      - Failure modes: etcd/failure-modes.md
+  - Elasticsearch:
+      - Create a cluster: elasticsearch/clusters.md
+      - Operate:
+          - Scale: elasticsearch/scaling.md
+          - Upgrade: elasticsearch/upgrades.md
+          - Manage settings and templates: elasticsearch/configuration.md
+          - Collect metrics: elasticsearch/metrics.md
+          - Run Kibana: elasticsearch/kibana.md
+          - Run OpenSearch: elasticsearch/opensearch.md
+      - Secure:
+          - Configure TLS: elasticsearch/tls.md
+          - Manage users and access: elasticsearch/authentication.md
+      - Back up and recover:
+          - Back up: elasticsearch/backup.md
+          - Restore: elasticsearch/restore.md
+          - Give nodes access to S3: elasticsearch/s3-access.md
+          - Use other repositories: elasticsearch/repositories.md
+      - Migrate:
+          - Take over a running cluster: elasticsearch/takeover.md
+          - Use the legacy API: elasticsearch/legacy-api.md
+      - Failure modes: elasticsearch/failure-modes.md
+  - Prometheus:
+      - Run a server: prometheus/servers.md
+      - Configure:
+          - Scrape targets: prometheus/scraping.md
+          - Scrape kubelets: prometheus/kubelets.md
+          - Validate rules: prometheus/rules.md
+          - Send alerts: prometheus/alerting.md
+          - Configure TLS: prometheus/tls.md
+          - Set the operator's flags: prometheus/flags.md
+      - Operate:
+          - Scale: prometheus/scaling.md
+          - Upgrade: prometheus/upgrades.md
+          - Survive node drains: prometheus/disruption-budgets.md
+      - Back up and recover:
+          - Back up: prometheus/backup.md
+          - Restore: prometheus/restore.md
+      - Migrate:
+          - Replace prometheus-operator: prometheus/migration.md
+          - Install kube-prometheus-stack: prometheus/kube-prometheus-stack.md
+          - Differences: prometheus/differences.md
+          - Ignored fields: prometheus/ignored-fields.md
+      - Failure modes: prometheus/failure-modes.md
+  - Operate:
+      - Troubleshoot: troubleshooting.md
+      - Monitor and respond to alerts: monitoring.md
+      - Keep data safe: data-safety.md
+      - Maintain:
+          - Set a maintenance window: maintenance-windows.md
+          - Hibernate a cluster: hibernation.md
+          - Let volumes grow: volume-growth.md
+          - Move volumes: volume-moves.md
+          - Rebalance pods: rebalancing.md
+      - Store backups:
+          - Choose a destination: destinations.md
+          - S3: s3.md
+          - Azure: azure.md
+          - Google Cloud: google-cloud.md
+          - Volumes: backup-volumes.md
+          - Encrypt backups: encryption.md
+          - Configure Jobs: jobs.md
+      - Secure:
+          - Give teams access: security.md
+          - Allow network traffic: network-policies.md
+          - Run under quotas and policies: policies.md
+  - Command line:
+      - Install and use triad: cli/README.md
+      - See the state of clusters: cli/status.md
+      - Preview changes:
+          - Preview a change: cli/plan.md
+          - Check pull requests: cli/pull-requests.md
+          - Manifest files: cli/input.md
+      - Back up and restore: cli/backups.md
+      - Verify, copy and download: cli/verify-copy-download.md
+      - Restart or pause: cli/restart.md
+      - Connect a client: cli/connect.md
+      - Check and report: cli/doctor.md
+      - Use a kubeconfig: kubeconfig.md
+  - Reference:
+      - etcd API: reference/etcd-api.md
+      - Elasticsearch API: reference/elasticsearch-api.md
+      - Prometheus API: reference/prometheus-api.md
+      - Conditions and events: reference/conditions.md
+      - Metrics: reference/metrics.md
+      - The triad command: reference/triad.md
+      - Operator commands: reference/cli.md
+      - Python API: reference/python.md
+      - Continuous backup format: etcd/stream-format.md
+      - Glossary: glossary.md
+  - Develop:
+      - Contribute: repository/CONTRIBUTING.md
+      - Architecture: development/architecture.md
+      - Design decisions: development/decisions.md
+      - Test and release: development/testing.md
+      - The local cluster: repository/deploy/local/README.md

@@ -1,0 +1,1 @@
+"""What `make site` needs to build the manual from Markdown that is written for GitHub."""

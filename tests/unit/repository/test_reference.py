@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.reference import reasons
+from tests.reference import plan_picture, reasons
 from tests.reference.operators import OPERATORS, ROOT, all_resources, element, fields, resources
 from tests.reference.pages import PAGES, render
 
@@ -17,6 +17,12 @@ NOT_REASONS = Path(reasons.__file__).parent / "conditions/not_reasons.yaml"
 def test_page_is_up_to_date(name: str) -> None:
     if (ROOT / "docs/reference" / name).read_text(encoding="utf-8") != render(name):
         pytest.fail(f"docs/reference/{name} differs from the generator's output. Run `make docs`.")
+
+
+def test_picture_of_the_plan_is_up_to_date() -> None:
+    picture = plan_picture.render()
+    assert "3 pods restarted, 2 pods added" in picture
+    assert plan_picture.PICTURE.read_text(encoding="utf-8") == picture, "Run `make docs`."
 
 
 @pytest.mark.parametrize("package", OPERATORS.values())

@@ -28,6 +28,10 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      # The integration tests get Azurite from npm.
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -39,7 +43,9 @@ jobs:
         if: failure()
         with:
           name: logs
-          path: .out
+          path: |
+            .out
+            !.out/site-venv
           include-hidden-files: true
 
   image:

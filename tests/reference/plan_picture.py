@@ -86,7 +86,9 @@ def output() -> str:
 def _run(*arguments: str, folder: str | Path = ROOT, stdin: str = "") -> str:
     environment = {"PATH": os.environ["PATH"], "PYTHONPATH": str(ROOT), "KUBECONFIG": "kubeconfig"}
     environment |= {"FORCE_COLOR": "1", "TERM": "xterm"}
-    return subprocess.check_output([sys.executable, "-m", *arguments], cwd=folder, env=environment, input=stdin, text=True)
+    return subprocess.check_output(
+        [sys.executable, "-m", *arguments], cwd=folder, env=environment, input=stdin, text=True
+    )
 
 
 def _running_cluster() -> Iterator[dict]:

@@ -20,12 +20,12 @@ from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, STATEF
 from common.resources.kind import CustomResource
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired
-from prom_operator.cli.forecast_notes import (
-    budget_notes,
-    configuration_notes,
-    growth_notes,
+from prom_operator.cli.forecast_messages import (
+    budget_messages,
+    configuration_messages,
+    growth_messages,
     shortened_retention,
-    storage_notes,
+    storage_messages,
 )
 from prom_operator.cli.forecast_pods import (
     Running,
@@ -95,9 +95,9 @@ async def forecast(edit: Edit) -> Forecast:
     result = with_rebalancing_restart(with_moves(result, observed), edit.plan, observed)
     if observed.operations.hibernation.requested and observed.stop_blocker is not None:
         result = replace(result, blocked=observed.stop_blocker)
-    messages, losses = [*result.messages, *storage_notes(before, after)], list(result.data_loss)
-    messages += configuration_notes(before, after, restarts=bool(result.restarts))
-    messages += (*growth_notes(before, after), *budget_notes(observed))
+    messages, losses = [*result.messages, *storage_messages(before, after)], list(result.data_loss)
+    messages += configuration_messages(before, after, restarts=bool(result.restarts))
+    messages += (*growth_messages(before, after), *budget_messages(observed))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
         messages.append(OPTIONAL_RESTORE_NOTE)
     if before is not None and (running.pods or running.pvcs):

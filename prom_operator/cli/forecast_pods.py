@@ -103,12 +103,12 @@ def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
     first = max((restart.wave for restart in forecast.restarts), default=0) + 1
     restarts = (Restart(pod, "It stops while its volume is copied", first + n) for n, (pod, _) in enumerate(moved))
     losses = (DataLoss(PVC.kind, pvc.name, "Replaced after its copy is verified", True) for _, pvc in moved)
-    note = f"A replica is moved only if a Job finds that its data takes at most {MAX_SHARE:.0%} of the new volume."
+    message = f"A replica is moved only if a Job finds that its data takes at most {MAX_SHARE:.0%} of the new volume."
     return replace(
         forecast,
         restarts=(*forecast.restarts, *restarts),
         data_loss=(*forecast.data_loss, *losses),
-        messages=(*forecast.messages, note),
+        messages=(*forecast.messages, message),
     )
 
 
@@ -205,8 +205,8 @@ class _Prediction:
         rolling = as_mapping(strategy.get("rollingUpdate"))
         partition = _number(rolling.get("partition"))
         latest = self.running.stateful_set(shard.name).status.update_revision
-        held = [n for n in pods if is_on_delete(shard.update_strategy) or n < shard.partition]
-        due = [n for n, pod in pods.items() if changed or (n in held and pod.revision != latest)]
+        pinned = [n for n in pods if is_on_delete(shard.update_strategy) or n < shard.partition]
+        due = [n for n, pod in pods.items() if changed or (n in pinned and pod.revision != latest)]
         replaced = [] if is_on_delete(strategy) else [n for n in due if n >= partition]
         if changed and (waiting := [pods[n].metadata.name for n in due if n not in replaced]):
             self.messages.append(

@@ -23,12 +23,7 @@ from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_m
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import RECREATING, ROLLING_SHARDS, recreate
-from prom_operator.server.rules.status import (
-    at_risk_conditions,
-    available_condition,
-    combine_plans,
-    with_status,
-)
+from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
 from prom_operator.server.rules.storage import expand_pvcs, protect_terminating_pvcs, without_stateful_sets
 from prom_operator.server.rules.stuck_pods import replace_stuck_pods
 from prom_operator.server.rules.validation import namespace_terminating, paused, read_references

@@ -69,12 +69,12 @@ def _address(spec: HostPort) -> str:
 
 def _check_templates(spec: GlobalConfiguration, values: Resolver, context: AlertmanagerContext) -> None:
     """Alertmanager does not start with an invalid template file. Only the first file with a key is mounted."""
-    seen: set[str] = set()
+    mounted: set[str] = set()
     for i, item in enumerate(spec.templates):
         key = item.config_map or item.secret
-        if key is None or key.key in seen:
+        if key is None or key.key in mounted:
             continue
-        seen.add(key.key)
+        mounted.add(key.key)
         if problem := notification_template_error(values.text(item) or "", context.version):
             detail = "check it with amtool" if item.secret else problem
             path = f"spec.alertmanagerConfiguration.templates[{i}]"

@@ -202,21 +202,21 @@ class _Decoder:
         if not isinstance(node, yaml.MappingNode):
             self._fail(path, "must be a mapping", _INVALID_YAML)
             return
-        seen: set[str] = set()
+        keys: set[str] = set()
         for key, item in node.value:
             if not isinstance(key, yaml.ScalarNode):
                 self._fail(path, "a key must be a single value; put a template in quotes")
             elif key.value == "<<" and _is_plain(key):
                 for merged in reversed(item.value) if isinstance(item, yaml.SequenceNode) else [item]:
                     for name, value in self._entries(merged, path, overrides=overrides):
-                        yield from self._once(name, value, path, set() if overrides else seen)
+                        yield from self._once(name, value, path, set() if overrides else keys)
             else:
-                yield from self._once(key.value, item, path, seen)
+                yield from self._once(key.value, item, path, keys)
 
-    def _once(self, key: str, node: yaml.Node, path: str, seen: set[str]) -> Iterator[tuple[str, yaml.Node]]:
-        if key in seen:
+    def _once(self, key: str, node: yaml.Node, path: str, keys: set[str]) -> Iterator[tuple[str, yaml.Node]]:
+        if key in keys:
             self._fail(_child(path, key), "duplicate key; remove one of them")
-        seen.add(key)
+        keys.add(key)
         yield key, node
 
 

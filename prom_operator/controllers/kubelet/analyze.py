@@ -49,7 +49,7 @@ def update_slices(
         ips = (ip for endpoint in found.get("endpoints") or () for ip in endpoint["addresses"])
         slices.append((found, found["addressType"], [unplaced.pop(ip) for ip in ips if ip in unplaced]))
     for address in unplaced.values():
-        with_room = (held for _, family, held in slices if family == address.family and len(held) < MAX_SLICE_ENDPOINTS)
+        with_room = (own for _, family, own in slices if family == address.family and len(own) < MAX_SLICE_ENDPOINTS)
         if (members := next(with_room, None)) is None:
             slices.append((None, address.family, [address]))
         else:

@@ -37,7 +37,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     spec: ThanosRulerSpec
     rule_sets: tuple[SelectedRule, ...] = ()
     """Sorted by namespace and name."""
-    told: Mapping[ResourceRef, BindingState] = {}
+    bindings: Mapping[ResourceRef, BindingState] = {}
     """The bindings that this ruler has reported on rules."""
 
     @property

@@ -31,7 +31,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         spec=spec,
         rule_sets=rule_sets,
         unreadable=tuple(unreadable),
-        told=selection.reported_bindings(key, world, cache),
+        bindings=selection.reported_bindings(key, world, cache),
     )
     if observed.version is not None and spec.remote_write:
         omitted = unsupported_fields(spec, observed.context.version, "a Thanos that embeds Prometheus")

@@ -22,9 +22,9 @@ from prom_operator.server.rules.adoption import replace_adopted
 from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.corrections import (
     defer_corrections,
-    note_deferral,
     plan_adoption_across_upgrade,
     uncorrected_spec,
+    with_deferral,
 )
 from prom_operator.server.rules.pod_validation import (
     refuse_durations,
@@ -105,12 +105,12 @@ def apply(observed: Observation) -> Plan:
         observed, adoption, files=files, digest=rendered.digest, servers=servers, stateful_sets=[rulers]
     )
     bindings = update_bindings(
-        observed.told, rendered.skipped, (rules.ref for rules in observed.rule_sets), observed.selected
+        observed.bindings, rendered.skipped, (rules.ref for rules in observed.rule_sets), observed.selected
     )
     reconciled = Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files")
     conditions = (available_condition(observed), reconciled, config_complete(rendered.skipped, "rule"))
     counts = selection_counts([PROMETHEUS_RULE_KIND], (rules.ref for rules in observed.rule_sets), rendered.skipped)
-    return replace(plan, steps=(*plan.steps, *bindings), conditions=note_deferral(conditions, deferred), metrics=counts)
+    return replace(plan, steps=(*plan.steps, *bindings), conditions=with_deferral(conditions, deferred), metrics=counts)
 
 
 def _uncorrected_stateful_sets(observed: Observation, rendered: RulerFiles) -> list[Manifest]:

@@ -42,8 +42,8 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.ReadReferences(references=references):
             await _read_references(references, world, client, cache)
         case calls.RefreshPods(pods=pods, told=refresh):
-            note = {names.CONFIG_ANNOTATION: str(refresh)}
-            await asyncio.gather(*(annotate_pod(client, key.namespace, name, uid, note) for name, uid in pods))
+            annotation = {names.CONFIG_ANNOTATION: str(refresh)}
+            await asyncio.gather(*(annotate_pod(client, key.namespace, name, uid, annotation) for name, uid in pods))
         case GrowClaim(claim=pvc, uid=uid, size=size):
             await expand_pvc(client, world.store(PVC), key.namespace, pvc, uid, size)
         case calls.CreateConfiguration(secret=secret):
@@ -93,11 +93,11 @@ def _stateful_set_patch(
     call: calls.KeepPods | calls.RetainShard | calls.ScaleShard | calls.PauseRollout | calls.ResumeRollout,
 ) -> dict[str, Any]:
     match call:
-        case calls.KeepPods(uid=uid, resource_version=version, note=note, replicas=replicas):
-            metadata = {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: note}}
+        case calls.KeepPods(uid=uid, resource_version=version, note=value, replicas=replicas):
+            metadata = {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: value}}
             return {"metadata": metadata, **({} if replicas is None else {"spec": {"replicas": replicas}})}
-        case calls.RetainShard(uid=uid, note=note):
-            return {"metadata": {"uid": uid, "annotations": {names.RETAINED_ANNOTATION: note}}}
+        case calls.RetainShard(uid=uid, note=value):
+            return {"metadata": {"uid": uid, "annotations": {names.RETAINED_ANNOTATION: value}}}
         case calls.ScaleShard(uid=uid, replicas=replicas, resumed_replicas=resumed):
             record = {HIBERNATED_REPLICAS: None if resumed is None else str(resumed)}
             policy = {} if resumed is None else {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Retain"}}
@@ -192,9 +192,9 @@ def _cache_binding(key: Key, ref: ResourceRef, state: BindingState | None, cache
 async def _record_event(
     key: Key, resource: Resource, live: BoundResource, state: BindingState, client: Client, now: float
 ) -> None:
-    note = f"Skipped by {names.SELECTING_RESOURCES[key.kind].kind} {key.namespace}/{key.name}: {state.message}"
-    written = event_manifest(names.OPERATOR, resource, live.metadata, "Warning", state.reason, "Configure", note, now)
+    message = f"Skipped by {names.SELECTING_RESOURCES[key.kind].kind} {key.namespace}/{key.name}: {state.message}"
+    event = event_manifest(names.OPERATOR, resource, live.metadata, "Warning", state.reason, "Configure", message, now)
     try:
-        await client.create(written)
+        await client.create(event)
     except ApiError:
         return  # the status has the same information

@@ -117,7 +117,7 @@ class RunningPod(Struct, frozen=True, kw_only=True):
     name: str
     uid: str
     ready: bool = False
-    told: VolumeRefresh = VolumeRefresh()
+    last_refresh: VolumeRefresh = VolumeRefresh()
     """The last volume refresh that was requested for the pod."""
     reloader_image: str = ""
 
@@ -324,8 +324,8 @@ def adopted_template(annotations: Mapping[str, str], template: Mapping[str, Any]
     input_hash = annotations.get(INPUT_HASH)
     if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
         return None
-    noted, _, valid_for = annotations.get(ADOPTION_ANNOTATION, "").partition(" ")
-    return AdoptedTemplate(input_hash, valid_for if noted == input_hash else "", mounted_objects(template))
+    recorded, _, valid_for = annotations.get(ADOPTION_ANNOTATION, "").partition(" ")
+    return AdoptedTemplate(input_hash, valid_for if recorded == input_hash else "", mounted_objects(template))
 
 
 def mounted_objects(template: Mapping[str, Any]) -> frozenset[tuple[str, str]]:

@@ -50,6 +50,6 @@ class PodWrites(Struct, frozen=True):
         return PodWrites(self.pod, failing, now)
 
     def unanswered(self, why: str) -> PodWrites:
-        """Note a failed check."""
+        """Record a failed check."""
         missed = self.missed + 1
         return PodWrites(self.pod, self.failing, self.counters, missed, why if missed >= MAX_MISSED_CHECKS else "")

@@ -219,7 +219,9 @@ def observe_pods(key: Key, world: World) -> Iterator[workload.RunningPod]:
         if pod.status.phase == "Running" and meta.deletion_timestamp is None:
             refresh = volume_refresh.parse_refresh(meta.annotations.get(names.CONFIG_ANNOTATION, ""))
             image = next((item.image for item in pod.spec.containers if item.name == "config-reloader"), "")
-            yield workload.RunningPod(name=meta.name, uid=meta.uid, ready=pod.ready, told=refresh, reloader_image=image)
+            yield workload.RunningPod(
+                name=meta.name, uid=meta.uid, ready=pod.ready, last_refresh=refresh, reloader_image=image
+            )
 
 
 async def observe_pvcs(observed: Observed, world: World) -> Observed:

@@ -147,15 +147,15 @@ def drop_stale_keys(observed: Workload, files: Iterable[Manifest]) -> Iterator[S
     Secrets wait until all pods are ours, because adopted pods may read other keys, such as notification templates.
     Only a TLS file that has moved to another Secret goes at once: its old copy would hide a renewed certificate.
     """
-    inherited = [item for item in observed.owned if item.keys]
-    if not inherited:
+    adopted = [item for item in observed.owned if item.keys]
+    if not adopted:
         return
     ours = observed.replaced and all(shard.adoption is None for shard in observed.shards)
     desired = {(file["kind"], file["metadata"]["name"]): file["data"].keys() for file in files}
     rules = observed.names.rules_config_map(observed.name, 0).removesuffix("0")
     assets = observed.names.assets_secret(observed.name, 0).removesuffix("0")
     tls_files = {key for (_, name), keys in desired.items() if name.startswith(assets) for key in keys}
-    for item in inherited:
+    for item in adopted:
         written = desired.get((item.kind, item.name))
         surplus = item.keys.difference(written or ())
         if ours:

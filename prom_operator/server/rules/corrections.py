@@ -58,10 +58,10 @@ def _is_running(observed: Workload, manifests: Sequence[Manifest]) -> bool:
     return all(pod.reloader_image == reloader.get("image") for pod in observed.pods)
 
 
-def note_deferral(conditions: Iterable[Condition], deferred: Sequence[Manifest]) -> tuple[Condition, ...]:
+def with_deferral(conditions: Iterable[Condition], deferred: Sequence[Manifest]) -> tuple[Condition, ...]:
     """Return the conditions. Reconciled says whether corrections are deferred."""
-    note = "; the pods keep the template of operator 0.1.0 until their next rollout" if deferred else ""
-    return tuple(replace(c, message=c.message + note) if note and c.type == "Reconciled" else c for c in conditions)
+    suffix = "; the pods keep the template of operator 0.1.0 until their next rollout" if deferred else ""
+    return tuple(replace(c, message=c.message + suffix) if c.type == "Reconciled" else c for c in conditions)
 
 
 def plan_adoption_across_upgrade(

@@ -37,7 +37,9 @@ def delete_unused(
 
 def refresh_pods(observed: Workload, digest: str) -> tuple[list[Step], float | None]:
     """Return the steps that refresh the pods' files, whose digest is `digest`, and the delay until the next ones."""
-    due, later = schedule_refreshes(((pod.name, pod.uid, pod.told) for pod in observed.pods), digest, observed.now)
+    due, later = schedule_refreshes(
+        ((pod.name, pod.uid, pod.last_refresh) for pod in observed.pods), digest, observed.now
+    )
     why = "Refreshing the configuration that the pods mount"
     steps = [Step(RefreshPods(tuple(pods), refresh), why, quiet=True) for refresh, pods in due.items()]
     return steps, min(later, default=None)

@@ -211,8 +211,8 @@ def _await_stateful_set(observed: Workload, pod: str) -> Plan | None:
     name = pod.rpartition("-")[0]
     shard = next((shard for shard in observed.shards if shard.name == name), None)
     if shard and not shard.deleting and name not in (*immutable_changes(observed), *observed.blocked_stateful_sets):
-        held_back = is_on_delete(shard.update_strategy) or shard.partition
-        if shard.replaced or (shard.generation_observed and held_back):
+        pinned = is_on_delete(shard.update_strategy) or shard.partition
+        if shard.replaced or (shard.generation_observed and pinned):
             return None
     return _moving(f"Waiting for StatefulSet {name} to be up to date before moving the volume of {pod}")
 

@@ -32,9 +32,9 @@ def expire_shards(observed: Workload) -> Plan | None:
     steps, waits = [], []
     for shard in surplus:
         since = _surplus_since(observed, shard)
-        note = f"{observed.meta.uid} {observed.meta.generation} {since}"
-        if note != shard.retained:
-            steps.append(Step(RetainShard(shard.name, shard.uid, note), f"Retaining shard {shard.name}", quiet=True))
+        record = f"{observed.meta.uid} {observed.meta.generation} {since}"
+        if record != shard.retained:
+            steps.append(Step(RetainShard(shard.name, shard.uid, record), f"Retaining shard {shard.name}", quiet=True))
         elif observed.now >= since + period:
             delete = Delete(STATEFUL_SET.api_version, STATEFUL_SET.kind, observed.meta.namespace, shard.name, shard.uid)
             steps.append(Step(delete, f"Deleting surplus shard {shard.name}: its retention period has passed"))

@@ -49,14 +49,14 @@ def _variants(type_: Any, name: str, given: Any, path: Path) -> Iterator[Variant
                 yield 0, path, _minimal(type_, name)
         case types.StructType(fields=fields):
             for field in fields:
-                around = _minimal(type_, name) if given is None else given
-                if not isinstance(around, dict):
+                parent = _minimal(type_, name) if given is None else given
+                if not isinstance(parent, dict):
                     return
                 inner = _variants(
-                    field.type, field.encode_name, around.get(field.encode_name), (*path, field.encode_name)
+                    field.type, field.encode_name, parent.get(field.encode_name), (*path, field.encode_name)
                 )
                 for there, at, value in inner:
-                    yield there + (given is not None), at, {**around, field.encode_name: value}
+                    yield there + (given is not None), at, {**parent, field.encode_name: value}
         case types.VarTupleType(item_type=item):
             for there, at, value in _variants(item, name, given[0] if given else None, path):
                 yield there, at, [value, *(given or ())[1:]]

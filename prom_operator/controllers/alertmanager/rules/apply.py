@@ -20,9 +20,9 @@ from prom_operator.server.rules.adoption import replace_adopted
 from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.corrections import (
     defer_corrections,
-    note_deferral,
     plan_adoption_across_upgrade,
     uncorrected_spec,
+    with_deferral,
 )
 from prom_operator.server.rules.selection_counts import selection_counts
 from prom_operator.server.rules.status import available_condition, config_complete, config_warnings
@@ -106,7 +106,7 @@ def apply(observed: Observation) -> Plan:
         configured_condition(observed),
     )
     counts = selection_counts([V1ALPHA1], (item.ref for item in observed.am_configs), rendered.skipped)
-    return replace(plan, conditions=note_deferral(conditions, deferred), metrics=counts)
+    return replace(plan, conditions=with_deferral(conditions, deferred), metrics=counts)
 
 
 def _uncorrected_stateful_sets(observed: Observation, rendered: AlertmanagerFiles) -> list[Manifest]:

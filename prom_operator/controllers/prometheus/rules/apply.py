@@ -35,9 +35,9 @@ from prom_operator.server.rules.adoption import replace_adopted
 from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.corrections import (
     defer_corrections,
-    note_deferral,
     plan_adoption_across_upgrade,
     uncorrected_spec,
+    with_deferral,
 )
 from prom_operator.server.rules.pod_validation import (
     refuse_durations,
@@ -280,7 +280,7 @@ def apply(observed: Observation) -> Plan:
     return replace(
         plan,
         steps=(*_create_empty_config(observed, rendered), *plan.steps, *bindings),
-        conditions=note_deferral(prometheus_conditions(observed, rendered), deferred),
+        conditions=with_deferral(prometheus_conditions(observed, rendered), deferred),
         reasons=(*([waiting] if waiting else []), *plan.reasons),
         metrics=selection_counts(SELECTABLE_KINDS, selected, rendered.skipped),
     )

@@ -36,9 +36,9 @@ def refreshed(plan: Plan) -> list[str]:
     return [name for s in plan.steps if isinstance(s.action, RefreshPods) for name, _ in s.action.pods]
 
 
-def pod(name: str, told: str = "", **status: Any) -> Manifest:
+def pod(name: str, refresh: str = "", **status: Any) -> Manifest:
     labels = {"triad.dev/kind": "Prometheus.monitoring.coreos.com", "app.kubernetes.io/instance": "p"}
-    annotations = {"triad.dev/configuration": told} if told else {}
+    annotations = {"triad.dev/configuration": refresh} if refresh else {}
     metadata = {
         "name": name,
         "namespace": "default",
@@ -132,8 +132,8 @@ def test_running_pods_are_refreshed_once_for_a_new_configuration() -> None:
     (call,) = [s.action for s in plan.steps if isinstance(s.action, Call)]
     assert isinstance(call, RefreshPods)
     assert isinstance(plan.steps[-1].action, Call), "the pods are refreshed after the files are written"
-    told = VolumeRefresh(call.told.digest, len(REFRESH_DELAYS_SECONDS) - 1, call.told.at)
-    cluster.put(pod("prometheus-p-0", told=str(told)))
+    refresh = VolumeRefresh(call.told.digest, len(REFRESH_DELAYS_SECONDS) - 1, call.told.at)
+    cluster.put(pod("prometheus-p-0", refresh=str(refresh)))
     assert refreshed(cluster.plan()) == []
     assert cluster.plan().requeue_after is None
     cluster.put(service_monitor("b"))
@@ -148,7 +148,7 @@ def test_refresh_is_repeated_in_case_the_kubelet_read_a_stale_secret() -> None:
     times = []
     now = call.told.at
     for _ in range(len(REFRESH_DELAYS_SECONDS) - 1):
-        cluster.put(pod("prometheus-p-0", told=str(call.told)))
+        cluster.put(pod("prometheus-p-0", refresh=str(call.told)))
         plan = cluster.plan()
         assert refreshed(plan) == []
         assert plan.requeue_after is not None
@@ -157,7 +157,7 @@ def test_refresh_is_repeated_in_case_the_kubelet_read_a_stale_secret() -> None:
         cluster.time = now
         (call,) = [s.action for s in cluster.plan().steps if isinstance(s.action, RefreshPods)]
     assert times == [5]
-    cluster.put(pod("prometheus-p-0", told=str(call.told)))
+    cluster.put(pod("prometheus-p-0", refresh=str(call.told)))
     assert cluster.plan().requeue_after is None
 
 

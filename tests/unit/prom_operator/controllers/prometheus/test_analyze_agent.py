@@ -74,5 +74,5 @@ def test_unsupported_agent_spec_is_refused(spec: dict[str, str], expected: str) 
 def test_binding_distinguishes_agent_and_server() -> None:
     wrong = service_monitor(endpoints=[{"port": "web", "interval": "soon"}])
     plan = Cluster(agent(), wrong).plan(kind="PrometheusAgent")
-    told = [s.action for s in plan.steps if isinstance(s.action, TellVerdicts)]
-    assert [verdict.accepted for call in told for _, verdict in call.verdicts if verdict is not None] == [False]
+    calls = [s.action for s in plan.steps if isinstance(s.action, TellVerdicts)]
+    assert [verdict.accepted for call in calls for _, verdict in call.verdicts if verdict is not None] == [False]

@@ -35,8 +35,8 @@ def test_invalid_rule_is_skipped_and_reported() -> None:
     plan = cluster.plan("r", kind="ThanosRuler")
     files = find_applied(plan, "ConfigMap", "thanos-ruler-r-rulefiles-0")["data"]
     assert [name for name in files if "well" in name] == list(files)
-    (told,) = [s.action for s in plan.steps if isinstance(s.action, TellVerdicts)]
-    assert [(who.name, verdict is not None and verdict.accepted) for who, verdict in told.verdicts] == [("bad", False)]
+    (call,) = [s.action for s in plan.steps if isinstance(s.action, TellVerdicts)]
+    assert [(who.name, verdict is not None and verdict.accepted) for who, verdict in call.verdicts] == [("bad", False)]
 
 
 def test_partial_response_strategy_is_written_only_for_thanos() -> None:
@@ -47,13 +47,13 @@ def test_partial_response_strategy_is_written_only_for_thanos() -> None:
         return resource("PrometheusRule", name, {"groups": groups})
 
     cluster = Cluster(ruler(), prometheus(ruleSelector={}), group("well", "warn"), group("bad", "maybe"))
-    for kind, name, files, told in (
+    for kind, name, files, expected in (
         ("ThanosRuler", "r", "thanos-ruler-r", ["warn"]),
         ("Prometheus", "p", "prometheus-p", []),
     ):
         data = find_applied(cluster.plan(name, kind=kind), "ConfigMap", f"{files}-rulefiles-0")["data"]
         result = [yaml.safe_load(text)["groups"][0].get("partial_response_strategy") for text in data.values()]
-        assert [strategy for strategy in result if strategy] == told
+        assert [strategy for strategy in result if strategy] == expected
 
 
 def test_replica_label_is_set_and_dropped_from_alerts() -> None:

@@ -91,8 +91,8 @@ def test_adopted_pods_are_refreshed_for_a_new_configuration() -> None:
     metadata = {"name": "prometheus-x-0", "namespace": "default", "uid": "u", "labels": template["metadata"]["labels"]}
     world.put({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Running"}})
     world.reconcile()
-    told = [step.action.pods for step in world.plan("x").steps if isinstance(step.action, RefreshPods)]
-    assert told == [(("prometheus-x-0", "u"),)]
+    refreshed = [step.action.pods for step in world.plan("x").steps if isinstance(step.action, RefreshPods)]
+    assert refreshed == [(("prometheus-x-0", "u"),)]
 
 
 def test_rules_that_outgrow_the_mounted_config_maps_replace_adopted_pods() -> None:

@@ -23,7 +23,7 @@ from prom_operator.server.rules.storage import expand_pvcs
 _BINARY_DEFAULT_RETENTION = "15d"  # of Prometheus itself, if no limit is above zero
 
 
-def configuration_notes(before: Desired | None, after: Desired, *, restarts: bool) -> Iterator[str]:
+def configuration_messages(before: Desired | None, after: Desired, *, restarts: bool) -> Iterator[str]:
     """Yield what changes in the configuration."""
     old = () if before is None else before.skipped
     yield from (f"Skipped: {item}" for item in after.skipped if item not in old)
@@ -40,7 +40,7 @@ def configuration_notes(before: Desired | None, after: Desired, *, restarts: boo
         yield "Targets move between shards; their earlier samples do not."
 
 
-def storage_notes(before: Desired | None, after: Desired) -> Iterator[str]:
+def storage_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     """Yield what happens to the PVCs that stay."""
     observed, template = after.observed, after.observed.pvc_template
     name = None if template is None else template["metadata"]["name"]
@@ -62,7 +62,7 @@ def storage_notes(before: Desired | None, after: Desired) -> Iterator[str]:
         yield "Only new PVCs follow the changed volumeClaimTemplate."
 
 
-def growth_notes(before: Desired | None, after: Desired) -> Iterator[str]:
+def growth_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     """Yield a new limit of automatic growth. The forecast does not read how full the volumes are."""
     observed, limit = after.observed, after.observed.operations.max_size
     changed = limit != (0 if before is None else before.observed.operations.max_size)
@@ -70,7 +70,7 @@ def growth_notes(before: Desired | None, after: Desired) -> Iterator[str]:
         yield f"A PVC that is over {NEARLY_FULL:.0%} full is expanded, up to {size(limit)}."
 
 
-def budget_notes(observed: Workload) -> Iterator[str]:
+def budget_messages(observed: Workload) -> Iterator[str]:
     """Yield the PodDisruptionBudgets that are created or deleted."""
     for step in reconcile_budgets(observed).steps:
         match step.action:

@@ -6,7 +6,6 @@ import argparse
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import Any
 
 import msgspec
 import yaml
@@ -93,7 +92,7 @@ def _crds_in(file: str) -> list[CrdSpec]:
         raise Refused("FileInvalid", f"{file} is nested too deeply") from None
 
 
-def _crds(file: str, documents: Iterable[Any]) -> Iterator[CrdSpec]:
+def _crds(file: str, documents: Iterable[object]) -> Iterator[CrdSpec]:
     for document in documents:
         match document:
             case {"kind": str(kind), "items": list(items)} if kind.endswith("List"):

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from functools import partial
-from typing import Any
+from typing import Any, TypeVar
 
-from common.control.key import Key, owner_key
-from common.control.operator import Operator, Reconciler, Reconcilers, World
+from common.control.key import owner_key
+from common.control.operator import Operator, Reconciler, Reconcilers
 from common.control.plan import Plan
 from common.kube import informer
 from common.kube import resource as kinds
@@ -39,6 +39,7 @@ from prom_operator.scope import why_unmanaged
 from prom_operator.server import names
 from prom_operator.server.act import act
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
+from prom_operator.server.observation.workload import Observed
 from prom_operator.server.observe import views
 from prom_operator.server.observe.operations import with_routine_operations
 from prom_operator.server.observe.references import ReferenceCache
@@ -47,13 +48,9 @@ from prom_operator.server.observe.rule_validation import validating_rules
 from prom_operator.server.observe.versions import with_versions
 from prom_operator.server.observe.workload import Observe
 from prom_operator.server.rules.status import with_required_fields
-from prom_operator.watches import (
-    affected_alertmanagers,
-    affected_by_budget,
-    affected_prometheuses,
-    affected_rulers,
-    workload_owner,
-)
+from prom_operator.watches import affected_keys, workload_owner
+
+_View = TypeVar("_View", bound=Object)
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
 _UNMANAGED = f"{MANAGED_BY}!={names.OPERATOR}"
@@ -63,7 +60,7 @@ def _namespace(observed: Object) -> str:
     return observed.metadata.namespace
 
 
-def _owned(resource: Resource, view: type[Any]) -> Watch[Any]:
+def _owned(resource: Resource, view: type[_View]) -> Watch[_View]:
     return Watch(resource, view, label_selector=_MANAGED, key_of=owner_key)
 
 
@@ -93,14 +90,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
     """Build the operator, with an empty reference cache unless `cache` is given."""
     cache = ReferenceCache() if cache is None else cache
 
-    def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
-        yield from affected_prometheuses(resource, old, new, world, cache)
-        yield from affected_alertmanagers(resource, old, new, world)
-        yield from affected_rulers(resource, old, new, world)
-        if resource == kinds.DISRUPTION_BUDGET:
-            yield from affected_by_budget(old, new, world)
-
-    def server(kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Any], Plan]) -> Reconciler:
+    def server(kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Observed], Plan]) -> Reconciler:
         observe_ = with_routine_operations(with_versions(with_reports(observe_)))
         return Reconciler(kinds_, observe_, analyze_, partial(act, cache=cache))
 
@@ -118,7 +108,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         observe=roles.observe,
         analyze=roles.analyze,
         act=roles.act,
-        affected=affected,
+        affected=partial(affected_keys, cache=cache),
         shape_status=with_required_fields,
         dependents=(*SELECTABLE_KINDS, V1ALPHA1, V1BETA1),
         state=stateful_objects,

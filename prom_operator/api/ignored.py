@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.resources.fields import Embedded
 from common.resources.shapes import Shapes, ignored_paths
 from prom_operator.api import notifiers
@@ -76,6 +74,6 @@ SHAPES = Shapes(
 )
 
 
-def ignored_fields(spec: Any, type_: type) -> tuple[str, ...]:
+def ignored_fields(spec: object, type_: type) -> tuple[str, ...]:
     """Return the paths of the fields that have no effect in a spec, which is given as decoded JSON."""
     return ignored_paths(spec, SHAPES.of(type_))

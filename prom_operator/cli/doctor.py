@@ -7,7 +7,6 @@ import zlib
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from typing import Any
 
 import msgspec
 import yaml
@@ -35,7 +34,6 @@ ROLES = {
     "node": (kinds.NODE,),
 }
 """What Prometheus lists and watches for each role of `kubernetes_sd_configs`."""
-_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _ATTACHED = {"node": kinds.NODE, "namespace": kinds.NAMESPACE}
 
 
@@ -49,7 +47,7 @@ def secret_names(resource: CustomResource) -> Iterator[str]:
     yield from (name for name in names if name and isinstance(name, str))
 
 
-def discovery_permissions(configs: Iterable[Any], own: str) -> dict[str | None, list[Permission]]:
+def discovery_permissions(configs: Iterable[object], own: str) -> dict[str | None, list[Permission]]:
     """Return what configuration files need in each namespace. None is cluster-wide."""
     needs = defaultdict[str | None, list[Permission]](list)
     for config in map(as_mapping, configs):
@@ -114,14 +112,14 @@ def _missing(namespace: Namespace, account: Account, scope: str | None, needed: 
         raise
 
 
-def _configurations(namespace: Namespace, cluster: Cluster) -> list[Any]:
+def _configurations(namespace: Namespace, cluster: Cluster) -> list[object]:
     """Read the files that the pods load. They cover monitors in namespaces that the user cannot see."""
     prefix = BY_KIND[cluster.kind.key].config_secret(cluster.name)
     templates = [found["spec"]["template"] for found in namespace.owned(kinds.STATEFUL_SET) if owns(cluster, found)]
     mounted = {value for field, value in fields(templates) if field == "secretName" and value.startswith(prefix)}
     files = filter(None, ((namespace.secret(name) or {}).get("data", {}).get(CONFIG_KEY) for name in sorted(mounted)))
     try:
-        return [yaml.load(inflate(base64.b64decode(file)), _LOADER) for file in files]  # noqa: S506 - it is safe
+        return [yaml.load(inflate(base64.b64decode(file)), yaml.CSafeLoader) for file in files]
     except (zlib.error, yaml.YAMLError, ValueError):
         return []
 

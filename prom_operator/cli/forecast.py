@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from typing import Any
 
 from msgspec.structs import replace
 
@@ -35,13 +34,14 @@ from prom_operator.cli.forecast_pods import (
     with_rebalancing_restart,
 )
 from prom_operator.cli.unselected import check_unselected as check_unselected
+from prom_operator.config.errors import ResourceRef
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
 from prom_operator.controllers.restore.observation import CreateClaim
 from prom_operator.operator import operator as new_operator
 from prom_operator.server.names import RULER, SERVER
 from prom_operator.server.observation import calls
-from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observation.workload import ServerSpec, Workload
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
 from prom_operator.server.rules.windows import edit_must_wait
 
@@ -163,10 +163,10 @@ def _unknown(edit: Edit, before: Desired | None, after: Desired) -> Iterator[str
         yield "Whether the pods restart depends on Secrets that you may not read."
 
 
-def _selectors(spec: Any) -> dict[str, Any]:
+def _selectors(spec: ServerSpec) -> dict[str, object]:
     names = (name for name in spec.__struct_fields__ if name.endswith("_selector") and name != "node_selector")
     return {name: getattr(spec, name) for name in names if getattr(spec, name) is not None}
 
 
-def _selected(desired: Desired) -> set[Any]:
+def _selected(desired: Desired) -> set[ResourceRef]:
     return {item.ref for item in desired.observed.selected}

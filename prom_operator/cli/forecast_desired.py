@@ -8,19 +8,18 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.plan import Plan, Refused, SpecFinding
+from common.control.plan import Manifest, Plan, Refused, SpecFinding
 from prom_operator.config.errors import Skipped
 from prom_operator.controllers.alertmanager.objects import files as alertmanager_files
-from prom_operator.controllers.alertmanager.objects import manifests as alertmanager
+from prom_operator.controllers.alertmanager.objects import pod as alertmanager
 from prom_operator.controllers.alertmanager.rules.apply import apply as apply_alertmanager
 from prom_operator.controllers.prometheus.objects import files as prometheus_files
 from prom_operator.controllers.prometheus.objects import manifests as prometheus
 from prom_operator.controllers.prometheus.rules.apply import apply as apply_prometheus
 from prom_operator.controllers.thanos_ruler.objects import files as ruler_files
-from prom_operator.controllers.thanos_ruler.objects import manifests as ruler
+from prom_operator.controllers.thanos_ruler.objects import pod as ruler
 from prom_operator.controllers.thanos_ruler.rules import apply as apply_ruler
 from prom_operator.server import names
-from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.calls import KeepPods
 from prom_operator.server.observation.workload import Workload
 

@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from common.cli.preview.forecast import DataLoss
 from common.cli.units import size
 from common.control.plan import Apply, Delete
+from common.kube.json_types import JsonMapping
+from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast_desired import Desired
 from prom_operator.config.prometheus.retention import DEFAULT_RETENTION
 from prom_operator.config.syntax import duration_ms, size_bytes
@@ -16,9 +18,8 @@ from prom_operator.server import names
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.budgets import reconcile_budgets
 from prom_operator.server.rules.growth import NEARLY_FULL
-from prom_operator.server.rules.move_record import replaced_pvcs
 from prom_operator.server.rules.reports import listed
-from prom_operator.server.rules.storage import expand_pvcs
+from prom_operator.server.rules.storage import expand_pvcs, replaced_pvcs
 
 _BINARY_DEFAULT_RETENTION = "15d"  # of Prometheus itself, if no limit is above zero
 
@@ -90,10 +91,10 @@ def shortened_retention(before: Workload, after: Workload) -> Iterator[DataLoss]
 
 def _limits(observed: Workload) -> dict[str, tuple[float, str]]:
     """Return the retention limits. An agent keeps no samples, and Alertmanager's entries keep their expiry."""
-    spec = observed.spec
-    if observed.names is names.RULER:
-        section = {"time": spec.retention or DEFAULT_RETENTION}
+    if isinstance(observed.spec, ThanosRulerSpec):
+        section: JsonMapping = {"time": observed.spec.retention or DEFAULT_RETENTION}
     elif isinstance(observed, Observation) and not observed.is_agent:
+        spec = observed.spec
         time = spec.retention or ("" if spec.retention_size else DEFAULT_RETENTION)
         section = observed.retention or {"time": time, "size": spec.retention_size}
     else:

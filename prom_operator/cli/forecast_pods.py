@@ -8,21 +8,20 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 import msgspec
 from msgspec.structs import replace
 
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
-from common.control.plan import Plan, Reason
+from common.control.plan import Manifest, Plan, Reason
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.resource import POD, PVC
 from common.operations import balance
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
-from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.objects.moves import MAX_SHARE
 from prom_operator.server.observation.workload import Shard, Workload, data_volume_name
 from prom_operator.server.rules.moves import replicas_to_move
@@ -219,7 +218,7 @@ class _Prediction:
             return [[pods[n] for n in replaced]]
         return [[pods[n]] for n in replaced]
 
-    def _spec(self, shard: Shard) -> dict[str, Any]:
+    def _spec(self, shard: Shard) -> JsonDict:
         raw = self.running.stateful_set(shard.name).spec
         return msgspec.json.decode(raw) if isinstance(raw, msgspec.Raw) else {}
 
@@ -253,7 +252,7 @@ class _Prediction:
             self.messages.append(f"These PVCs are kept: {', '.join(pvcs)}.")
 
 
-def _number(value: Any) -> int:
+def _number(value: object) -> int:
     return value if isinstance(value, int) else 0
 
 
@@ -271,5 +270,5 @@ def _changed_parts(before: Manifest, after: Manifest) -> Iterator[str]:
             yield from _changed_keys(old[container], new[container])
 
 
-def _changed_keys(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[str]:
+def _changed_keys(before: JsonMapping, after: JsonMapping) -> list[str]:
     return [name for name in {**before, **after} if before.get(name) != after.get(name)]

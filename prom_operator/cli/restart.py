@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.cli.clusters import Cluster
 from common.cli.editing import RESTARTED_AT
 
 
-def restart_patch(cluster: Cluster, time: str) -> dict[str, Any]:
+def restart_patch(cluster: Cluster, time: str) -> dict[str, object]:
     """Annotate the pods."""
     return {"podMetadata": {"annotations": {RESTARTED_AT: time}}}

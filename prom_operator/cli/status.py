@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from common.cli.applications import ClusterKind
 from common.cli.clusters import Cluster
@@ -54,7 +54,7 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     return Facts({"certificatesExpire": _expiry(endpoint.server_certificate)}, members)
 
 
-def _member(samples: dict[str, float]) -> dict[str, Any]:
+def _member(samples: dict[str, float]) -> dict[str, object]:
     from prom_operator.server.observation.writes import DATA_METRICS
 
     sizes = [samples[name] for name in DATA_METRICS if name in samples]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 from common.control import verdict
 from common.control.offline import build_world
@@ -60,8 +59,8 @@ async def _skipped(documents: Sequence[Document], namespace: str, release: tuple
     return found
 
 
-def _server(kind: str, release: tuple[int, int], selected: Sequence[str], **spec: Any) -> Document:
-    selectors: dict[str, Any] = {f"{name}{part}Selector": {} for name in selected for part in ("", "Namespace")}
+def _server(kind: str, release: tuple[int, int], selected: Sequence[str], **spec: object) -> Document:
+    selectors: dict[str, object] = {f"{name}{part}Selector": {} for name in selected for part in ("", "Namespace")}
     spec |= {"version": f"v{release[0]}.{release[1]}.0", **selectors}
     manifest = {"apiVersion": "monitoring.coreos.com/v1", "kind": kind, "metadata": {"name": "any"}, "spec": spec}
     return Document(manifest, "", Position(0))

@@ -81,5 +81,5 @@ def _unverified_context() -> ssl.SSLContext:
     return context
 
 
-def _error_text(answer: Any) -> str:
+def _error_text(answer: object) -> str:
     return str(answer.get("error", "")) if isinstance(answer, dict) else ""

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonMapping
 from prom_operator.api.shared import SecretKey, SecretOrConfigMap
 from prom_operator.config.errors import ConfigError
 
@@ -34,7 +35,7 @@ class Reference(NamedTuple):
         return f"{self.source} {self.namespace}/{self.name}, key {self.key}"
 
 
-def references_in(part: Any, namespace: str) -> Iterator[Reference]:
+def references_in(part: object, namespace: str) -> Iterator[Reference]:
     """Yield every Secret and ConfigMap key that a part of a spec references."""
     if isinstance(part, SecretKey):
         if part.name:
@@ -102,7 +103,7 @@ class Resolver:
         return value
 
 
-def reloader_variables(containers: Iterable[Mapping[str, Any]]) -> frozenset[str]:
+def reloader_variables(containers: Iterable[JsonMapping]) -> frozenset[str]:
     """Return the names of the environment variables that the user added to the config reloader."""
     own = [c for c in containers if c.get("name") == "config-reloader"]
     return frozenset(str(e.get("name")) for c in own for e in c.get("env") or () if isinstance(e, dict))

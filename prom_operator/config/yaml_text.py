@@ -46,7 +46,7 @@ def quote(text: str) -> str:
     return _UNPRINTABLE.sub(lambda found: f"\\u{ord(found[0]):04x}", _quoted_by_json(text))
 
 
-def scalar(value: str | int | float | bool | None) -> str:
+def scalar(value: object) -> str:
     """Format a value as a single-line YAML scalar."""
     if isinstance(value, str):
         if (_PLAIN.fullmatch(value) and value not in _KEYWORDS) or isinstance(value, PlainScalar):
@@ -60,14 +60,14 @@ def scalar(value: str | int | float | bool | None) -> str:
     return repr(value)
 
 
-def dump_yaml(value: Mapping[str, Any]) -> str:
+def dump_yaml(value: Mapping[str, object]) -> str:
     """Format a mapping as a YAML document."""
     lines: list[str] = []
     _mapping(lines, value, "", "")
     return "\n".join(lines) + "\n"
 
 
-def dump_items(values: Sequence[Any]) -> str:
+def dump_items(values: Sequence[object]) -> str:
     """Format the entries of a top-level list. The results of several calls can be concatenated."""
     lines: list[str] = []
     _list(lines, values, "")
@@ -82,7 +82,7 @@ def _key(name: str) -> str:
     return written
 
 
-def _mapping(lines: list[str], value: Mapping[str, Any], indent: str, first: str) -> None:
+def _mapping(lines: list[str], value: Mapping[str, object], indent: str, first: str) -> None:
     """Append a mapping. `first` is the prefix of the first line if the mapping is a list entry."""
     lead = first or indent
     for name, member in value.items():
@@ -103,7 +103,7 @@ def _mapping(lines: list[str], value: Mapping[str, Any], indent: str, first: str
         lead = indent
 
 
-def _list(lines: list[str], values: Sequence[Any], indent: str) -> None:
+def _list(lines: list[str], values: Sequence[object], indent: str) -> None:
     for value in values:
         if isinstance(value, Mapping) and value:
             _mapping(lines, value, indent + "  ", indent + "- ")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from functools import reduce
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -13,30 +13,32 @@ from common.control.plan import Apply, Condition, Delete, Plan, Refused, Step
 from common.kube.resource import STATEFUL_SET
 from common.operations.moves import moves_annotation
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
-from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observation.workload import Observed, Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rules.disks import restart_failing_pods
 from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import hibernate
-from prom_operator.server.rules.move_record import desired_moves
 from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import RECREATING, ROLLING_SHARDS, recreate
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
-from prom_operator.server.rules.storage import expand_pvcs, protect_terminating_pvcs, without_stateful_sets
+from prom_operator.server.rules.storage import (
+    desired_moves,
+    expand_pvcs,
+    protect_terminating_pvcs,
+    without_stateful_sets,
+)
 from prom_operator.server.rules.stuck_pods import replace_stuck_pods
 from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
 from prom_operator.server.rules.windows import deferred_rollouts, edit_must_wait, pending
-
-Observed = TypeVar("Observed", bound=Workload)
 
 
 def analyze_workload(
     observed: Observed,
     refuse_invalid: Callable[[Observed], None],
     apply: Callable[[Observed], Plan],
-    status_of: Callable[[Observed], Mapping[str, Any]],
+    status_of: Callable[[Observed], Mapping[str, object]],
 ) -> Plan:
     """Run the rules. A refusal becomes a refused plan that still reports the pods and protects their PVCs."""
     try:
@@ -46,7 +48,7 @@ def analyze_workload(
     return with_routine_status(observed, with_status(observed, plan, status_of(observed)))
 
 
-def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, Any]]) -> Plan:
+def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, object]]) -> Plan:
     reason = refused.reason
     rejected = (Condition(type_, "False", reason.code, reason.message) for type_ in ("Accepted", "Reconciled"))
     protection = protect_terminating_pvcs(observed, Plan())

@@ -157,5 +157,6 @@ RULER = ServerNames(
     volume_suffix="-data",
 )
 BY_KIND = {names.kind.key: names for names in (SERVER, AGENT)}
+ALL_SERVERS = {names.kind.key: names for names in (SERVER, AGENT, ALERTMANAGER, RULER)}
 SELECTING_RESOURCES = {names.kind.key: names.resource for names in (SERVER, AGENT, RULER)}
 """The resource types that select monitors or rules, by kind key."""

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
 
+from common.kube.json_types import JsonDict
 from prom_operator.api.alertmanager import Global, GlobalConfiguration, HostPort
 from prom_operator.config.alertmanager.compat import requirement
 from prom_operator.config.alertmanager.context import AlertmanagerContext
@@ -14,8 +14,6 @@ from prom_operator.config.alertmanager.writer import SectionWriter
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import Reference, Resolver, Value
 from prom_operator.config.yaml_text import dump_yaml
-
-Section = dict[str, Any]
 
 TEMPLATES_DIR = "/etc/alertmanager/templates"
 _SERVICES_SINCE = {
@@ -41,7 +39,7 @@ def base_config(
     )
     _check_templates(spec, values, context)
     config = convert_config(am_config, context, settings, resolved, is_base=True)
-    full: Section = {
+    full: dict[str, object] = {
         **({"global": settings} if settings else {}),
         "route": config.route or {},
         **config.lists,
@@ -50,11 +48,11 @@ def base_config(
     return dump_yaml(full), {**values.assets, **config.assets}
 
 
-def _global_section(spec: Global, writer: SectionWriter, context: AlertmanagerContext) -> Section:
+def _global_section(spec: Global, writer: SectionWriter, context: AlertmanagerContext) -> JsonDict:
     path = "alertmanagerConfiguration.global"
     config = writer.section(spec, path)
     for service, since in _SERVICES_SINCE.items():
-        group: Section = config.pop(service, {})
+        group: JsonDict = config.pop(service, {})
         if group and context.version < since:
             raise ConfigError("UnsupportedReceiver", f"{path}.{service}: {requirement(since)} or later")
         if isinstance(smarthost := group.get("smarthost"), Mapping):

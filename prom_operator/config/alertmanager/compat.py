@@ -24,7 +24,7 @@ NEWEST_KNOWN = (0, 35)
 """Later releases may have template functions and feature flags that we do not know."""
 URL_TEMPLATES_SINCE = (0, 31)
 _PROXY = {"no_proxy": (0, 26), "proxy_from_environment": (0, 26), "proxy_connect_header": (0, 26)}
-_SINCE: Mapping[type[Any], Mapping[str, tuple[int, int]]] = {
+_SINCE: Mapping[type, Mapping[str, tuple[int, int]]] = {
     alertmanager.AlertmanagerSpec: {
         "cluster_tls": (0, 24), "cluster_label": (0, 26), "enable_features": (0, 27), "limits": (0, 28),
         "cluster_peer_name": (0, 30),
@@ -58,7 +58,7 @@ def supported(part: Part, version: Version) -> Part:
     return replace(part, **{f.name: default for f, default in _defaults(type(part)) if f.name in too_new})
 
 
-def unsupported_fields(part: Any, version: Version, path: str) -> Iterator[str]:
+def unsupported_fields(part: object, version: Version, path: str) -> Iterator[str]:
     """Yield the path of each field, at any depth, that is set but has no effect with the version."""
     if isinstance(part, tuple):
         for i, item in enumerate(part):
@@ -88,5 +88,5 @@ def set_fields(part: Struct) -> Iterator[tuple[FieldInfo, Any]]:
 
 
 @cache
-def _defaults(type_: type[Struct]) -> tuple[tuple[FieldInfo, Any], ...]:
+def _defaults(type_: type[Struct]) -> tuple[tuple[FieldInfo, object], ...]:
     return tuple((f, f.default_factory() if callable(f.default_factory) else f.default) for f in fields(type_))

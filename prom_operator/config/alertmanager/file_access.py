@@ -5,11 +5,12 @@ A receiver sends the content of such a file to an address of its author's choice
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 import msgspec
 
+from common.kube.json_types import JsonMapping
 from prom_operator.config.alertmanager.validation import integrations
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.published import published_text
@@ -26,7 +27,7 @@ class FileReference(NamedTuple):
     file: str
 
 
-def file_references(receivers: Iterable[Mapping[str, Any]]) -> Iterator[tuple[str, FileReference]]:
+def file_references(receivers: Iterable[JsonMapping]) -> Iterator[tuple[str, FileReference]]:
     """Yield each reference with its path. Those in a `tls_config` are the operator's own, and are not included."""
     for i, receiver in enumerate(receivers):
         for kind, j, item in integrations(receiver):

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from functools import cached_property
-from typing import Any
 
 from msgspec import Struct, field
 from msgspec.structs import replace
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.workload.version import Version
 from prom_operator.api.alertmanager_config import AlertmanagerConfigSpec, Receiver
 from prom_operator.config.alertmanager.compat import requirement, unsupported_fields
@@ -28,9 +28,6 @@ from prom_operator.config.alertmanager.writer import SectionWriter
 from prom_operator.config.errors import ConfigError, ResourceRef, crd_name
 from prom_operator.config.references import Reference, Resolver, Value, references_in
 from prom_operator.config.yaml_text import dump_yaml
-
-Section = dict[str, Any]
-Settings = Mapping[str, Any]
 
 NAMESPACE_LABEL = "namespace"
 INTEGRATIONS_SINCE = {
@@ -82,14 +79,14 @@ class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
 class ConfigFragment(Struct, frozen=True, kw_only=True):
     """Configuration sections and the TLS files that they reference."""
 
-    route: Section | None = None
-    receivers: tuple[Section, ...] = ()
-    inhibit_rules: tuple[Section, ...] = ()
-    mute_time_intervals: tuple[Section, ...] = ()
+    route: JsonDict | None = None
+    receivers: tuple[JsonDict, ...] = ()
+    inhibit_rules: tuple[JsonDict, ...] = ()
+    mute_time_intervals: tuple[JsonDict, ...] = ()
     assets: Mapping[str, str] = field(default_factory=dict)
 
     @property
-    def lists(self) -> dict[str, list[Section]]:
+    def lists(self) -> dict[str, list[JsonDict]]:
         """The entries to append to each top-level list of the configuration."""
         named = {n: list(getattr(self, n)) for n in ("inhibit_rules", "receivers", "mute_time_intervals")}
         return {name: entries for name, entries in named.items() if entries}
@@ -99,7 +96,7 @@ ReferenceValues = Mapping[Reference, Value]
 
 
 def config_fragment(
-    am_config: SelectedConfig, context: AlertmanagerContext, settings: Settings, resolved: ReferenceValues
+    am_config: SelectedConfig, context: AlertmanagerContext, settings: JsonMapping, resolved: ReferenceValues
 ) -> ConfigFragment:
     """Return the fragment for a selected AlertmanagerConfig. `settings` is the base configuration's global section.
 
@@ -117,7 +114,7 @@ def config_fragment(
 def convert_config(
     am_config: SelectedConfig,
     context: AlertmanagerContext,
-    settings: Settings,
+    settings: JsonMapping,
     resolved: ReferenceValues,
     *,
     is_base: bool = False,
@@ -151,7 +148,7 @@ def convert_config(
 
 def _receiver(
     spec: Receiver, am_config: SelectedConfig, writer: SectionWriter, context: AlertmanagerContext, i: int
-) -> Section:
+) -> JsonDict:
     path = f"spec.receivers[{i}]"
     config = writer.section(spec, path)
     for name, since in INTEGRATIONS_SINCE.items():
@@ -161,7 +158,7 @@ def _receiver(
     return {**config, "name": am_config.qualify(spec.name)}
 
 
-def _check_files(receivers: Iterable[Section], context: AlertmanagerContext, namespace: str, *, is_base: bool) -> None:
+def _check_files(receivers: Iterable[JsonDict], context: AlertmanagerContext, namespace: str, *, is_base: bool) -> None:
     for path, reference in file_references(receivers):
         if not context.allows_file(reference, namespace, is_base=is_base):
             message = f"spec.{path}: the Alertmanager's alertmanagerConfigFileSystemMode forbids files; use a Secret"

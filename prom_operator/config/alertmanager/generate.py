@@ -6,11 +6,12 @@ and Go interpret `on`, `12:30` and `1e3` differently.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 import yaml
 
+from common.kube.json_types import JsonMapping
 from prom_operator.config.alertmanager import user_config
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import ConfigFragment
@@ -19,8 +20,6 @@ from prom_operator.config.alertmanager.validation import check_intervals, check_
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.strict.decode import LOADER, Format
 from prom_operator.config.yaml_text import compose_yaml, dump_yaml
-
-Section = Mapping[str, Any]
 
 NULL_RECEIVER_CONFIG = 'route:\n  receiver: "null"\nreceivers:\n- name: "null"\n'
 """The default, as in prometheus-operator: alerts are stored and displayed, but no notifications are sent."""
@@ -42,7 +41,7 @@ _Dumper.yaml_implicit_resolvers = {}
 class BaseConfig(NamedTuple):
     """The parts of a base configuration that affect the fragments."""
 
-    settings: Section
+    settings: JsonMapping
     """The global section."""
     receivers: frozenset[str] = frozenset()
     intervals: frozenset[str] = frozenset()
@@ -79,7 +78,7 @@ def read_config(text: str, context: AlertmanagerContext, path: str) -> BaseConfi
     return base
 
 
-def _names(entries: Iterable[Section]) -> frozenset[str]:
+def _names(entries: Iterable[JsonMapping]) -> frozenset[str]:
     return frozenset(entry.get("name", "") for entry in entries)
 
 
@@ -104,7 +103,7 @@ def _compose(text: str) -> yaml.Node:
     return root
 
 
-def _nodes(entries: list[dict[str, Any]]) -> list[yaml.Node]:
+def _nodes(entries: list[dict[str, object]]) -> list[yaml.Node]:
     full = _compose(dump_yaml({"entries": entries}))
     parsed: list[yaml.Node] = full.value[0][1].value
     return parsed

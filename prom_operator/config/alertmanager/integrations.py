@@ -6,8 +6,9 @@ Source: Alertmanager, config/notifiers.go and config.go.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from common.kube.json_types import JsonMapping
 from common.workload.version import Version
 from prom_operator.config.alertmanager.compat import URL_TEMPLATES_SINCE, requirement
 from prom_operator.config.alertmanager.templates import plain_template_error
@@ -22,8 +23,6 @@ from prom_operator.config.strict.connections import (
     is_url,
     split_host_port,
 )
-
-Section = Mapping[str, Any]
 
 
 class Requirement(NamedTuple):
@@ -69,7 +68,7 @@ REQUIREMENTS: Mapping[str, tuple[Requirement, ...]] = {
         Requirement(("corp_id",), "wechat_api_corp_id"),
     ),
 }
-UNREAD_GLOBALS: Section = {
+UNREAD_GLOBALS: JsonMapping = {
     name: NOT_READ
     for needs in REQUIREMENTS.values()
     for need in needs
@@ -90,7 +89,7 @@ _SLACK_INHERITED_UPDATES_SINCE = (0, 35)
 _PARSE_MODES = frozenset({"", "Markdown", "MarkdownV2", "HTML"})
 
 
-def check_integration(kind: str, spec: Section, settings: Section, version: Version, path: str) -> None:
+def check_integration(kind: str, spec: JsonMapping, settings: JsonMapping, version: Version, path: str) -> None:
     """Raise ConfigError if Alertmanager would reject the integration."""
     if getattr(spec, "unchecked", False):
         return
@@ -109,7 +108,7 @@ def check_integration(kind: str, spec: Section, settings: Section, version: Vers
         raise ConfigError("InvalidReceiver", f"{path}{problem}")
 
 
-def check_globals(spec: Section, version: Version) -> None:
+def check_globals(spec: JsonMapping, version: Version) -> None:
     """Raise ConfigError if Alertmanager would reject the global section."""
     _check_settings(spec, version, "global")
     for name, value in spec.items():
@@ -122,7 +121,7 @@ def check_globals(spec: Section, version: Version) -> None:
         raise ConfigError("InvalidReceiver", f"global{problem}")
 
 
-def _check_settings(spec: Section, version: Version, path: str) -> None:
+def _check_settings(spec: JsonMapping, version: Version, path: str) -> None:
     for name, value in spec.items():
         if value and spec.get(f"{name}_file"):
             raise ConfigError("InvalidReceiver", f"{path}: set only one of {name} and {name}_file")
@@ -150,11 +149,11 @@ def _is_url(kind: str, name: str) -> bool:
     return name in _URLS and kind != "sns_configs" if name != "url" else kind == "pagerduty_configs"
 
 
-def _is_set(spec: Section, name: str) -> bool:
+def _is_set(spec: JsonMapping, name: str) -> bool:
     return bool(spec.get(name) or spec.get(f"{name}_file"))
 
 
-def _integration_error(kind: str, spec: Section, settings: Section, version: Version) -> str:
+def _integration_error(kind: str, spec: JsonMapping, settings: JsonMapping, version: Version) -> str:
     """Return an integration-specific error to append to the integration's path, or an empty string."""
     match kind:
         case "webex_configs" if not has_authorization(spec.get("http_config")):
@@ -176,7 +175,7 @@ def _integration_error(kind: str, spec: Section, settings: Section, version: Ver
     return _nested_error(kind, spec, settings, version)
 
 
-def _nested_error(kind: str, spec: Section, settings: Section, version: Version) -> str:
+def _nested_error(kind: str, spec: JsonMapping, settings: JsonMapping, version: Version) -> str:
     match kind:
         case "mattermost_configs":
             return next(filter(None, (_fields_error(part or {}) for part in (spec, *spec.get("attachments", ())))), "")
@@ -195,13 +194,13 @@ def _nested_error(kind: str, spec: Section, settings: Section, version: Version)
     return ""
 
 
-def _sns_error(spec: Section) -> str:
+def _sns_error(spec: JsonMapping) -> str:
     if sum(1 for name in ("target_arn", "topic_arn", "phone_number") if spec.get(name)) % 2 == 0:
         return ": set exactly one of target_arn, topic_arn and phone_number"
     return ""
 
 
-def _email_error(spec: Section) -> str:
+def _email_error(spec: JsonMapping) -> str:
     headers = [name.lower() for name in spec.get("headers") or ()]
     if len(set(headers)) != len(headers):
         return ".headers: duplicate header name (names are case-insensitive)"
@@ -210,13 +209,13 @@ def _email_error(spec: Section) -> str:
     return _smarthost_error(spec, "smarthost")
 
 
-def _smarthost_error(spec: Section, name: str) -> str:
+def _smarthost_error(spec: JsonMapping, name: str) -> str:
     if spec.get(name) and split_host_port(str(spec[name])) is None:
         return f".{name}: {spec[name]!r} is not an address such as mail.example.com:587"
     return ""
 
 
-def _slack_update_error(spec: Section, settings: Section, version: Version) -> str:
+def _slack_update_error(spec: JsonMapping, settings: JsonMapping, version: Version) -> str:
     """Only Slack's API for bots can update a message. An app token selects that API."""
     url = spec.get("api_url") or spec.get("api_url_file")
     if not url and version >= _SLACK_INHERITED_UPDATES_SINCE:
@@ -227,7 +226,7 @@ def _slack_update_error(spec: Section, settings: Section, version: Version) -> s
     return ""
 
 
-def _slack_token_error(spec: Section, settings: Section) -> str:
+def _slack_token_error(spec: JsonMapping, settings: JsonMapping) -> str:
     if _is_set(spec, "api_url") and _is_set(spec, "app_token"):
         return ": set only one of api_url and app_token"
     if _is_set(spec, "api_url") or _is_set(spec, "app_token") or _is_set(settings, "slack_api_url"):
@@ -237,7 +236,7 @@ def _slack_token_error(spec: Section, settings: Section) -> str:
     return ""
 
 
-def _slack_error(spec: Section) -> str:
+def _slack_error(spec: JsonMapping) -> str:
     """Check that required fields are not empty; the CRD schema only checks that they are present."""
     for action in (action for action in spec.get("actions") or () if action is not None):
         if not action.get("type") or not action.get("text"):
@@ -249,13 +248,13 @@ def _slack_error(spec: Section) -> str:
     return _fields_error(spec)
 
 
-def _fields_error(spec: Section) -> str:
+def _fields_error(spec: JsonMapping) -> str:
     if not all(field.get("title") and field.get("value") for field in spec.get("fields") or () if field is not None):
         return ".fields: each field requires a title and a value"
     return ""
 
 
-def _responder_error(responder: Section, version: Version) -> str:
+def _responder_error(responder: JsonMapping, version: Version) -> str:
     if not any(responder.get(name) for name in ("id", "name", "username")):
         return ".responders: each responder requires an id, a name or a username"
     kind = str(responder.get("type", ""))

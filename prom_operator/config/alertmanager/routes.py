@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any
 
 import msgspec
 
@@ -18,7 +17,6 @@ from prom_operator.config.alertmanager.templates import go_release, notification
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.syntax import duration_ms, not_a_duration, regex_error
 
-Section = dict[str, Any]
 QualifyName = Callable[[str], str]
 """Makes a receiver or time interval name unique across resources."""
 
@@ -36,10 +34,12 @@ class _ChildRoute(Route, frozen=True, forbid_unknown_fields=True):
     """A nested route. The API server does not validate it, and a misspelled `matchers` would match every alert."""
 
 
-def route(spec: Route, qualify: QualifyName, path: str, context: AlertmanagerContext, depth: int = 0) -> Section:
+def route(
+    spec: Route, qualify: QualifyName, path: str, context: AlertmanagerContext, depth: int = 0
+) -> dict[str, object]:
     """Convert a route and its children, or raise ConfigError if they are invalid."""
     spec, utf8_names = supported(spec, context.version), context.utf8_names
-    config: Section = {}
+    config: dict[str, object] = {}
     if spec.receiver:
         config["receiver"] = qualify(spec.receiver)
     if spec.group_by:
@@ -92,7 +92,7 @@ def is_read_in_any_case(path: str) -> bool:
     return path.startswith("spec.route.routes[") and path.rpartition(".")[2].lower() in _FIELD_NAMES
 
 
-def _normalized(raw: Any) -> Any:
+def _normalized(raw: object) -> object:
     """Drop null fields and correct the case of field names, as prometheus-operator's JSON decoder does."""
     if isinstance(raw, dict):
         named = {_FIELD_NAMES.get(name.lower(), name): value for name, value in raw.items() if value is not None}
@@ -129,9 +129,9 @@ def duration(text: str, path: str, *, may_be_zero: bool) -> str:
     return text
 
 
-def inhibit_rule(spec: InhibitRule, path: str, context: AlertmanagerContext) -> Section:
+def inhibit_rule(spec: InhibitRule, path: str, context: AlertmanagerContext) -> dict[str, object]:
     """Convert an inhibition rule, or raise ConfigError if it is invalid."""
-    config: Section = {}
+    config: dict[str, object] = {}
     if spec.target_match:
         config["target_matchers"] = matchers(spec.target_match, f"{path}.targetMatch", context)
     if spec.source_match:

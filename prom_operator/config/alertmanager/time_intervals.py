@@ -6,14 +6,12 @@ Source: Alertmanager, timeinterval/timeinterval.go.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Callable
 
+from common.kube.json_types import JsonMapping
 from common.workload.version import Version
 from prom_operator.api.alertmanager_config import DayOfMonthRange, TimeInterval, TimePeriod, TimeRange
 from prom_operator.config.errors import ConfigError
-
-Section = dict[str, Any]
 
 _TIME = re.compile(r"(?:[01][0-9]|2[0-3]):[0-5][0-9]|24:00")
 _NUMBER = re.compile(r"[0-9]{1,9}")
@@ -27,13 +25,13 @@ WRAPPING_WEEKDAYS_SINCE = (0, 35)
 """The first version that accepts a range such as saturday:sunday."""
 
 
-def time_intervals(spec: TimeInterval, version: Version, path: str) -> list[Section]:
+def time_intervals(spec: TimeInterval, version: Version, path: str) -> list[dict[str, object]]:
     """Convert the periods of a time interval, or raise ConfigError for an invalid range."""
     return [_period(item, version, f"{path}.timeIntervals[{i}]") for i, item in enumerate(spec.time_intervals)]
 
 
-def _period(spec: TimePeriod, version: Version, path: str) -> Section:
-    config: Section = {
+def _period(spec: TimePeriod, version: Version, path: str) -> dict[str, object]:
+    config: dict[str, object] = {
         "times": [_times(item, f"{path}.times[{i}]") for i, item in enumerate(spec.times)],
         "weekdays": [_weekdays(item, version, f"{path}.weekdays[{i}]") for i, item in enumerate(spec.weekdays)],
         "days_of_month": [_days(item, f"{path}.daysOfMonth[{i}]") for i, item in enumerate(spec.days_of_month)],
@@ -43,7 +41,7 @@ def _period(spec: TimePeriod, version: Version, path: str) -> Section:
     return {name: ranges for name, ranges in config.items() if ranges}
 
 
-def check_period(version: Version, spec: Mapping[str, Any], path: str) -> None:
+def check_period(version: Version, spec: JsonMapping, path: str) -> None:
     """Raise ConfigError for an invalid period in Alertmanager's own format. It has no numbers for weekdays."""
     for i, item in enumerate(spec.get("times", ())):
         if item is not None:
@@ -77,7 +75,7 @@ def _integer(word: str) -> int | None:
     return int(word) if re.fullmatch(r"[-+]?[0-9]{1,18}", word) else None
 
 
-def _times(spec: TimeRange, path: str) -> Section:
+def _times(spec: TimeRange, path: str) -> dict[str, object]:
     for text in (spec.start_time, spec.end_time):
         if not _TIME.fullmatch(text):
             raise _invalid(path, text, "a time such as 08:30")
@@ -100,12 +98,12 @@ def _days(spec: DayOfMonthRange, path: str) -> str:
     return str(first) if first == last else f"{first}:{last}"
 
 
-def _numeric_range(text: str, read: Any, path: str) -> str:
+def _numeric_range(text: str, read: Callable[[str], int | None], path: str) -> str:
     first, last = _bounds(text, read, path)
     return str(first) if first == last else f"{first}:{last}"
 
 
-def _bounds(text: str, read: Any, path: str, *, wraps: bool = False) -> tuple[int, int]:
+def _bounds(text: str, read: Callable[[str], int | None], path: str, *, wraps: bool = False) -> tuple[int, int]:
     words = text.lower().split(":")
     first, last = read(words[0]), read(words[-1])
     if len(words) > 2 or first is None or last is None:

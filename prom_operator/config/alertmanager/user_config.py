@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping
 from functools import partial
 
+from common.kube.json_types import JsonMapping
 from prom_operator.config.alertmanager import routes, time_intervals
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.matcher_syntax import matchers_error
@@ -13,7 +14,7 @@ from prom_operator.config.alertmanager.templates import go_release
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.connections import check_tls
-from prom_operator.config.strict.decode import INVALID, Rule, Section
+from prom_operator.config.strict.decode import INVALID, Rule
 from prom_operator.config.syntax import regex_error
 
 _GLOB = re.compile(r"(?:\\.|\[\^?(?:(?:\\.|[^-\]\\])(?:-(?:\\.|[^-\]\\]))?)++\]|[^\[\\])*+", re.DOTALL)
@@ -33,13 +34,13 @@ def rules(context: AlertmanagerContext) -> Mapping[str, Rule]:
     }
 
 
-def _config(spec: Section, path: str) -> None:
+def _config(spec: JsonMapping, path: str) -> None:
     for i, pattern in enumerate(spec.get("templates", ())):
         if not _GLOB.fullmatch(pattern or ""):
             raise ConfigError(INVALID, f"templates[{i}]: must be a pattern such as /etc/alertmanager/config/*.tmpl")
 
 
-def _route(context: AlertmanagerContext, spec: Section, path: str) -> None:
+def _route(context: AlertmanagerContext, spec: JsonMapping, path: str) -> None:
     _matchers(context, spec, path, "")
     if None in spec.get("routes", ()):
         raise ConfigError("InvalidRoute", f"{path}.routes: has an empty entry")
@@ -51,7 +52,7 @@ def _route(context: AlertmanagerContext, spec: Section, path: str) -> None:
             routes.duration(spec[name], f"{path}.{name}", may_be_zero=False)
 
 
-def _inhibit_rule(context: AlertmanagerContext, spec: Section, path: str) -> None:
+def _inhibit_rule(context: AlertmanagerContext, spec: JsonMapping, path: str) -> None:
     for prefix in ("source_", "target_"):
         _matchers(context, spec, path, prefix)
     for name in spec.get("equal", ()):
@@ -59,7 +60,7 @@ def _inhibit_rule(context: AlertmanagerContext, spec: Section, path: str) -> Non
             routes.label_name(name or "", f"{path}.equal", utf8_names=context.utf8_equal)
 
 
-def _matchers(context: AlertmanagerContext, spec: Section, path: str, prefix: str) -> None:
+def _matchers(context: AlertmanagerContext, spec: JsonMapping, path: str, prefix: str) -> None:
     """The deprecated `match` and `match_re` never take UTF-8 names."""
     for field in (f"{prefix}match", f"{prefix}match_re"):
         for name in spec.get(field, ()):
@@ -72,18 +73,18 @@ def _matchers(context: AlertmanagerContext, spec: Section, path: str, prefix: st
             raise ConfigError("InvalidMatcher", f"{path}.{prefix}matchers[{i}]: {problem}")
 
 
-def _receiver(spec: Section, path: str) -> None:
+def _receiver(spec: JsonMapping, path: str) -> None:
     for name, entries in spec.items():
         if name.endswith("_configs") and None in entries:
             raise ConfigError("InvalidReceiver", f"{path}.{name}: has an empty entry")
 
 
-def _threading(spec: Section, path: str) -> None:
+def _threading(spec: JsonMapping, path: str) -> None:
     if spec.get("enabled") and spec.get("thread_by_date") not in ("none", "daily"):
         raise ConfigError("InvalidReceiver", f"{path}.thread_by_date: must be none or daily")
 
 
-def _tracing(spec: Section, path: str) -> None:
+def _tracing(spec: JsonMapping, path: str) -> None:
     if not spec.get("endpoint"):
         raise ConfigError(INVALID, f"{path}.endpoint: Required, but missing")
     if spec.get("compression", "") not in ("", "gzip"):

@@ -6,18 +6,16 @@ Alertmanager, config/config.go.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
-from typing import Any
+from collections.abc import Collection, Iterator
 
+from common.kube.json_types import JsonMapping
 from common.workload.version import Version
 from prom_operator.config.alertmanager.integrations import check_integration
 from prom_operator.config.errors import ConfigError
 
-Section = Mapping[str, Any]
-
 
 def check_receivers(
-    receivers: Collection[Section], settings: Section, version: Version, path: str = "receivers"
+    receivers: Collection[JsonMapping], settings: JsonMapping, version: Version, path: str = "receivers"
 ) -> frozenset[str]:
     """Validate the receivers and return their names. `settings` is the global section, which supplies defaults."""
     names: set[str] = set()
@@ -33,7 +31,7 @@ def check_receivers(
     return frozenset(names)
 
 
-def integrations(receiver: Section) -> Iterator[tuple[str, int, Section]]:
+def integrations(receiver: JsonMapping) -> Iterator[tuple[str, int, JsonMapping]]:
     """Yield the kind, index and settings of each integration of a receiver."""
     for name, listed in receiver.items():
         if name.endswith("_configs"):
@@ -41,7 +39,7 @@ def integrations(receiver: Section) -> Iterator[tuple[str, int, Section]]:
                 yield name, j, item or {}
 
 
-def check_intervals(intervals: Collection[Section], path: str) -> frozenset[str]:
+def check_intervals(intervals: Collection[JsonMapping], path: str) -> frozenset[str]:
     """Check that the time intervals have unique names, and return the names."""
     names = [item.get("name") for item in intervals]
     if not all(names) or len(set(names)) != len(names):
@@ -49,7 +47,7 @@ def check_intervals(intervals: Collection[Section], path: str) -> frozenset[str]
     return frozenset(map(str, names))
 
 
-def check_root_route(route: Section | None) -> Section:
+def check_root_route(route: JsonMapping | None) -> JsonMapping:
     """Check that the root route has a receiver and matches every alert, and return it."""
     if not route or not route.get("receiver"):
         raise ConfigError("InvalidRoute", "route: the root route requires a default receiver")
@@ -59,7 +57,9 @@ def check_root_route(route: Section | None) -> Section:
     return route
 
 
-def check_route(route: Section, receivers: Collection[str], intervals: Collection[str], path: str = "route") -> None:
+def check_route(
+    route: JsonMapping, receivers: Collection[str], intervals: Collection[str], path: str = "route"
+) -> None:
     """Check that every receiver and time interval used by a route or its children is defined."""
     receiver = route.get("receiver")
     if receiver and receiver not in receivers:

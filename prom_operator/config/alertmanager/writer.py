@@ -10,6 +10,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonDict
 from common.workload.version import Version
 from prom_operator.api import notifiers
 from prom_operator.api.notifiers import EmailThreading, HttpConfig, KeyValue, SecretUrl
@@ -20,8 +21,6 @@ from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import Resolver, is_reference
 from prom_operator.config.strict.connections import check_url
 from prom_operator.config.syntax import duration_ms
-
-Section = dict[str, Any]
 
 CERTS_DIR = "/etc/alertmanager/certs"
 _GO_DURATIONS = {
@@ -41,9 +40,9 @@ class SectionWriter:
         self._version = version
         self._values = values
 
-    def section(self, part: Struct, path: str) -> Section:
+    def section(self, part: Struct, path: str) -> JsonDict:
         """Convert a struct, or raise ConfigError if a reference cannot be resolved."""
-        config: Section = {}
+        config: JsonDict = {}
         for item, value in set_fields(supported(part, self._version)):
             location = f"{path}.{item.encode_name}"
             if (type(part), item.name) in _GO_DURATIONS:
@@ -51,7 +50,7 @@ class SectionWriter:
             config[_FIELD_ALIASES.get(item.name, item.name.removesuffix("_"))] = self._value(value, location)
         return config
 
-    def _value(self, value: Any, path: str) -> Any:
+    def _value(self, value: Any, path: str) -> object:
         match value:
             case SecretUrl():
                 return self._values.secret(value, path).strip()
@@ -72,10 +71,10 @@ class SectionWriter:
             case _:
                 return value
 
-    def http(self, spec: HttpConfig, path: str) -> Section:
+    def http(self, spec: HttpConfig, path: str) -> dict[str, object]:
         """Return an `http_config` section."""
         spec = supported(spec, self._version)
-        config: Section = {}
+        config: dict[str, object] = {}
         if spec.authorization is not None:
             config |= self._authorization(spec.authorization, f"{path}.authorization")
         if spec.basic_auth is not None:
@@ -92,7 +91,7 @@ class SectionWriter:
             config["enable_http2"] = spec.enable_http2
         return config | dict(self._proxy(spec, path))
 
-    def _proxy(self, spec: HttpConfig | OAuth2, path: str) -> Iterator[tuple[str, Any]]:
+    def _proxy(self, spec: HttpConfig | OAuth2, path: str) -> Iterator[tuple[str, object]]:
         if url := getattr(spec, "proxy_url_before", "") or spec.proxy_url:
             yield "proxy_url", url
         if spec.no_proxy:
@@ -100,33 +99,30 @@ class SectionWriter:
         if spec.proxy_from_environment:
             yield "proxy_from_environment", True
         if spec.proxy_connect_header:
-            location = f"{path}.proxyConnectHeader"
-            yield (
-                "proxy_connect_header",
-                {
-                    name: [self._values.secret(key, f"{location}.{name}") for key in keys]
-                    for name, keys in sorted(spec.proxy_connect_header.items())
-                },
-            )
+            headers, secret = sorted(spec.proxy_connect_header.items()), self._values.secret
+            values = {
+                name: [secret(key, f"{path}.proxyConnectHeader.{name}") for key in keys] for name, keys in headers
+            }
+            yield "proxy_connect_header", values
 
-    def _authorization(self, spec: SafeAuthorization, path: str) -> Section:
+    def _authorization(self, spec: SafeAuthorization, path: str) -> dict[str, object]:
         if spec.credentials is None:
             raise ConfigError("InvalidAuthorization", f"{path}.credentials: Required, but missing")
         token = self._values.secret(spec.credentials, f"{path}.credentials")
         return {"authorization": {"type": spec.type.strip() or "Bearer", "credentials": token}} if token else {}
 
-    def _basic_auth(self, spec: BasicAuth, path: str) -> Section:
+    def _basic_auth(self, spec: BasicAuth, path: str) -> dict[str, object]:
         config = {
             "username": self._values.secret(spec.username, f"{path}.username") if spec.username else "",
             "password": self._values.secret(spec.password, f"{path}.password") if spec.password else "",
         }
         return {"basic_auth": {k: v for k, v in config.items() if v or k == "username"}} if any(config.values()) else {}
 
-    def _oauth2(self, spec: OAuth2, path: str) -> Section:
+    def _oauth2(self, spec: OAuth2, path: str) -> dict[str, object]:
         if spec.token_url:
             check_url(spec.token_url, f"{path}.token_url")
         spec = supported(spec, self._version)
-        config: Section = {
+        config: dict[str, object] = {
             "client_id": self._values.either(spec.client_id, f"{path}.clientId"),
             "client_secret": self._values.secret(spec.client_secret, f"{path}.clientSecret"),
             "token_url": spec.token_url,
@@ -139,10 +135,10 @@ class SectionWriter:
             config["tls_config"] = self.tls(spec.tls_config, f"{path}.tlsConfig")
         return config | dict(self._proxy(spec, path))
 
-    def tls(self, spec: SafeTlsConfig, path: str) -> Section:
+    def tls(self, spec: SafeTlsConfig, path: str) -> dict[str, object]:
         """Return a `tls_config` section. Values from Secrets and ConfigMaps become files."""
         spec = supported(spec, self._version)
-        config: Section = {}
+        config: dict[str, object] = {}
         for name, key in (("ca", spec.ca), ("cert", spec.cert), ("key", spec.key_secret)):
             if key is not None and is_reference(key):
                 config[f"{name}_file"] = f"{CERTS_DIR}/{self._values.file(key, f'{path}.{name}')}"

@@ -7,17 +7,17 @@ import textwrap
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
-from typing import Any
 
 import yaml
 
 from common.control.plan import SpecFinding
+from common.kube.json_types import JsonDict, JsonMapping
 from common.workload.yaml_loader import Loader
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import raw_jobs, sharding
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.references import NOT_READ
-from prom_operator.config.strict.decode import LOADER, NOT_CHECKED, Format, Section
+from prom_operator.config.strict.decode import LOADER, NOT_CHECKED, Format
 from prom_operator.config.yaml_text import PlainScalar, compose_yaml, dump_items, load_yaml, scalar
 
 _JOB = "prometheus.ScrapeConfig"
@@ -45,7 +45,7 @@ for _tag in (_STR_TAG, *(f"tag:yaml.org,2002:{kind}" for kind in ("int", "float"
     _VerbatimLoader.add_constructor(_tag, _VerbatimLoader.word)
 
 
-def load_entries(text: str, path: str) -> list[dict[str, Any]]:
+def load_entries(text: str, path: str) -> list[JsonDict]:
     """Parse a YAML list of mappings, or raise ConfigError. The list is empty if the Secret was not read."""
     parsed = None if text == NOT_READ else load_yaml(text, path, _VerbatimLoader)
     if parsed is None:
@@ -65,7 +65,7 @@ class Review:
     """Returns the configuration that the pods have now."""
     findings: dict[SpecFinding, None] = field(default_factory=dict)
 
-    def error(self, entry: Section, type_: str, path: str, place: str) -> ConfigError | None:
+    def error(self, entry: JsonMapping, type_: str, path: str, place: str) -> ConfigError | None:
         """Return why Prometheus would reject an entry, which is at `place` in the Secret of the field `path`."""
         error, unchecked = _verdict(dump_items([entry]), type_, self.context)
         if unchecked:
@@ -73,7 +73,7 @@ class Review:
             self.report(NOT_CHECKED, path, message, error=False)
         return error and ConfigError(error.code, f"{place}: {error.message}")
 
-    def load(self, text: str, path: str) -> list[dict[str, Any]]:
+    def load(self, text: str, path: str) -> list[JsonDict]:
         """Return the entries of the field `path`. A plan may lack its Secret."""
         if text == NOT_READ:
             self.report(NOT_CHECKED, path, "its Secret was not checked; add it to the files", error=False)
@@ -94,7 +94,7 @@ def _verdict(text: str, type_: str, context: PrometheusContext) -> tuple[ConfigE
     return next(iter(decoded.faults.values()), None), decoded.unchecked
 
 
-def alerting_entries(text: str, path: str, type_: str, review: Review) -> list[dict[str, Any]]:
+def alerting_entries(text: str, path: str, type_: str, review: Review) -> list[JsonDict]:
     """Return Alertmanagers or alert relabelings, or raise ConfigError: without one, alerts would go astray.
 
     One that is already published is only reported.
@@ -110,7 +110,7 @@ def alerting_entries(text: str, path: str, type_: str, review: Review) -> list[d
 
 def additional_scrape_configs(
     text: str, taken: frozenset[str], context: PrometheusContext, path: str, review: Review
-) -> list[dict[str, Any]]:
+) -> list[JsonDict]:
     """Return the additional scrape jobs, with sharding rules if there are several shards.
 
     An invalid job is replaced with its published version if that is valid, and is skipped otherwise.
@@ -133,7 +133,7 @@ def additional_scrape_configs(
     return result
 
 
-def _published_job(name: str, config: str) -> list[dict[str, Any]]:
+def _published_job(name: str, config: str) -> list[JsonDict]:
     """Parse only the one entry, because the whole file can have megabytes."""
     line = re.compile(rf"^(?:- |  )job_name: {re.escape(scalar(name))}$", re.MULTILINE)
     entries = (entry for entry in re.findall(r"^- .*\n(?:  .*\n)*", config, re.MULTILINE) if line.search(entry))
@@ -143,6 +143,6 @@ def _published_job(name: str, config: str) -> list[dict[str, Any]]:
         return []
 
 
-def _sharded(job: dict[str, Any], context: PrometheusContext) -> dict[str, Any]:
+def _sharded(job: JsonDict, context: PrometheusContext) -> JsonDict:
     steps = job.get("relabel_configs") or []
     return {**job, "relabel_configs": [*steps, *sharding.optional_steps(steps, context)]}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from typing import Any
+from collections.abc import Sequence
 
 from prom_operator.api.scraping import AlertingSpec, Alertmanager
 from prom_operator.config.prometheus import compat, kubernetes_sd, relabeling
@@ -20,9 +20,9 @@ def alerting(
     spec: AlertingSpec | None,
     context: PrometheusContext,
     values: Resolver,
-    more_relabelings: list[Any] | None,
-    more_alertmanagers: list[Any] | None,
-) -> dict[str, Any] | None:
+    more_relabelings: Sequence[object] | None,
+    more_alertmanagers: Sequence[object] | None,
+) -> dict[str, object] | None:
     """Return the `alerting` section, or None if nothing is configured."""
     if spec is None and more_relabelings is None and more_alertmanagers is None:
         return None
@@ -37,7 +37,7 @@ def alerting(
     }
 
 
-def _alertmanager(spec: Alertmanager, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def _alertmanager(spec: Alertmanager, i: int, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     path = f"alerting.alertmanagers[{i}]"
     role = context.discovery_role(None)
     version = (spec.api_version or "").lower()

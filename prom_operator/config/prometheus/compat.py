@@ -6,8 +6,8 @@ Fields that are not listed predate 2.0. Source: Prometheus, CHANGELOG.md.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
+from common.kube.json_types import JsonDict
 from common.workload.version import Version
 
 MinVersions = Mapping[str, tuple[int, ...]]
@@ -67,6 +67,6 @@ STORAGE: MinVersions = {"exemplars": (2, 29), "tsdb": (2, 39)}
 TSDB: MinVersions = {"stale_series_compaction_threshold": (3, 10), "chunk_encoding": (3, 13)}
 
 
-def supported(config: Mapping[str, Any], releases: MinVersions, version: Version) -> dict[str, Any]:
+def supported(config: Mapping[str, object], releases: MinVersions, version: Version) -> JsonDict:
     """Return the fields of `config` that are set and that this Prometheus version supports."""
     return {name: value for name, value in config.items() if value is not None and version >= releases.get(name, ())}

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property, lru_cache
-from typing import Any, Literal
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.kube.json_types import JsonMapping
 from common.workload.version import Version
+from prom_operator.api.monitors import ScrapeSpec
 from prom_operator.config.errors import ConfigError, ResourceRef, as_config_error
 from prom_operator.config.packing import MAX_SECRET_BYTES, compress
-from prom_operator.config.prometheus import pod_monitor, probe, scrape_config, service_monitor
+from prom_operator.config.prometheus import monitors, probe, scrape_config
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
 from prom_operator.config.prometheus.unsupported import ALL_SUPPORTED_SINCE, unsupported_fields
 from prom_operator.config.references import Reference, Resolver, Value, references_in
@@ -20,22 +22,21 @@ from prom_operator.config.yaml_text import dump_items
 
 FRAGMENT_CACHE_SIZE = 16_384  # about 4 KiB each; with more monitors, every reconcile regenerates all of them
 
-MonitorKind = Literal["ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig"]
-_GENERATORS: Mapping[str, Any] = {
-    "ServiceMonitor": service_monitor,
-    "PodMonitor": pod_monitor,
-    "Probe": probe,
-    "ScrapeConfig": scrape_config,
+_GENERATORS: Mapping[str, Callable[[Any, JobSource], Iterable[JsonMapping]]] = {
+    "ServiceMonitor": monitors.service_monitor_jobs,
+    "PodMonitor": monitors.pod_monitor_jobs,
+    "Probe": probe.jobs,
+    "ScrapeConfig": scrape_config.jobs,
 }
 
 
 class Monitor(Struct, frozen=True, eq=False, dict=True):
     """A selected monitor. Compared by identity: each revision is a new object."""
 
-    kind: MonitorKind
+    kind: str
     namespace: str
     name: str
-    spec: Any
+    spec: ScrapeSpec
     ignored_fields: tuple[str, ...] = ()
 
     @cached_property
@@ -82,10 +83,9 @@ def scrape_fragment(
 ) -> ScrapeFragment | ConfigError:
     """Return the jobs of a monitor, or the error that excludes it."""
     values, prometheus_values = Resolver(monitor.namespace, dict(resolved)), Resolver(context.namespace, dict(resolved))
-    generator = _GENERATORS[monitor.kind]
-    source = JobSource(generator.RESOURCE, monitor.namespace, monitor.name, context, values, prometheus_values)
+    source = JobSource(f"{monitor.kind.lower()}s", monitor.namespace, monitor.name, context, values, prometheus_values)
     try:
-        jobs = generator.jobs(monitor.spec, source)
+        jobs = list(_GENERATORS[monitor.kind](monitor.spec, source))
         text = dump_items(jobs)
     except Exception as error:
         return as_config_error(error)

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Mapping, Sequence
+from functools import partial
 
+from common.kube.json_types import JsonDict
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.v1 import PrometheusSpec, ScrapingSpec
-from prom_operator.config.errors import ConfigError
+from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import additional, compat, remote, sharding
 from prom_operator.config.prometheus.additional import Review
 from prom_operator.config.prometheus.alerting import REPLICA_LABEL, alerting
@@ -38,7 +39,7 @@ def server_config(
     fragments: Sequence[ScrapeFragment],
     rule_files: Sequence[str],
     values: Resolver,
-    retention: dict[str, Any] | None = None,
+    retention: dict[str, object] | None = None,
     review: Review | None = None,
 ) -> str:
     """Return the configuration of a server. Raises ConfigError if the Prometheus resource itself is invalid."""
@@ -52,30 +53,20 @@ def server_config(
     before["global"] |= compat.supported(server_globals, compat.GLOBAL, context.version)
     if spec.rule_selector is not None:
         before["rule_files"] = list(rule_files)
-    after: dict[str, Any] = {
-        "storage": server_storage(spec, context, retention),
-        "alerting": alerting(
-            spec.alerting,
-            context,
-            values,
-            _additional_entries(
-                spec.additional_alert_relabel_configs, "additionalAlertRelabelConfigs", "relabel.Config", values, review
-            ),
-            _additional_entries(
-                spec.additional_alert_manager_configs,
-                "additionalAlertManagerConfigs",
-                "prometheus.AlertmanagerConfig",
-                values,
-                review,
-            ),
-        ),
+    storage = server_storage(spec, context, retention)
+    entries = partial(_additional_entries, spec, values, review)
+    relabelings = entries("additional_alert_relabel_configs", "relabel.Config")
+    alertmanagers = entries("additional_alert_manager_configs", "prometheus.AlertmanagerConfig")
+    after: dict[str, object] = {
+        "storage": storage,
+        "alerting": alerting(spec.alerting, context, values, relabelings, alertmanagers),
         "remote_write": _remote_write(context, values),
     }
     if spec.remote_read:
         remote.check_names(spec.remote_read, "remoteRead")
         after["remote_read"] = [remote.read_config(item, i, context, values) for i, item in enumerate(spec.remote_read)]
     jobs = "".join(f.text for f in fragments) + _additional_jobs(context, fragments, values, review)
-    return _render(before, jobs, after | _telemetry(context, values), context)
+    return _render(before, jobs, after | _telemetry(context, values))
 
 
 def agent_config(
@@ -95,14 +86,10 @@ def agent_config(
         "remote_write": _remote_write(context, values),
         **_telemetry(context, values),
     }
-    from_pods = [f for f in fragments if f.from_pods]
+    from_pods = "".join(f.text for f in fragments if f.from_pods)
     rest = "".join(f.text for f in fragments if not f.from_pods)
-    jobs = (
-        "".join(f.text for f in from_pods)
-        + _additional_jobs(context, fragments, values, review or Review(context))
-        + rest
-    )
-    return _render(_header(name, context), jobs, after, context)
+    jobs = from_pods + _additional_jobs(context, fragments, values, review or Review(context)) + rest
+    return _render(_header(name, context), jobs, after)
 
 
 def check_scrape_classes(context: PrometheusContext, values: Resolver) -> None:
@@ -120,14 +107,14 @@ def check_scrape_classes(context: PrometheusContext, values: Resolver) -> None:
             authorization(item.authorization, values)
 
 
-def _render(before: dict[str, Any], jobs: str, after: dict[str, Any], context: PrometheusContext) -> str:
+def _render(before: dict[str, object], jobs: str, after: Mapping[str, object]) -> str:
     scrape = f"scrape_configs:\n{jobs}" if jobs else "scrape_configs: []\n"
     config = {section: content for section, content in after.items() if content is not None}
     return dump_yaml(before) + scrape + (dump_yaml(config) if config else "")
 
 
-def _header(name: str, context: PrometheusContext) -> dict[str, Any]:
-    config: dict[str, Any] = {"global": _global(name, context)}
+def _header(name: str, context: PrometheusContext) -> JsonDict:
+    config: JsonDict = {"global": _global(name, context)}
     runtime = context.spec.runtime
     if runtime is not None and context.at_least(*RUNTIME_SINCE):
         config["runtime"] = {} if runtime.go_gc is None else {"gogc": check_int64(runtime.go_gc, "runtime.goGC")}
@@ -138,9 +125,9 @@ def _header(name: str, context: PrometheusContext) -> dict[str, Any]:
     return config
 
 
-def _global(name: str, context: PrometheusContext) -> dict[str, Any]:
+def _global(name: str, context: PrometheusContext) -> dict[str, object]:
     spec = context.spec
-    config: dict[str, Any] = {
+    config: dict[str, object] = {
         "scrape_interval": spec.scrape_interval or "30s",
         "scrape_timeout": spec.scrape_timeout or None,
         "scrape_protocols": protocols(spec.scrape_protocols, context) or None,
@@ -205,19 +192,20 @@ def _secret(key: SecretKey | None, path: str, values: Resolver) -> str | None:
 
 
 def _additional_entries(
-    key: SecretKey | None, path: str, type_: str, values: Resolver, review: Review
-) -> list[dict[str, Any]] | None:
-    text = _secret(key, path, values)
+    spec: PrometheusSpec, values: Resolver, review: Review, field: str, type_: str
+) -> list[dict[str, object]] | None:
+    path = crd_name(spec, field)
+    text = _secret(getattr(spec, field), path, values)
     return None if text is None else additional.alerting_entries(text, path, type_, review)
 
 
-def _remote_write(context: PrometheusContext, values: Resolver) -> list[dict[str, Any]] | None:
+def _remote_write(context: PrometheusContext, values: Resolver) -> list[dict[str, object]] | None:
     endpoints = context.spec.remote_write
     remote.check_names(endpoints, "remoteWrite")
     return [remote.prometheus_write_config(item, i, context, values) for i, item in enumerate(endpoints)] or None
 
 
-def _telemetry(context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def _telemetry(context: PrometheusContext, values: Resolver) -> dict[str, object]:
     spec = context.spec
     config = {
         "otlp": None if spec.otlp is None else otlp(spec.otlp, context),

@@ -10,12 +10,15 @@ from typing import Any
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonDict
 from prom_operator.api.monitors import ServiceEndpoint
+from prom_operator.api.scrape_configs import ScrapeConfigSpec
 from prom_operator.api.scraping import Sigv4
 from prom_operator.api.shared import (
     Authorization,
     BasicAuth,
     OAuth2,
+    Proxy,
     SafeAuthorization,
     SafeTlsConfig,
     SecretKey,
@@ -37,7 +40,7 @@ CREDENTIAL_FIELDS = (
 """These fields are mutually exclusive."""
 
 
-def client_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def client_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     """Return the HTTP client settings of `spec`, which may define only some of the fields."""
     tls_, authorization_ = getattr(spec, "tls_config", None), getattr(spec, "authorization", None)
     if not _is_set(authorization_) and credential_fields(spec):
@@ -53,7 +56,7 @@ def client_config(spec: Struct, context: PrometheusContext, values: Resolver) ->
     )
 
 
-def request_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def request_config(spec: Struct, context: PrometheusContext, values: Resolver) -> JsonDict:
     """Return the HTTP client settings except TLS and authorization, which a scrape class can also supply."""
     check_credentials(spec)
 
@@ -61,7 +64,7 @@ def request_config(spec: Struct, context: PrometheusContext, values: Resolver) -
         return getattr(spec, name, None)
 
     basic, oauth2_, token = config("basic_auth"), config("oauth2"), config("bearer_token_secret")
-    fields: dict[str, Any] = {
+    fields: JsonDict = {
         "basic_auth": basic and basic_auth(basic, values),
         "oauth2": oauth2_ and _oauth2(oauth2_, context, values),
         "bearer_token": values.secret(token, "bearerTokenSecret") if _is_set(token) else config("bearer_token") or None,
@@ -69,12 +72,14 @@ def request_config(spec: Struct, context: PrometheusContext, values: Resolver) -
         "follow_redirects": config("follow_redirects"),
         "enable_http2": config("enable_http2"),
     }
-    if hasattr(spec, "proxy_url"):
+    if isinstance(spec, Proxy | ScrapeConfigSpec):
         fields |= proxy(spec, context, values)
     return compat.supported(fields, compat.CLIENT, context.version)
 
 
-def proxy(spec: Any, context: PrometheusContext, values: Resolver, path: str = "") -> dict[str, Any]:
+def proxy(
+    spec: Proxy | ScrapeConfigSpec, context: PrometheusContext, values: Resolver, path: str = ""
+) -> dict[str, object]:
     """Validate and return the proxy settings."""
     from_environment, proxy_url = spec.proxy_from_environment, spec.proxy_url
     if from_environment and (proxy_url or spec.no_proxy):
@@ -115,7 +120,7 @@ def deny_files(spec: ServiceEndpoint, path: str) -> None:
         raise ConfigError("FileAccessDenied", f"{path}: arbitraryFSAccessThroughSMs.deny forbids files; use a Secret")
 
 
-def _is_set(credentials: Any) -> bool:
+def _is_set(credentials: object) -> bool:
     """Treat references without a name and empty sections as unset, because Helm charts often render them."""
     if isinstance(credentials, SecretKey):
         return bool(credentials.name)
@@ -150,10 +155,10 @@ def authorization(spec: SafeAuthorization, values: Resolver) -> dict[str, str]:
 
 def tls(
     spec: SafeTlsConfig, context: PrometheusContext, values: Resolver, field_path: str = "tlsConfig"
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Return a `tls_config` section. Values from Secrets and ConfigMaps become files."""
     files = spec if isinstance(spec, TlsConfig) else TlsConfig()
-    config: dict[str, Any] = {}
+    config: dict[str, object] = {}
     for name, key, path in (
         ("ca", spec.ca, files.ca_file),
         ("cert", spec.cert, files.cert_file),
@@ -180,8 +185,8 @@ def tls(
     return compat.supported(config, compat.TLS, context.version)
 
 
-def _oauth2(spec: OAuth2, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
-    config: dict[str, Any] = {
+def _oauth2(spec: OAuth2, context: PrometheusContext, values: Resolver) -> dict[str, object]:
+    config: dict[str, object] = {
         "client_id": values.either(spec.client_id, "oauth2.clientId"),
         "client_secret": values.secret(spec.client_secret, "oauth2.clientSecret"),
         "token_url": check_url(spec.token_url, "oauth2.tokenUrl"),
@@ -201,7 +206,7 @@ def check_url(text: str, path: str) -> str:
     return text
 
 
-def sigv4(spec: Sigv4, context: PrometheusContext, values: Resolver, path: str) -> dict[str, Any]:
+def sigv4(spec: Sigv4, context: PrometheusContext, values: Resolver, path: str) -> dict[str, object]:
     """Return a `sigv4` section. Without keys, Prometheus uses the credentials from its environment."""
     if (spec.access_key is None) != (spec.secret_key is None):
         raise ConfigError("ConflictingCredentials", f"{path}: accessKey and secretKey must be set together")

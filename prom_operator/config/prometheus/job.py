@@ -3,24 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
-from prom_operator.api.monitors import Endpoint, ScrapeSpec
+from prom_operator.api.monitors import Endpoint, ProbeSpec, ScrapeSpec
+from prom_operator.api.scrape_configs import ScrapeConfigSpec
 from prom_operator.api.scraping import ScrapeClass
 from prom_operator.api.shared import RelabelConfig, SafeAuthorization, SafeTlsConfig, TlsConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import compat, http_client, relabeling
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
-from prom_operator.config.prometheus.limits import body_size, limits
+from prom_operator.config.prometheus.limits import limits
 from prom_operator.config.syntax import duration_ms, not_a_duration
 
-DROP_FINISHED_PODS = relabeling.drop(["__meta_kubernetes_pod_phase"], "(Failed|Succeeded)")
 SAVE_JOB_NAME = relabeling.copy("job", "__tmp_prometheus_job_name")
 
-__all__ = ["body_size"]
 
-
-def honor_settings(labels: bool | None, timestamps: bool | None, context: PrometheusContext) -> dict[str, Any]:
+def honor_settings(labels: bool | None, timestamps: bool | None, context: PrometheusContext) -> dict[str, object]:
     """Return `honor_labels` and `honor_timestamps`, with the overrides of the Prometheus applied."""
     spec = context.spec
     return {
@@ -29,7 +26,7 @@ def honor_settings(labels: bool | None, timestamps: bool | None, context: Promet
     }
 
 
-def intervals(interval: str | None, timeout: str | None, context: PrometheusContext) -> dict[str, Any]:
+def intervals(interval: str | None, timeout: str | None, context: PrometheusContext) -> dict[str, object]:
     """Return the scrape interval and timeout. Prometheus rejects the whole file if the timeout is longer."""
     value = interval or context.spec.scrape_interval or "30s"
     length = _milliseconds(value, "interval")
@@ -52,42 +49,14 @@ def scheme(spec: str | None, path: str = "scheme") -> str | None:
     return spec.lower() if spec else None
 
 
-def endpoint_settings(endpoint: Endpoint, source: JobSource, scrape_class: ScrapeClass) -> dict[str, Any]:
-    """Return the endpoint settings shared by ServiceMonitors and PodMonitors."""
-    timestamps = endpoint.honor_timestamps
-    if timestamps is None and source.context.spec.override_honor_timestamps:
-        timestamps = False
-    return {
-        **honor_settings(endpoint.honor_labels, timestamps, source.context),
-        "track_timestamps_staleness": endpoint.track_timestamps_staleness,
-        **intervals(endpoint.interval, endpoint.scrape_timeout, source.context),
-        "metrics_path": endpoint.path or None,
-        "params": {name: list(values) for name, values in sorted(endpoint.params.items())} or None,
-        "scheme": scheme(endpoint.scheme),
-        **client_config(endpoint, source, scrape_class),
-    }
-
-
-def container_port(port: int | str | None) -> list[relabeling.Step]:
-    """Return the step that keeps the targets of a container port, by number or name."""
-    if not port:
-        return []
-    by = "number" if isinstance(port, int) else "name"
-    return [relabeling.keep([f"__meta_kubernetes_pod_container_port_{by}"], port)]
-
-
-def endpoint_label(endpoint: Endpoint) -> list[relabeling.Step]:
-    """Return the step that sets the `endpoint` label, which distinguishes the ports of a target."""
-    value = endpoint.port or ("" if endpoint.target_port is None else str(endpoint.target_port))
-    return [relabeling.set_label("endpoint", value)] if value else []
-
-
-def client_config(spec: Any, source: JobSource, scrape_class: ScrapeClass) -> dict[str, Any]:
+def client_config(
+    spec: Endpoint | ProbeSpec | ScrapeConfigSpec, source: JobSource, scrape_class: ScrapeClass
+) -> dict[str, object]:
     """Return the HTTP client settings of a monitor, with defaults from its scrape class."""
     config = http_client.request_config(spec, source.context, source.values)
     config["tls_config"] = _tls(spec.tls_config, scrape_class.tls_config, source)
     own, inherited = spec.authorization, scrape_class.authorization
-    if own not in (None, SafeAuthorization()):
+    if own is not None and own != SafeAuthorization():
         config["authorization"] = http_client.authorization(own, source.values)
         if own.credentials is None and inherited is not None:
             class_auth = http_client.authorization(inherited, source.prometheus_values)
@@ -97,7 +66,7 @@ def client_config(spec: Any, source: JobSource, scrape_class: ScrapeClass) -> di
     return compat.supported(config, compat.CLIENT, source.context.version)
 
 
-def _tls(own: SafeTlsConfig | None, scrape_class: TlsConfig | None, source: JobSource) -> dict[str, Any] | None:
+def _tls(own: SafeTlsConfig | None, scrape_class: TlsConfig | None, source: JobSource) -> dict[str, object] | None:
     """Return the monitor's TLS settings. Files that it does not set come from the scrape class."""
     if own is None or own == SafeTlsConfig():
         if scrape_class is None:
@@ -121,14 +90,14 @@ def final_steps(
 
 
 def complete_job(
-    config: dict[str, Any],
+    config: dict[str, object],
     spec: ScrapeSpec,
     source: JobSource,
     scrape_class: ScrapeClass,
     targets: Sequence[relabeling.Step],
     series: Sequence[RelabelConfig],
     path: str,
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Add limits and relabelings to a job, and drop the fields that the Prometheus version does not support."""
     context = source.context
     names = getattr(spec, "name_validation_scheme", None)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from prom_operator.api.monitors import MonitorSpec
 from prom_operator.api.scraping import ScrapeClass
@@ -15,8 +14,9 @@ from prom_operator.config.prometheus.context import JobSource, PrometheusContext
 from prom_operator.config.prometheus.http_client import client_config
 from prom_operator.config.references import Resolver
 
-Release = tuple[int, int]
-SELECTORS_SINCE: Release = (2, 17)
+SELECTORS_SINCE = (2, 17)
+NODE_METADATA_SINCE = {"pod": (2, 35), "endpoints": (2, 37), "endpointslice": (2, 37)}
+"""The roles that can attach node metadata, with the first version for each."""
 LABEL_KEY = r"(?:[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?"
 LABEL_VALUE = r"(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?"
 _KEY, _VALUE = re.compile(LABEL_KEY), re.compile(LABEL_VALUE)
@@ -32,19 +32,14 @@ def namespaces(spec: NamespaceSelector, own: str, context: PrometheusContext) ->
 
 
 def monitor_sd_configs(
-    spec: MonitorSpec,
-    role: str,
-    selected_roles: Sequence[str],
-    source: JobSource,
-    scrape_class: ScrapeClass,
-    since: Release,
-) -> list[dict[str, Any]]:
-    """Return the discovery section of a monitor. `since` is the first version that can attach node metadata."""
-    context = source.context
+    spec: MonitorSpec, role: str, source: JobSource, scrape_class: ScrapeClass
+) -> list[dict[str, object]]:
+    """Return the discovery section of a monitor."""
+    context, selected_roles = source.context, [role] if role == "pod" else [role, "service"]
     attached = spec.attach_metadata or scrape_class.attach_metadata
     if context.zones and not context.pods_have_zones:
         attached = AttachMetadata(node=True)  # sharding reads the zone from the node's labels
-    node = None if attached is None or context.version < since else bool(attached.node)
+    node = None if attached is None or context.version < NODE_METADATA_SINCE[role] else bool(attached.node)
     selectors = role_selectors(spec.selector, selected_roles) if _uses_role_selector(spec, context) else ()
     names = namespaces(spec.namespace_selector, source.namespace, context)
     return kubernetes_sd_configs(role, names, context, source.prometheus_values, node, selectors)
@@ -71,9 +66,9 @@ def kubernetes_sd_configs(
     api_server: Resolver,
     attach_node: bool | None = None,
     selectors: Sequence[Mapping[str, str]] = (),
-) -> list[dict[str, Any]]:
+) -> list[dict[str, object]]:
     """Return a `kubernetes_sd_configs` section."""
-    config: dict[str, Any] = {"role": role}
+    config: dict[str, object] = {"role": role}
     if names:
         config["namespaces"] = {"names": list(names)}
     server = context.spec.api_server_config

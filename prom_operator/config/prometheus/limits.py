@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from typing import Any
 
 from common.kube.quantity import QuantityError, parse
 from prom_operator.api.monitors import Histograms, ScrapeSpec
@@ -27,9 +26,9 @@ _PROTOCOLS = {
 }
 
 
-def limits(spec: ScrapeSpec, context: PrometheusContext, fallback: str | None) -> dict[str, Any]:
+def limits(spec: ScrapeSpec, context: PrometheusContext, fallback: str | None) -> dict[str, object]:
     """Return the limits, scrape protocols and histogram settings of a job."""
-    config: dict[str, Any] = {name: _limit(spec, name, context) for name in NUMERIC_LIMITS}
+    config: dict[str, object] = {name: _limit(spec, name, context) for name in NUMERIC_LIMITS}
     config["scrape_protocols"] = protocols(spec.scrape_protocols, context) or None
     fallback = spec.fallback_scrape_protocol or fallback
     if fallback is not None and context.at_least(3, 0):
@@ -53,7 +52,7 @@ def _effective(own: int | None, enforced: int | None, context: PrometheusContext
     return min(own, enforced)
 
 
-def _histograms(spec: Histograms, context: PrometheusContext) -> dict[str, Any]:
+def _histograms(spec: Histograms, context: PrometheusContext) -> dict[str, object]:
     buckets = spec.native_histogram_bucket_limit
     if buckets is not None and not 0 <= buckets <= MAX_INT64:
         raise ConfigError("InvalidLimit", "nativeHistogramBucketLimit is out of range")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
 from prom_operator.api.monitors import IngressTargets, Prober, ProbeSpec, StaticTargets
 from prom_operator.api.scraping import ScrapeClass
@@ -12,17 +11,16 @@ from prom_operator.config.prometheus import http_client, job, kubernetes_sd, rel
 from prom_operator.config.prometheus.context import JobSource
 from prom_operator.config.syntax import parse_url
 
-RESOURCE = "probes"
 _PROBER = re.compile(r"(?:\w(?:[-\w.]{0,252}[\w.])?|\[[0-9a-fA-F:.]+\])(?::\d{1,5})?", re.ASCII)
 _SET_INSTANCE = relabeling.copy("__param_target", "instance")
 
 
-def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, Any]]:
+def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, object]]:
     """Return the single job of a Probe, or raise ConfigError if it is invalid."""
     context = source.context
     scrape_class = context.scrape_class(spec.scrape_class)
     prober = _check_prober(spec.prober)
-    config: dict[str, Any] = {
+    config: dict[str, object] = {
         "job_name": f"probe/{source.namespace}/{source.name}",
         **job.honor_settings(None, True, context),
         "metrics_path": prober.path,
@@ -68,7 +66,7 @@ def _parameters(spec: ProbeSpec) -> dict[str, list[str]]:
     return config | {item.name: list(item.values) for item in spec.params if item.name not in config}
 
 
-def _static(spec: StaticTargets, source: JobSource) -> dict[str, Any]:
+def _static(spec: StaticTargets, source: JobSource) -> dict[str, object]:
     labels = {"namespace": source.namespace, **spec.labels}
     relabeling.check_labels(labels, "targets.staticConfig.labels", legacy_names=not source.context.at_least(3, 0))
     return {"targets": list(spec.static), "labels": dict(sorted(labels.items()))}

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import partial
 
+from common.kube.json_types import JsonMapping
 from common.workload.version import Version
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus.sd_validation import FIELD_SELECTOR, FILE_PATTERN, LABEL_SELECTOR, ROLES
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.connections import has_client_settings, has_credentials, is_url
-from prom_operator.config.strict.decode import Rule, Section
+from prom_operator.config.strict.decode import Rule
 from prom_operator.config.syntax import parse_url
 
 _REQUIRED = {
@@ -41,14 +42,14 @@ def rules(version: Version) -> Mapping[str, Rule]:
     return {f"{name}_sd_configs": partial(_check, name, version) for name in (*_REQUIRED, *_CHOICES, *_OTHERS)}
 
 
-def _check(mechanism: str, version: Version, spec: Section, path: str) -> None:
+def _check(mechanism: str, version: Version, spec: JsonMapping, path: str) -> None:
     if problem := _common_error(mechanism, spec) or (
         NOT_READ not in spec.values() and _error(mechanism, version, spec)
     ):
         raise ConfigError("InvalidDiscovery", f"{path}{problem}")
 
 
-def _common_error(mechanism: str, spec: Section) -> str:
+def _common_error(mechanism: str, spec: JsonMapping) -> str:
     for name in _REQUIRED.get(mechanism, "").split():
         if not spec.get(name):
             return f".{name}: Required, but missing"
@@ -63,7 +64,7 @@ def _common_error(mechanism: str, spec: Section) -> str:
     return ""
 
 
-def _error(mechanism: str, version: Version, spec: Section) -> str:
+def _error(mechanism: str, version: Version, spec: JsonMapping) -> str:
     match mechanism:
         case "kubernetes":
             return _kubernetes_error(spec)
@@ -93,7 +94,7 @@ def _error(mechanism: str, version: Version, spec: Section) -> str:
     return ""
 
 
-def _dns_error(spec: Section, version: Version) -> str:
+def _dns_error(spec: JsonMapping, version: Version) -> str:
     kinds = ("SRV", "A", "AAAA", "MX", *(("NS",) if version >= (2, 49) else ()))
     kind = spec.get("type", "SRV").upper()
     if kind not in kinds:
@@ -101,7 +102,7 @@ def _dns_error(spec: Section, version: Version) -> str:
     return "" if kind == "SRV" or spec.get("port") else f".port: records of type {kind} require a port"
 
 
-def _kubernetes_error(spec: Section) -> str:
+def _kubernetes_error(spec: JsonMapping) -> str:
     external = [
         name for name in ("api_server", "kubeconfig_file") if name in spec and (spec[name] or name == "api_server")
     ]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import partial
 
+from common.kube.json_types import JsonMapping
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import limits, raw_discovery, relabeling
@@ -12,7 +13,7 @@ from prom_operator.config.prometheus.compat import NEWEST_KNOWN
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.connections import check_http, check_sigv4, check_tls, has_credentials
-from prom_operator.config.strict.decode import INVALID, Rule, Section
+from prom_operator.config.strict.decode import INVALID, Rule
 from prom_operator.config.syntax import duration_ms
 
 _OPTIONAL_SECRET_SINCE = (2, 49)
@@ -39,7 +40,7 @@ def rules(context: PrometheusContext) -> Mapping[str, Rule]:
     }
 
 
-def _job(context: PrometheusContext, spec: Section, path: str) -> None:
+def _job(context: PrometheusContext, spec: JsonMapping, path: str) -> None:
     interval = duration_ms(spec.get("scrape_interval", "")) or duration_ms(context.spec.scrape_interval or "30s")
     known = spec.get("scrape_interval") != NOT_READ
     if known and (duration_ms(spec.get("scrape_timeout", "")) or 0) > (interval or 0):
@@ -71,7 +72,7 @@ def _escaping(context: PrometheusContext, own: str, scheme: str | None) -> None:
         raise ConfigError(INVALID, "metric_name_escaping_scheme: set it to underscores, because the names are legacy")
 
 
-def _alertmanager(context: PrometheusContext, spec: Section, path: str) -> None:
+def _alertmanager(context: PrometheusContext, spec: JsonMapping, path: str) -> None:
     if spec.get("api_version", "v2") not in ("v2", *(() if context.at_least(3, 0) else ("v1",))):
         raise ConfigError(INVALID, "api_version: must be v2")
     if "sigv4" in spec and has_credentials(spec):
@@ -79,7 +80,7 @@ def _alertmanager(context: PrometheusContext, spec: Section, path: str) -> None:
     _targets(context, spec, None)
 
 
-def _targets(context: PrometheusContext, spec: Section, scheme: str | None) -> None:
+def _targets(context: PrometheusContext, spec: JsonMapping, scheme: str | None) -> None:
     for name, entries in spec.items():
         if name.endswith("_configs") and None in entries:
             raise ConfigError(INVALID, f"{name}: has an empty entry")
@@ -91,12 +92,12 @@ def _targets(context: PrometheusContext, spec: Section, scheme: str | None) -> N
             raise ConfigError(INVALID, f"static_configs[{i}].targets: a target must not be a URL; {remedy}")
 
 
-def _static_targets(context: PrometheusContext, spec: Section, path: str) -> None:
+def _static_targets(context: PrometheusContext, spec: JsonMapping, path: str) -> None:
     legacy = context.version < relabeling.UTF8_NAMES_SINCE
     relabeling.check_labels(spec.get("labels", ()), f"{path}.labels", legacy_names=legacy)
 
 
-def _relabeling(context: PrometheusContext, scheme: str | None, spec: Section, path: str) -> None:
+def _relabeling(context: PrometheusContext, scheme: str | None, spec: JsonMapping, path: str) -> None:
     if NOT_READ in (spec.get("action"), spec.get("regex")):
         return
     action = spec.get("action", "replace").lower() or "(empty)"

@@ -7,14 +7,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from typing import Any
 
 from common.workload.version import Version
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.syntax import prometheus_go, regex_error
 
-Step = dict[str, Any]
+Step = dict[str, object]
 
 LABEL_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
 _TARGET_TEMPLATE = re.compile(r"(?!\d)(?:\w|\$\{\w+\}|\$\w)++", re.ASCII)
@@ -74,7 +73,7 @@ def check_generated(generated: Iterable[Step], version: Version, *, legacy_names
         regex, target = step.get("regex"), step.get("target_label")
         if isinstance(regex, str) and (problem := regex_error(regex, prometheus_go(version))) is not None:
             raise ConfigError("InvalidRelabeling", f"invalid port name, label or selector: {problem}")
-        if target is not None and (not target or (legacy_names and not _TARGET_TEMPLATE.fullmatch(target))):
+        if isinstance(target, str) and (not target or (legacy_names and not _TARGET_TEMPLATE.fullmatch(target))):
             raise ConfigError("InvalidLabelName", f"{target!r} is not a valid label name")
 
 
@@ -91,25 +90,18 @@ def steps(spec: Iterable[RelabelConfig], version: Version, path: str, *, legacy_
 
 
 def _step(spec: RelabelConfig, version: Version, path: str, legacy_names: bool) -> Step:
-    action = spec.action.lower()
     if (problem := step_error(spec, version, legacy_names=legacy_names)) is not None:
         raise ConfigError("InvalidRelabeling", f"{path}: {problem}")
-    step: Step = {}
-    if spec.source_labels:
-        step["source_labels"] = list(spec.source_labels)
-    if spec.separator is not None:
-        step["separator"] = spec.separator
-    if spec.target_label:
-        step["target_label"] = spec.target_label
-    if spec.regex:
-        step["regex"] = spec.regex
-    if spec.modulus:
-        step["modulus"] = spec.modulus
-    if spec.replacement is not None:
-        step["replacement"] = spec.replacement
-    if action:
-        step["action"] = action
-    return step
+    step = {
+        "source_labels": list(spec.source_labels) or None,
+        "separator": spec.separator,
+        "target_label": spec.target_label or None,
+        "regex": spec.regex or None,
+        "modulus": spec.modulus or None,
+        "replacement": spec.replacement,
+        "action": spec.action.lower() or None,
+    }
+    return {name: value for name, value in step.items() if value is not None}
 
 
 def step_error(spec: RelabelConfig, version: Version, *, legacy_names: bool) -> str | None:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from typing import Any
 
+from common.kube.json_types import JsonDict
 from prom_operator.api.scraping import (
     AzureAd,
     AzureSdk,
@@ -23,9 +23,10 @@ from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.http_client import check_url, client_config, sigv4
 from prom_operator.config.prometheus.limits import check_int64
 from prom_operator.config.references import Resolver
+from prom_operator.config.strict.connections import RESERVED_HEADERS
 from prom_operator.config.syntax import duration_ms
 
-_PROTOBUF_MESSAGES = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
+PROTOBUF_MESSAGES = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
 _QUEUE_FIELDS = (
     "capacity", "min_shards", "max_shards", "max_samples_per_send", "batch_send_deadline", "min_backoff", "max_backoff",
 )  # fmt: skip
@@ -34,13 +35,6 @@ QUEUE_CHECKED_SINCE = (3, 12)
 
 UUID = re.compile(r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
 _AZURE_SCOPE = re.compile(r"[\w\t\n\f\r :/.\\-]+", re.ASCII)
-RESERVED_HEADERS = frozenset({
-    "authorization", "host", "content-encoding", "content-length", "content-type", "user-agent", "connection",
-    "keep-alive", "proxy-authenticate", "proxy-authorization", "www-authenticate", "accept-encoding",
-    "x-prometheus-remote-write-version", "x-prometheus-remote-read-version", "x-amz-date", "x-amz-security-token",
-    "x-amz-content-sha256",
-})  # fmt: skip
-"""Source: prometheus/prometheus, config/config.go, reservedHeaders."""
 
 
 def check_names(endpoints: Sequence[RemoteEndpoint], path: str) -> None:
@@ -58,27 +52,27 @@ def check_headers(headers: Iterable[str], path: str) -> None:
         raise ConfigError("InvalidHeader", f"{path}.headers: {reserved} is reserved by Prometheus; remove it")
 
 
-def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: Resolver) -> JsonDict:
     """Return one `remote_write` entry."""
     path = f"remoteWrite[{i}]"
     config = {
         **_endpoint(spec, path, context, values),
-        "protobuf_message": _PROTOBUF_MESSAGES.get(spec.message_version or ""),
+        "protobuf_message": PROTOBUF_MESSAGES.get(spec.message_version or ""),
         "send_exemplars": spec.send_exemplars,
         "send_native_histograms": spec.send_native_histograms,
         "write_relabel_configs": context.relabelings(spec.write_relabel_configs, f"{path}.writeRelabelConfigs") or None,
         "sigv4": None if spec.sigv4 is None else sigv4(spec.sigv4, context, values, f"{path}.sigv4"),
         "azuread": None if spec.azure_ad is None else _azure(spec.azure_ad, f"{path}.azureAd", context, values),
-        "queue_config": None
-        if spec.queue_config is None
-        else _queue(spec.queue_config, f"{path}.queueConfig", context),
+        "queue_config": spec.queue_config and _queue(spec.queue_config, f"{path}.queueConfig", context),
         "metadata_config": None if spec.metadata_config is None else _metadata(spec.metadata_config, path, context),
         "round_robin_dns": spec.round_robin_dns,
     }
     return compat.supported(config, compat.REMOTE_WRITE, context.version)
 
 
-def prometheus_write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def prometheus_write_config(
+    spec: RemoteWrite, i: int, context: PrometheusContext, values: Resolver
+) -> dict[str, object]:
     """Return one `remote_write` entry without settings that have no effect.
 
     A ThanosRuler keeps those settings, because any change of its file restarts the pods.
@@ -91,7 +85,7 @@ def prometheus_write_config(spec: RemoteWrite, i: int, context: PrometheusContex
     return config
 
 
-def read_config(spec: RemoteRead, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def read_config(spec: RemoteRead, i: int, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     """Return one `remote_read` entry."""
     config = {
         **_endpoint(spec, f"remoteRead[{i}]", context, values),
@@ -102,7 +96,7 @@ def read_config(spec: RemoteRead, i: int, context: PrometheusContext, values: Re
     return compat.supported(config, compat.REMOTE_READ, context.version)
 
 
-def _endpoint(spec: RemoteEndpoint, path: str, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def _endpoint(spec: RemoteEndpoint, path: str, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     check_headers(spec.headers, path)
     return {
         "url": check_url(spec.url, f"{path}.url"),
@@ -113,10 +107,13 @@ def _endpoint(spec: RemoteEndpoint, path: str, context: PrometheusContext, value
     }
 
 
-def _queue(spec: QueueConfig, path: str, context: PrometheusContext) -> dict[str, Any]:
-    config: dict[str, Any] = {
-        name: _check_range(getattr(spec, name), f"{path}.{crd_name(spec, name)}") or None for name in _QUEUE_FIELDS
-    }
+def _queue(spec: QueueConfig, path: str, context: PrometheusContext) -> dict[str, object]:
+    config: dict[str, object] = {}
+    for name in _QUEUE_FIELDS:
+        value = getattr(spec, name)
+        config[name] = (
+            check_int64(value, f"{path}.{crd_name(spec, name)}") if isinstance(value, int) else value
+        ) or None
     config["retry_on_http_429"] = spec.retry_on_rate_limit or None
     config["sample_age_limit"] = spec.sample_age_limit or None
     if context.version >= QUEUE_CHECKED_SINCE:
@@ -139,7 +136,7 @@ def _check_queue(spec: QueueConfig, path: str) -> None:
         raise ConfigError("InvalidRemote", f"{path}: minBackoff {shortest} exceeds maxBackoff {longest}")
 
 
-def _metadata(spec: MetadataConfig, remote_path: str, context: PrometheusContext) -> dict[str, Any]:
+def _metadata(spec: MetadataConfig, remote_path: str, context: PrometheusContext) -> dict[str, object]:
     config = {
         "send": spec.send,
         "send_interval": spec.send_interval or None,
@@ -150,11 +147,7 @@ def _metadata(spec: MetadataConfig, remote_path: str, context: PrometheusContext
     return compat.supported(config, {"max_samples_per_send": (2, 29)}, context.version)
 
 
-def _check_range(value: Any, path: str) -> Any:
-    return check_int64(value, path) if isinstance(value, int) else value
-
-
-def _azure(spec: AzureAd, path: str, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def _azure(spec: AzureAd, path: str, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     _check_azure(spec, path, context)
     oauth, identity, sdk, workload = spec.oauth, spec.managed_identity, spec.sdk, spec.workload_identity
     config = {

@@ -8,8 +8,8 @@ later have no flags. Ours keep them: removing them would restart pods, and an ol
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
 
+from common.kube.json_types import JsonDict
 from common.kube.quantity import parse
 from common.workload.version import Version
 from prom_operator.api.v1 import PrometheusSpec
@@ -21,7 +21,7 @@ _FLAG_PREFIX = "storage.tsdb.retention."
 
 def retention_section(
     spec: PrometheusSpec, version: Version, running: Collection[Version], needed_by_pods: bool
-) -> dict[str, Any] | None:
+) -> JsonDict | None:
     """Return the value of `storage.tsdb.retention`, or None if the flags apply.
 
     `running` has the versions of the existing pods. `needed_by_pods` is true if some of them may have no flags.
@@ -45,7 +45,7 @@ def retention_section(
     return {key: value for key, value in {**section, "percentage": percentage}.items() if value} or None
 
 
-def _replaced_args(spec: PrometheusSpec) -> list[Any]:
+def _replaced_args(spec: PrometheusSpec) -> list[object]:
     """Return the arguments from `spec.containers`, which replace the generated ones."""
     args = next((item.get("args") for item in spec.containers if item.get("name") == "prometheus"), None)
     return args if isinstance(args, list) else []

@@ -2,25 +2,23 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from prom_operator.api.scrape_configs import Discoveries, ScrapeConfigSpec
 from prom_operator.api.v1 import ScrapingSpec
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import job, relabeling, sharding
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
+from prom_operator.config.prometheus.limits import body_size
 from prom_operator.config.prometheus.sd_config import sd_config
 
-RESOURCE = "scrapeconfigs"
 SD_SECTIONS = tuple(name for name in Discoveries.__struct_fields__ if name.endswith("_configs"))
 _ESCAPING = {"AllowUTF8": "allow-utf-8", "Underscores": "underscores", "Dots": "dots", "Values": "values"}
 
 
-def jobs(spec: ScrapeConfigSpec, source: JobSource) -> list[dict[str, Any]]:
+def jobs(spec: ScrapeConfigSpec, source: JobSource) -> list[dict[str, object]]:
     """Return the single job of a ScrapeConfig, or raise ConfigError if it is invalid."""
     context = source.context
     scrape_class = context.scrape_class(spec.scrape_class)
-    config: dict[str, Any] = {
+    config: dict[str, object] = {
         "job_name": f"scrapeConfig/{source.namespace}/{source.name}",
         **job.honor_settings(spec.honor_labels, spec.honor_timestamps, context),
         "track_timestamps_staleness": spec.track_timestamps_staleness,
@@ -29,7 +27,7 @@ def jobs(spec: ScrapeConfigSpec, source: JobSource) -> list[dict[str, Any]]:
         "enable_compression": spec.enable_compression,
         **job.intervals(spec.scrape_interval, spec.scrape_timeout, context),
         "scheme": job.scheme(spec.scheme),
-        "body_size_limit": job.body_size(spec.body_size_limit, context),
+        "body_size_limit": body_size(spec.body_size_limit, context),
         **name_schemes(spec, context),
         **job.client_config(spec, source, scrape_class),
     }

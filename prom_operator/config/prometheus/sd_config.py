@@ -11,12 +11,15 @@ from typing import Any
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonDict
 from prom_operator.api import discoveries as sd
 from prom_operator.api.shared import SecretKey
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import compat, relabeling, sd_validation
 from prom_operator.config.prometheus.context import JobSource
 from prom_operator.config.prometheus.http_client import client_config
+from prom_operator.config.prometheus.kubernetes_sd import NODE_METADATA_SINCE
+from prom_operator.config.prometheus.remote import UUID
 from prom_operator.config.references import NOT_READ
 
 SD_SINCE: Mapping[str, tuple[int, int]] = {
@@ -31,11 +34,10 @@ _CLIENT_FIELDS = frozenset(sd.SdClient.__struct_fields__)
 _LOWERCASE_FIELDS = frozenset({"role", "scheme", "availability"})
 MAX_PORT = 65535  # every integer in a discovery section is a port
 _SCALEWAY_KEY = re.compile(r"SCW[A-Z0-9]{17}")
-_UUID = re.compile(r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
 _OVH_SERVICES = {"VPS": "vps", "DedicatedServer": "dedicated_server"}
 
 
-def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> dict[str, Any]:
+def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> JsonDict:
     """Validate and return one entry of the section `name`."""
     version = source.context.version
     if version < SD_SINCE.get(name, ()):
@@ -53,7 +55,7 @@ def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> dict[str
     return _ADJUSTMENTS[name](spec, config, source) if name in _ADJUSTMENTS else config
 
 
-def _plain(value: Any, path: str, source: JobSource) -> Any:
+def _plain(value: object, path: str, source: JobSource) -> Any:
     """Convert a value to plain YAML types and resolve its Secret references."""
     if isinstance(value, SecretKey):
         return source.values.secret(value, path)
@@ -71,14 +73,14 @@ def _plain(value: Any, path: str, source: JobSource) -> Any:
     return dict(sorted(value.items())) if isinstance(value, dict) else value
 
 
-def _static(spec: sd.StaticConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+def _static(spec: sd.StaticConfig, config: JsonDict, source: JobSource) -> JsonDict:
     relabeling.check_labels(spec.labels, "staticConfigs.labels", legacy_names=not source.context.at_least(3, 0))
     return {"targets": list(spec.targets), "labels": dict(sorted(spec.labels.items()))}
 
 
-def _kubernetes(spec: sd.KubernetesSdConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+def _kubernetes(spec: sd.KubernetesSdConfig, config: JsonDict, source: JobSource) -> JsonDict:
     """Keep `attach_metadata` only for the roles and versions that support it."""
-    needed = {"pod": (2, 35), "endpoints": (2, 37), "endpointslice": (2, 37)}.get(config["role"])
+    needed = NODE_METADATA_SINCE.get(config["role"])
     if spec.attach_metadata is not None:
         config.pop("attach_metadata", None)
         if needed is not None and source.context.version >= needed:
@@ -86,29 +88,29 @@ def _kubernetes(spec: sd.KubernetesSdConfig, config: dict[str, Any], source: Job
     return config
 
 
-def _sort_filters(spec: Any, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+def _sort_filters(spec: Struct, config: JsonDict, source: JobSource) -> JsonDict:
     """Sort the filters for stable output; their order has no meaning."""
-    if spec.filters:
+    if "filters" in config:
         config["filters"] = sorted(config["filters"], key=lambda item: str(item["name"]))
     return config
 
 
-def _scaleway(spec: sd.ScalewaySdConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+def _scaleway(spec: sd.ScalewaySdConfig, config: JsonDict, source: JobSource) -> JsonDict:
     """Validate the format of the keys, as the Scaleway SDK does."""
     secret = config["secret_key"]
     if not _SCALEWAY_KEY.fullmatch(spec.access_key) or not all(
-        _UUID.fullmatch(item) for item in (spec.project_id, secret) if item != NOT_READ
+        UUID.fullmatch(item) for item in (spec.project_id, secret) if item != NOT_READ
     ):
         problem = "accessKey must be a key such as SCWXXXXXXXXXXXXXXXXX; projectID and secretKey must be UUIDs"
         raise ConfigError("InvalidDiscovery", f"scaleway: {problem}")
     return config
 
 
-def _ovhcloud(spec: sd.OvhCloudSdConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+def _ovhcloud(spec: sd.OvhCloudSdConfig, config: JsonDict, source: JobSource) -> JsonDict:
     return {**config, "service": _OVH_SERVICES.get(spec.service, spec.service)}
 
 
-_ADJUSTMENTS: Mapping[str, Callable[..., dict[str, Any]]] = {
+_ADJUSTMENTS: Mapping[str, Callable[..., JsonDict]] = {
     "static_configs": _static,
     "kubernetes_sd_configs": _kubernetes,
     "ec2_sd_configs": _sort_filters,

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 from urllib.parse import urlsplit
+
+from msgspec import Struct
 
 from common.workload.version import Version
 from prom_operator.api import discoveries as sd
@@ -42,14 +43,13 @@ def _invalid(path: str, what: str) -> ConfigError:
     return ConfigError("InvalidDiscovery", f"{path}: {what}")
 
 
-def _check_role(spec: Any, path: str, of: str) -> str:
-    role = str(spec.role).lower()
-    if role not in ROLES[of]:
-        raise _invalid(f"{path}.role", f"{spec.role!r} must be one of {', '.join(ROLES[of])}")
-    return role
+def _check_role(role: str, path: str, of: str) -> str:
+    if role.lower() not in ROLES[of]:
+        raise _invalid(f"{path}.role", f"{role!r} must be one of {', '.join(ROLES[of])}")
+    return role.lower()
 
 
-def _require_fields(spec: Any, path: str, *names: str) -> None:
+def _require_fields(spec: Struct, path: str, *names: str) -> None:
     for name in names:
         if not str(getattr(spec, name) or "").strip():
             raise _invalid(path, f"{crd_name(spec, name)} is required")
@@ -78,7 +78,7 @@ def http_sd_configs(spec: sd.HttpSdConfig, path: str, version: Version) -> None:
 
 def kubernetes_sd_configs(spec: sd.KubernetesSdConfig, path: str, version: Version) -> None:
     """Check the role, API server settings and selectors."""
-    role = _check_role(spec, path, "kubernetes")
+    role = _check_role(spec.role, path, "kubernetes")
     own = None if spec.namespaces is None else spec.namespaces.own_namespace
     if own is not None:
         _require_version(version, (2, 33), path, "namespaces.ownNamespace")
@@ -130,20 +130,15 @@ def dns_sd_configs(spec: sd.DnsSdConfig, path: str, version: Version) -> None:
 
 def ec2_sd_configs(spec: sd.Ec2SdConfig, path: str, version: Version) -> None:
     """Require a region, and values for every filter."""
-    _require_region(spec, path, version)
+    lightsail_sd_configs(spec, path, version)
     if any(not item.values for item in spec.filters):
         raise _invalid(f"{path}.filters", "each filter requires at least one value")
 
 
-def _require_region(spec: sd.Ec2SdConfig | sd.LightSailSdConfig, path: str, version: Version) -> None:
-    """Without a region, older versions query instance metadata and reject the whole file if that is unreachable."""
+def lightsail_sd_configs(spec: sd.Ec2SdConfig | sd.LightSailSdConfig, path: str, version: Version) -> None:
+    """Require a region. Older versions query instance metadata for it, and reject the whole file if that fails."""
     if not spec.region and version < (3, 14):
         raise _invalid(path, "region is required before Prometheus 3.14")
-
-
-def lightsail_sd_configs(spec: sd.LightSailSdConfig, path: str, version: Version) -> None:
-    """Require a region."""
-    _require_region(spec, path, version)
 
 
 def azure_sd_configs(spec: sd.AzureSdConfig, path: str, version: Version) -> None:
@@ -166,7 +161,7 @@ def gce_sd_configs(spec: sd.GceSdConfig, path: str, version: Version) -> None:
 
 def openstack_sd_configs(spec: sd.OpenStackSdConfig, path: str, version: Version) -> None:
     """Check the role, region and availability."""
-    if _check_role(spec, path, "openstack") == "loadbalancer":
+    if _check_role(spec.role, path, "openstack") == "loadbalancer":
         _require_version(version, (3, 2), path, "role LoadBalancer")
     _require_fields(spec, path, "region")
     if spec.availability is not None and spec.availability.lower() not in ("public", "internal", "admin"):
@@ -186,7 +181,7 @@ def nomad_sd_configs(spec: sd.NomadSdConfig, path: str, version: Version) -> Non
     _require_fields(spec, path, "server")
 
 
-def docker_sd_configs(spec: sd.DockerSdConfig, path: str, version: Version) -> None:
+def docker_sd_configs(spec: sd.DockerSdConfig | sd.DockerSwarmSdConfig, path: str, version: Version) -> None:
     """Check the address of the Docker daemon, which can be a Unix socket."""
     try:
         parts = urlsplit(spec.host)
@@ -199,8 +194,8 @@ def docker_sd_configs(spec: sd.DockerSdConfig, path: str, version: Version) -> N
 
 def dockerswarm_sd_configs(spec: sd.DockerSwarmSdConfig, path: str, version: Version) -> None:
     """Check the address of the Docker daemon and the role."""
-    docker_sd_configs(spec, path, version)  # type: ignore[arg-type]
-    _check_role(spec, path, "dockerswarm")
+    docker_sd_configs(spec, path, version)
+    _check_role(spec.role, path, "dockerswarm")
 
 
 def linode_sd_configs(spec: sd.LinodeSdConfig, path: str, version: Version) -> None:
@@ -211,7 +206,7 @@ def linode_sd_configs(spec: sd.LinodeSdConfig, path: str, version: Version) -> N
 
 def hetzner_sd_configs(spec: sd.HetznerSdConfig, path: str, version: Version) -> None:
     """Check the role."""
-    _check_role(spec, path, "hetzner")
+    _check_role(spec.role, path, "hetzner")
 
 
 def puppetdb_sd_configs(spec: sd.PuppetDbSdConfig, path: str, version: Version) -> None:
@@ -229,7 +224,7 @@ def ovhcloud_sd_configs(spec: sd.OvhCloudSdConfig, path: str, version: Version) 
 
 def scaleway_sd_configs(spec: sd.ScalewaySdConfig, path: str, version: Version) -> None:
     """Check the role, credentials, zone and API URL."""
-    _check_role(spec, path, "scaleway")
+    _check_role(spec.role, path, "scaleway")
     _require_fields(spec, path, "access_key", "project_id")
     if spec.zone and not re.fullmatch(r"[a-z]{2}-[a-z]{3}-[1-9]", spec.zone):
         raise _invalid(f"{path}.zone", f"{spec.zone!r} is not a zone such as fr-par-1")

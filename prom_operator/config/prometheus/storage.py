@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from prom_operator.api.v1 import PrometheusSpec, Tsdb
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import compat
@@ -12,8 +10,8 @@ from prom_operator.config.prometheus.limits import check_int64, parse_number
 
 
 def server_storage(
-    spec: PrometheusSpec, context: PrometheusContext, retention: dict[str, Any] | None
-) -> dict[str, Any] | None:
+    spec: PrometheusSpec, context: PrometheusContext, retention: dict[str, object] | None
+) -> dict[str, object] | None:
     """Return the section of a server, or None if nothing is configured."""
     max_size = spec.exemplars.max_size if spec.exemplars is not None else None
     config = {
@@ -26,13 +24,13 @@ def server_storage(
     return storage or None
 
 
-def agent_storage(context: PrometheusContext) -> dict[str, Any] | None:
+def agent_storage(context: PrometheusContext) -> dict[str, object] | None:
     """Return the section of an agent, or None if nothing is configured."""
     tsdb = _tsdb(context)
     return {"tsdb": tsdb} if tsdb and context.at_least(2, 54) else None
 
 
-def _tsdb(context: PrometheusContext) -> dict[str, Any]:
+def _tsdb(context: PrometheusContext) -> dict[str, object]:
     spec = context.spec.tsdb
     if spec is None:
         return {}

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from prom_operator.api.scraping import Otlp, Tracing
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import compat
@@ -22,7 +20,7 @@ _STRATEGIES = {
 """The first version for which each strategy is accepted. Prometheus 2.55 has no such setting, so it is omitted."""
 
 
-def otlp(spec: Otlp, context: PrometheusContext) -> dict[str, Any] | None:
+def otlp(spec: Otlp, context: PrometheusContext) -> dict[str, object] | None:
     """Return the `otlp` section, or None if nothing is configured."""
     if not context.at_least(2, 55):
         raise ConfigError("InvalidOTLP", f"otlp: requires Prometheus 2.55 or later, not {context.version}")
@@ -42,7 +40,7 @@ def otlp(spec: Otlp, context: PrometheusContext) -> dict[str, Any] | None:
     return compat.supported(plain, compat.OTLP, context.version) or None
 
 
-def tracing(spec: Tracing, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def tracing(spec: Tracing, context: PrometheusContext, values: Resolver) -> dict[str, object]:
     """Return the `tracing` section."""
     if not spec.endpoint:
         raise ConfigError("InvalidTracing", "tracingConfig.endpoint: Required, but missing")

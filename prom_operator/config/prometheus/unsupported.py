@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import cache
-from typing import Any
 
 from msgspec import Struct
 
@@ -57,7 +56,7 @@ def unsupported_fields(spec: Struct, version: Version, product: str = "Prometheu
     return tuple(f"{path} (requires {product} {'.'.join(map(str, since))})" for path, since in found)
 
 
-def _unsupported(part: Any, version: Version, path: str) -> Iterator[tuple[str, tuple[int, ...]]]:
+def _unsupported(part: object, version: Version, path: str) -> Iterator[tuple[str, tuple[int, ...]]]:
     if isinstance(part, tuple):
         for i, item in enumerate(part):
             yield from _unsupported(item, version, f"{path}[{i}]")

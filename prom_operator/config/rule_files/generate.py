@@ -8,10 +8,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
-from typing import Any, NamedTuple
+from itertools import islice
+from typing import NamedTuple
 
 from msgspec import Struct
+from msgspec.structs import replace
 
+from common.kube.json_types import JsonMapping
+from common.resources.shapes import MAX_PATHS
 from common.workload.version import Version
 from prom_operator.api.rules import PrometheusRuleSpec, Rule, RuleGroup
 from prom_operator.config.errors import ConfigError, ResourceRef, Skipped, as_config_error
@@ -29,6 +33,7 @@ _LEGACY_SCHEME_SINCE = (3, 6)  # before, nameValidationScheme applies only to sc
 _METRIC_NAME = re.compile(r"[a-zA-Z_:][a-zA-Z0-9_:]*")
 GROUP_FIELDS_SINCE = {"limit": (2, 31), "query_offset": (2, 53), "labels": (3, 0)}
 KEEP_FIRING_SINCE = (2, 42)
+_ALL_SINCE = max(KEEP_FIRING_SINCE, *GROUP_FIELDS_SINCE.values())
 
 
 class _Reader(NamedTuple):
@@ -61,6 +66,18 @@ class SelectedRule(Struct, frozen=True, eq=False, dict=True):
         """Cached results of `rule_file` for this revision. A fixed-size cache would thrash with too many rules."""
         return {}
 
+    def for_version(self, version: Version | None) -> SelectedRule:
+        """Return the rules with `ignored_fields` for a version of Prometheus, or for the one that Thanos embeds."""
+        if version is None or version >= _ALL_SINCE:
+            return self
+        found = (
+            f"spec.groups[{index}].{path} (requires Prometheus {major}.{minor})"
+            for index, group in enumerate(self.spec.groups)
+            for path, (major, minor) in _omitted(group, version)
+        )
+        omitted = tuple(islice(found, MAX_PATHS))
+        return replace(self, ignored_fields=(*self.ignored_fields, *omitted)) if omitted else self
+
     @property
     def file(self) -> str:
         """The name of the rule file. The UID distinguishes `a-b/c` from `a/b-c`, and names that were shortened."""
@@ -71,6 +88,13 @@ class SelectedRule(Struct, frozen=True, eq=False, dict=True):
     def ref(self) -> ResourceRef:
         """The kind, namespace and name of the resource."""
         return ResourceRef("PrometheusRule", self.namespace, self.name)
+
+
+def _omitted(group: RuleGroup, version: Version) -> Iterator[tuple[str, tuple[int, int]]]:
+    yield from ((name, since) for name, since in GROUP_FIELDS_SINCE.items() if version < since and getattr(group, name))
+    if version < KEEP_FIRING_SINCE:
+        set_in = (index for index, rule in enumerate(group.rules) if rule.keep_firing_for)
+        yield from ((f"rules[{index}].keep_firing_for", KEEP_FIRING_SINCE) for index in set_in)
 
 
 def rule_file(
@@ -116,8 +140,8 @@ def _check_group_names(spec: PrometheusRuleSpec) -> None:
         names.add(group.name)
 
 
-def _group(group: RuleGroup, path: str, reader: _Reader, enforced: Mapping[str, str]) -> dict[str, Any]:
-    result: dict[str, Any] = {"name": group.name}
+def _group(group: RuleGroup, path: str, reader: _Reader, enforced: Mapping[str, str]) -> dict[str, object]:
+    result: dict[str, object] = {"name": group.name}
     if group.interval:
         result["interval"] = _duration(group.interval, f"{path}.interval")
     if group.query_offset and reader.version >= GROUP_FIELDS_SINCE["query_offset"]:
@@ -142,10 +166,10 @@ def _partial_response_strategy(strategy: str, path: str) -> str:
     return strategy
 
 
-def _rule(rule: Rule, path: str, reader: _Reader, enforced: Mapping[str, str]) -> dict[str, Any]:
+def _rule(rule: Rule, path: str, reader: _Reader, enforced: Mapping[str, str]) -> dict[str, object]:
     if bool(rule.record) == bool(rule.alert):
         raise ConfigError("InvalidRule", f"{path}: exactly one of record and alert must be set")
-    result: dict[str, Any] = {"record": rule.record} if rule.record else {"alert": rule.alert}
+    result: dict[str, object] = {"record": rule.record} if rule.record else {"alert": rule.alert}
     result["expr"] = checked_expression(str(rule.expr), path, reader.version, reader.features, enforced)
     if rule.for_:
         result["for"] = _duration(rule.for_, f"{path}.for")
@@ -159,7 +183,7 @@ def _rule(rule: Rule, path: str, reader: _Reader, enforced: Mapping[str, str]) -
     return result
 
 
-def _check_record(rule: Mapping[str, Any], path: str, reader: _Reader) -> None:
+def _check_record(rule: JsonMapping, path: str, reader: _Reader) -> None:
     # Prometheus cannot tell a duration of zero from none, and some generators write `for: 0s` in every rule.
     if "annotations" in rule or any(duration_ms(rule.get(field, "0")) for field in ("for", "keep_firing_for")):
         raise ConfigError("InvalidRule", f"{path}: a recording rule cannot have annotations, for or keep_firing_for")
@@ -169,7 +193,7 @@ def _check_record(rule: Mapping[str, Any], path: str, reader: _Reader) -> None:
         raise ConfigError("InvalidRule", f"{path}.record: {name!r} is not a valid metric name, such as job:up:sum")
 
 
-def _check_templates(rule: Mapping[str, Any], path: str, reader: _Reader) -> None:
+def _check_templates(rule: JsonMapping, path: str, reader: _Reader) -> None:
     """Check the templates of an alert. Prometheus does not parse those in the labels of a group when it loads them."""
     for kind in ("labels", "annotations"):
         for name, text in rule.get(kind, {}).items():

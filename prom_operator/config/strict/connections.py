@@ -3,37 +3,36 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any
 
+from common.kube.json_types import JsonMapping
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.syntax import parse_url
 
-Section = Mapping[str, Any]
-
 _SECTIONS = ("basic_auth", "oauth2", "authorization")
-_RESERVED_HEADERS = frozenset({
+RESERVED_HEADERS = frozenset({
     "authorization", "host", "content-encoding", "content-length", "content-type", "user-agent", "connection",
     "keep-alive", "proxy-authenticate", "proxy-authorization", "www-authenticate", "accept-encoding",
-    "x-prometheus-remote-write-version", "x-prometheus-remote-read-version", "x-prometheus-scrape-timeout-seconds",
-    "x-amz-date", "x-amz-security-token", "x-amz-content-sha256",
+    "x-prometheus-remote-write-version", "x-prometheus-remote-read-version", "x-amz-date", "x-amz-security-token",
+    "x-amz-content-sha256",
 })  # fmt: skip
+"""Source: prometheus/prometheus, config/config.go, reservedHeaders."""
+_RESERVED_IN_CLIENTS = RESERVED_HEADERS | {"x-prometheus-scrape-timeout-seconds"}
 _TOKENS = ("authorization", "bearer_token", "bearer_token_file")
 _HOST_PORT = re.compile(r"(?:\[([^\[\]]*)\]|([^:\[\]]*)):([^:\[\]]+)")
 
 
-def has_authorization(spec: Section | None) -> bool:
+def has_authorization(spec: JsonMapping | None) -> bool:
     """Whether an `http_config` sets the Authorization header to a token."""
     return any((spec or {}).get(name) not in (None, "") for name in _TOKENS)
 
 
-def has_credentials(spec: Section) -> bool:
+def has_credentials(spec: JsonMapping) -> bool:
     """Whether inlined HTTP client settings have credentials of any kind."""
     return has_authorization(spec) or any(name in spec for name in _SECTIONS)
 
 
-def has_client_settings(spec: Section) -> bool:
+def has_client_settings(spec: JsonMapping) -> bool:
     """Whether any inlined HTTP client setting differs from its default."""
     switched_off = False in (spec.get("follow_redirects"), spec.get("enable_http2"))
     sections = any(name in spec for name in ("proxy_url", "proxy_connect_header", "http_headers"))
@@ -41,7 +40,7 @@ def has_client_settings(spec: Section) -> bool:
     return has_credentials(spec) or switched_off or sections or any(texts) or any(spec.get("tls_config", {}).values())
 
 
-def check_http(spec: Section, path: str, *, needs_secret: bool) -> None:
+def check_http(spec: JsonMapping, path: str, *, needs_secret: bool) -> None:
     """Validate the credentials, proxy and TLS settings of a client. Older releases need a client secret for OAuth 2."""
     config = [n for n in (*_SECTIONS, *_TOKENS[1:]) if spec.get(n) or (n in _SECTIONS and spec.get(n) is not None)]
     if len(config) > 1:
@@ -52,13 +51,13 @@ def check_http(spec: Section, path: str, *, needs_secret: bool) -> None:
     _one_source(spec.get("authorization") or {}, f"{path}.authorization", "credentials")
     if (oauth2 := spec.get("oauth2")) is not None:
         _check_oauth2(oauth2, f"{path}.oauth2", needs_secret=needs_secret)
-    if taken := next((name for name in spec.get("http_headers") or () if name.lower() in _RESERVED_HEADERS), None):
+    if taken := next((name for name in spec.get("http_headers") or () if name.lower() in _RESERVED_IN_CLIENTS), None):
         raise ConfigError("InvalidHeader", f"{path}.http_headers: {taken} is reserved; remove it")
     _check_proxy(spec, path)
     check_tls(spec.get("tls_config") or {}, f"{path}.tls_config")
 
 
-def _check_oauth2(spec: Section, path: str, *, needs_secret: bool) -> None:
+def _check_oauth2(spec: JsonMapping, path: str, *, needs_secret: bool) -> None:
     if not spec.get("client_id") or not spec.get("token_url"):
         raise ConfigError("InvalidAuthorization", f"{path}: client_id and token_url are required")
     if needs_secret and not _sources(spec, "client_secret"):
@@ -71,7 +70,7 @@ def _check_oauth2(spec: Section, path: str, *, needs_secret: bool) -> None:
     check_tls(spec.get("tls_config") or {}, f"{path}.tls_config")
 
 
-def check_sigv4(spec: Section, path: str) -> None:
+def check_sigv4(spec: JsonMapping, path: str) -> None:
     """Validate the settings for signing requests to AWS."""
     if bool(spec.get("access_key")) != bool(spec.get("secret_key")):
         raise ConfigError("ConflictingCredentials", f"{path}: access_key and secret_key must be set together")
@@ -80,17 +79,17 @@ def check_sigv4(spec: Section, path: str) -> None:
             raise ConfigError("ConflictingCredentials", f"{path}.{name}: requires role_arn")
 
 
-def _sources(spec: Section, name: str) -> list[str]:
+def _sources(spec: JsonMapping, name: str) -> list[str]:
     return [source for source in (name, f"{name}_file", f"{name}_ref") if spec.get(source)]
 
 
-def _one_source(spec: Section, path: str, *names: str) -> None:
+def _one_source(spec: JsonMapping, path: str, *names: str) -> None:
     for sources in (_sources(spec, name) for name in names):
         if len(sources) > 1:
             raise ConfigError("ConflictingCredentials", f"{path}: set only one of {' and '.join(sources)}")
 
 
-def _check_proxy(spec: Section, path: str) -> None:
+def _check_proxy(spec: JsonMapping, path: str) -> None:
     url, environment = spec.get("proxy_url"), spec.get("proxy_from_environment")
     if url:
         check_url(url, f"{path}.proxy_url", absolute=False)
@@ -102,7 +101,7 @@ def _check_proxy(spec: Section, path: str) -> None:
         raise ConfigError("InvalidProxy", f"{path}: proxy_connect_header requires a proxy")
 
 
-def check_tls(spec: Section, path: str) -> None:
+def check_tls(spec: JsonMapping, path: str) -> None:
     """Validate the client certificate and the version range of a `tls_config`."""
     _one_source(spec, path, "ca", "cert", "key")
     if bool(_sources(spec, "cert")) != bool(_sources(spec, "key")):

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.spelling import nearest
 from common.workload.version import Version
 from prom_operator.config.errors import ConfigError
@@ -42,12 +43,11 @@ _STRING_TAG = "tag:yaml.org,2002:str"
 _NAME = re.compile(r"[A-Za-z_][\w.-]{0,39}", re.ASCII)
 _VARIABLE = re.compile(r"\$\((\w+)\)")
 
-Section = Mapping[str, Any]
-Rule = Callable[[Section, str], None]
+Rule = Callable[[JsonMapping, str], None]
 """Raises ConfigError for a decoded struct, given its path."""
 
 
-class Struct(dict[str, Any]):
+class Struct(JsonDict):
     """The fields of a struct that are set."""
 
     unchecked = False
@@ -88,7 +88,7 @@ class Format(NamedTuple):
 class _LiteralLoader(yaml.CSafeLoader):
     """Leaves the tag of an untagged scalar empty."""
 
-    def resolve(self, kind: Any, value: Any, implicit: Any) -> str:
+    def resolve(self, kind: object, value: object, implicit: object) -> str:
         return ""
 
 
@@ -125,7 +125,7 @@ class _Decoder:
         if len(self._faults) < MAX_FAULTS:
             self._faults.setdefault(path, ConfigError(reason, f"{path}: {problem}" if path else problem))
 
-    def _value(self, node: yaml.Node, type_: str, path: str, name: str) -> Any:
+    def _value(self, node: yaml.Node, type_: str, path: str, name: str) -> object:
         short = type_.rpartition(".")[2]
         type_ = _ALIASES.get(short, type_)
         if _is_null(node):
@@ -143,13 +143,13 @@ class _Decoder:
             return Struct({_SCALAR_FORMS[short]: node.value})
         return self._struct(node, type_, path, name)
 
-    def _list(self, node: yaml.Node, type_: str, path: str, name: str) -> list[Any]:
+    def _list(self, node: yaml.Node, type_: str, path: str, name: str) -> list[object]:
         if not isinstance(node, yaml.SequenceNode):
             self._fail(path, "must be a list; start each item with a dash", _INVALID_YAML)
             return []
         return [self._value(item, type_, f"{path}[{index}]", name) for index, item in enumerate(node.value)]
 
-    def _scalar(self, node: yaml.Node, type_: str, path: str) -> Any:
+    def _scalar(self, node: yaml.Node, type_: str, path: str) -> object:
         if not isinstance(node, yaml.ScalarNode):
             hint = "; put a template in quotes" if isinstance(node, yaml.MappingNode) and node.flow_style else ""
             self._fail(path, f"must be a single value{hint}")

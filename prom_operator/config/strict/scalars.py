@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from common.resources.fields import duration_seconds
 from common.workload.schedule import time_zone_error
@@ -23,7 +23,7 @@ class Scalar(NamedTuple):
     """Whether it has neither quotes nor a tag, so that it can be a number or a boolean."""
 
 
-Convert = Callable[[Scalar], Any]
+Convert = Callable[[Scalar], object]
 
 _BOOLEANS = {
     spelling: value

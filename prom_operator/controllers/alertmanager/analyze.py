@@ -7,13 +7,10 @@ from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.controllers.alertmanager.rules.apply import apply, with_unapplied_config
 from prom_operator.controllers.alertmanager.rules.validation import refuse_invalid
 from prom_operator.server.analyze import analyze_workload
-from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.rules.status import workload_status
 
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one Alertmanager."""
-    plan = analyze_workload(
-        observed, refuse_invalid, apply, lambda item: workload_status(item, ALERTMANAGER.selector(item.name))
-    )
+    plan = analyze_workload(observed, refuse_invalid, apply, workload_status)
     return with_unapplied_config(observed, plan)

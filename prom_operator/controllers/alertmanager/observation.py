@@ -58,10 +58,9 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     @cached_property
     def context(self) -> AlertmanagerContext:
         """The inputs of the configuration generator. Requires a valid version."""
-        assert self.version is not None  # noqa: S101 - validated earlier
         return AlertmanagerContext(
             namespace=self.meta.namespace,
-            version=self.version,
+            version=self.valid_version,
             strategy=self.spec.alertmanager_config_matcher_strategy.type,
             features=self.spec.enable_features,
             file_system_mode=self.spec.alertmanager_config_file_system_mode,

@@ -13,40 +13,33 @@ from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.compat import unsupported_fields
 from prom_operator.config.alertmanager.fragment import SelectedConfig
-from prom_operator.config.errors import ConfigError, ResourceRef, crd_name
+from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.alertmanager.objects.arguments import zero_durations
 from prom_operator.controllers.alertmanager.observation import Observation, config_secret_key
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.observation.defaults import alertmanager_defaults
-from prom_operator.server.observation.selectors import select_namespaces
-from prom_operator.server.observe import selection, workload
+from prom_operator.server.observe import workload
 from prom_operator.server.observe.references import ReferenceCache
-from prom_operator.server.observe.views import AlertmanagerConfigView, find_referenced
+from prom_operator.server.observe.selection import Selection
+from prom_operator.server.observe.views import AlertmanagerConfigView, SelectableView, find_referenced
 from prom_operator.settings import settings_of
-
-ALERTMANAGER_CONFIG = V1ALPHA1.resource
 
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
     """Observe one Alertmanager."""
     spec = alertmanager_defaults(resource.hub.spec, settings_of(world))
-    am_configs: list[SelectedConfig] = []
-    unreadable: list[tuple[ResourceRef, ConfigError]] = []
-    for item in _selected(key, spec, world):
-        if isinstance(item.am_config, ConfigError):
-            ref = ResourceRef(ALERTMANAGER_CONFIG.kind, item.metadata.namespace, item.metadata.name)
-            unreadable.append((ref, item.am_config))
-        else:
-            am_configs.append(item.am_config)
+    selection = Selection(key, spec, world, [V1ALPHA1])
+    am_configs = selection.decoded(_selected(key, spec, selection))
     base = _base_config(key, spec, world)
     references = set(_references(key, spec))
     references.update(r for c in (*am_configs, base) if isinstance(c, SelectedConfig) for r in c.references)
     observed = Observation(
-        **workload.observe_workload(key, resource, world, cache, references, ALERTMANAGER.governing_service),
+        key=key,
+        meta=resource.metadata,
         spec=spec,
-        am_configs=tuple(am_configs),
-        unreadable=tuple(unreadable),
+        am_configs=am_configs,
+        unreadable=tuple(selection.unreadable),
         base=base,
         mounted=_secret_revision(key, spec, world),
         generated=workload.secret_data(key.namespace, ALERTMANAGER.config_secret(key.name), world),
@@ -54,17 +47,12 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     if observed.version is not None:
         zero = (f"spec.{crd_name(spec, name)} (must be positive)" for name in zero_durations(spec))
         observed = replace(observed, ignored_fields=(*unsupported_fields(spec, observed.version, "spec"), *zero))
-    return await workload.observe_pvcs(observed, world)
+    return await workload.observe_workload(observed, resource, world, cache, references)
 
 
-def _selected(key: Key, spec: AlertmanagerSpec, world: World) -> Iterator[AlertmanagerConfigView]:
+def _selected(key: Key, spec: AlertmanagerSpec, selection: Selection) -> Iterator[SelectableView[SelectedConfig]]:
     """Yield the selected AlertmanagerConfigs in prometheus-operator's route order."""
-    if spec.alertmanager_config_selector is None:
-        return
-    known = selection.all_namespace_labels(world, ALERTMANAGER_CONFIG)
-    within = select_namespaces(spec.alertmanager_config_namespace_selector, key.namespace, known)
-    found = selection.select(ALERTMANAGER_CONFIG, spec.alertmanager_config_selector, within, world)
-    base = spec.alertmanager_configuration
+    found, base = selection.matching(AlertmanagerConfigView), spec.alertmanager_configuration
     for item in sorted(found, key=lambda o: f"{o.metadata.namespace}/{o.metadata.name}"):
         if base is None or (item.metadata.namespace, item.metadata.name) != (key.namespace, base.name):
             yield item
@@ -74,10 +62,10 @@ def _base_config(key: Key, spec: AlertmanagerSpec, world: World) -> SelectedConf
     if spec.alertmanager_configuration is None:
         return None
     name = spec.alertmanager_configuration.name
-    found: AlertmanagerConfigView | None = world.store(ALERTMANAGER_CONFIG).get(key.namespace, name)
+    found: AlertmanagerConfigView | None = world.store(V1ALPHA1.resource).get(key.namespace, name)
     if found is None:
         return ConfigError("ReferenceMissing", f"AlertmanagerConfig {key.namespace}/{name} not found")
-    return found.am_config
+    return found.decoded
 
 
 def _references(key: Key, spec: AlertmanagerSpec) -> Iterator[Reference]:

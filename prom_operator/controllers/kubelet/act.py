@@ -13,6 +13,7 @@ from prometheus_client import Counter
 
 from common.control.metrics import REGISTRY
 from common.control.operator import World
+from common.control.plan import Manifest
 from common.kube.client import Client
 from common.kube.codec import Codec
 from common.kube.errors import ApiError, Forbidden, NameTaken
@@ -21,7 +22,6 @@ from common.kube.ownership import create_only
 from common.kube.resource import ENDPOINT_SLICE, ENDPOINTS, NODE, SERVICE, Resource
 from prom_operator.controllers.kubelet import objects
 from prom_operator.controllers.kubelet.analyze import Write, update, update_slices
-from prom_operator.controllers.kubelet.objects import Manifest
 from prom_operator.controllers.kubelet.observation import Address, Node, decode_node, kubelet_addresses
 from prom_operator.controllers.metrics import OPERATOR_METRICS
 from prom_operator.server.names import OPERATOR

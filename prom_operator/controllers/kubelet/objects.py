@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
+from common.control.plan import Manifest
 from common.workload.names import APPLICATION, MANAGED_BY
 from prom_operator.controllers.kubelet.observation import Address
 from prom_operator.server.names import OPERATOR
 from prom_operator.settings import KubeletSettings
-
-Manifest = Mapping[str, Any]
 
 SKIP_MIRROR = "endpointslice.kubernetes.io/skip-mirror"
 _LABELS = {"k8s-app": "kubelet", APPLICATION: "kubelet", MANAGED_BY: OPERATOR}
@@ -75,11 +73,11 @@ def endpoint_slice(
     }
 
 
-def _ports(settings: KubeletSettings) -> list[dict[str, Any]]:
+def _ports(settings: KubeletSettings) -> list[dict[str, object]]:
     ports = {"https-metrics": 10250, "cadvisor": 4194} | ({"http-metrics": 10255} if settings.http_metrics else {})
     return [{"name": name, "port": port} for name, port in ports.items()]
 
 
-def _target(address: Address) -> dict[str, Any]:
+def _target(address: Address) -> dict[str, object]:
     meta = address.node.metadata
     return {"nodeName": meta.name, "targetRef": {"kind": "Node", "name": meta.name, "uid": meta.uid}}

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import cached_property
-from typing import Any
 
 from msgspec import Raw, Struct
 
+from common.kube.json_types import JsonDict
 from common.snapshot.search import BackupSearch
 from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
@@ -21,7 +21,6 @@ from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.config.version import parse
 from prom_operator.server.names import AGENT, SERVER, PrometheusNames
 from prom_operator.server.observation.bindings import BindingState
-from prom_operator.server.observation.rule_fields import with_omitted_fields
 from prom_operator.server.observation.workload import Workload
 
 MAX_SHARDS = 1000  # each shard is a StatefulSet that every reconcile renders
@@ -66,7 +65,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     @property
     def selected(self) -> tuple[Selected, ...]:
         """The monitors and rules."""
-        rule_sets = (with_omitted_fields(item, self.version) for item in self.rule_sets)
+        rule_sets = (item.for_version(self.version) for item in self.rule_sets)
         return (*(item.for_version(self.version) for item in self.monitors), *rule_sets)
 
     @cached_property
@@ -77,7 +76,6 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     @cached_property
     def context(self) -> PrometheusContext:
         """The inputs of the configuration generator. Requires a valid version."""
-        assert self.version is not None  # noqa: S101 - validated earlier
         own = reloader_variables(self.spec.containers) | {"SHARD"}
         # A reloader leaves a variable that it lacks as text, so sharding by zone starts when the last shard rolls out.
         active = (shard for shard in self.shards if shard.number < self.shard_count)
@@ -85,7 +83,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
             own |= ZONE_VARIABLES
         oldest = min((version for item in self.running if (version := parse(item.version)) is not None), default=None)
         return PrometheusContext(
-            self.meta.namespace, self.version, self.shard_count, self.spec, own,
+            self.meta.namespace, self.valid_version, self.shard_count, self.spec, own,
             agent=self.is_agent, pods_have_zones=self.pods_have_zones, oldest_running=oldest,
         )  # fmt: skip
 
@@ -96,7 +94,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
         return max((item for item in adopted if item is not None and item >= RETENTION_IN_FILE_SINCE), default=None)
 
     @cached_property
-    def retention(self) -> dict[str, Any] | None:
+    def retention(self) -> JsonDict | None:
         """The retention section of the configuration file."""
         running = [version for item in self.running if (version := parse(item.version)) is not None]
         needed = self.version_without_retention_flags is not None

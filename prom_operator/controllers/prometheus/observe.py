@@ -19,18 +19,18 @@ from common.workload import names as common_names
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.api.agent import PrometheusAgentSpec, as_server
 from prom_operator.api.v1 import CommonSpec, PrometheusSpec
-from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.prometheus.observation import InitialRestore, Observation
-from prom_operator.server.names import BY_KIND, OPERATOR, SNAPSHOT_APPLICATION, PrometheusNames
+from prom_operator.server.names import BY_KIND, OPERATOR, SNAPSHOT_APPLICATION
 from prom_operator.server.observation.defaults import prometheus_defaults
 from prom_operator.server.observation.selectors import is_config_unmanaged
-from prom_operator.server.observe import selection, workload
+from prom_operator.server.observe import workload
 from prom_operator.server.observe.references import ReferenceCache
-from prom_operator.server.observe.views import find_referenced
+from prom_operator.server.observe.selection import Selection, reported_bindings
+from prom_operator.server.observe.views import MONITOR_VIEWS, PrometheusRuleView, find_referenced
 from prom_operator.server.observe.zones import pods_have_zones
 from prom_operator.settings import settings_of
 
@@ -40,22 +40,20 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     names, desired = BY_KIND[key.kind], resource.hub.spec
     spec: PrometheusSpec = as_server(desired) if isinstance(desired, PrometheusAgentSpec) else desired
     spec = prometheus_defaults(spec, settings_of(world))
-    known = selection.namespace_labels(spec, world)
-    unreadable: list[tuple[ResourceRef, ConfigError]] = []
-    monitors = selection.selected_monitors(key, spec, world, known, unreadable)
-    rule_sets = selection.selected_rules(key, spec, world, known, unreadable)
+    selection = Selection(key, spec, world)
+    monitors = selection.decoded(selection.matching(*MONITOR_VIEWS))
+    rule_sets = selection.decoded(selection.matching(PrometheusRuleView))
     observed = Observation(
-        **workload.observe_workload(
-            key, resource, world, cache, _references(key, spec, monitors), names.governing_service
-        ),
+        key=key,
+        meta=resource.metadata,
         names=names,
         spec=spec,
         mode=(desired.mode or "") if isinstance(desired, PrometheusAgentSpec) else "",
         monitors=monitors,
         rule_sets=rule_sets,
-        unreadable=tuple(unreadable),
-        told=selection.reported_bindings(key, world, cache),
-        configured=_has_config_secret(key, names, world),
+        unreadable=tuple(selection.unreadable),
+        told=reported_bindings(key, world, cache),
+        configured=find_referenced("Secret", key.namespace, names.config_secret(key.name), world) is not None,
         generated=workload.secret_data(key.namespace, names.config_secret(key.name), world),
         sidecars=_namespace_has_sidecar(key, world),
         pods_have_zones=await pods_have_zones(spec, world),
@@ -64,7 +62,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     )
     if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
         observed = replace(observed, ignored_fields=omitted)
-    return await workload.observe_pvcs(observed, world)
+    return await workload.observe_workload(observed, resource, world, cache, _references(key, spec, monitors))
 
 
 def _references(key: Key, spec: PrometheusSpec, monitors: Iterable[Monitor]) -> frozenset[Reference]:
@@ -73,10 +71,7 @@ def _references(key: Key, spec: PrometheusSpec, monitors: Iterable[Monitor]) -> 
         spec.additional_scrape_configs, spec.additional_alert_relabel_configs, spec.additional_alert_manager_configs,
         spec.tracing_config, spec.web,
     )  # fmt: skip
-    found = set(references_in(own, key.namespace))
-    for monitor in monitors:
-        found.update(monitor.references)
-    return frozenset(found)
+    return frozenset(references_in(own, key.namespace)).union(*(monitor.references for monitor in monitors))
 
 
 def _namespace_has_sidecar(key: Key, world: World) -> bool:
@@ -88,10 +83,6 @@ def _namespace_has_sidecar(key: Key, world: World) -> bool:
 
 def _has_sidecar(item: CustomResource) -> bool:
     return getattr(item.spec, "thanos", None) is not None and item.metadata.deletion_timestamp is None
-
-
-def _has_config_secret(key: Key, names: PrometheusNames, world: World) -> bool:
-    return find_referenced("Secret", key.namespace, names.config_secret(key.name), world) is not None
 
 
 def stateful_objects(key: Key, world: World) -> Iterator[tuple[Resource, Object]]:

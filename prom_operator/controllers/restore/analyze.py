@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.control.plan import Apply, Condition, Plan, Reason, Step
+from common.kube.json_types import JsonDict
 from common.snapshot.jobs import build_job, on_demand_job_name
 from common.snapshot.on_demand import (
     FINAL_PHASES,
@@ -97,7 +96,7 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
     return _in_progress(observed, Reason("Restoring", f"Creating Prometheus {name}"), step)
 
 
-def _server_spec(observed: RestoreObservation) -> dict[str, Any]:
+def _server_spec(observed: RestoreObservation) -> dict[str, object]:
     """Return the template. Unless it chooses a version or an image, the version is the one that took the snapshot."""
     template = dict(observed.spec.template)
     taken_by = max(filter(None, (parse(run.result.version) for run in observed.runs)), default=None)
@@ -126,5 +125,5 @@ def _finished(observed: RestoreObservation, problem: Reason | None = None) -> Pl
     return Plan(status=status, conditions=(_final_condition(status),))
 
 
-def _final_condition(status: dict[str, Any]) -> Condition:
+def _final_condition(status: JsonDict) -> Condition:
     return final_condition(status, "Restored", ", ".join(status.get("keys") or ())[:1000])

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from common.control.plan import Manifest
 from common.kube.objects import ObjectMeta
 from common.snapshot.arguments import bucket_options, format_args, s3_mounts
 from common.snapshot.jobs import JobTemplate
@@ -17,26 +16,16 @@ from prom_operator.controllers.prometheus.objects.topology import node_selector
 from prom_operator.controllers.restore.observation import SnapshotLocation
 from prom_operator.controllers.snapshot.objects import DEADLINE_SECONDS
 from prom_operator.server import names
+from prom_operator.server.objects.manifests import pvc_from_template
 
 APPLICATION = names.RESTORE_APPLICATION
 """A separate application label keeps these pods out of the Service and the replica count."""
 
 
-def restore_pvc(replica: Replica, owner: ObjectMeta) -> dict[str, Any]:
+def restore_pvc(replica: Replica, owner: ObjectMeta) -> Manifest:
     """Return the PVC that the StatefulSet would create, so that it uses this one."""
-    template = replica.pvc_template
-    metadata = template["metadata"]
-    return {
-        "apiVersion": "v1",
-        "kind": "PersistentVolumeClaim",
-        "metadata": {
-            "name": replica.pvc_name,
-            "namespace": owner.namespace,
-            "labels": {**metadata.get("labels", {}), **names.SERVER.pod_selector(replica.name, replica.shard)},
-            "annotations": {**metadata.get("annotations", {}), CREATED_BY_RESTORE: owner.uid},
-        },
-        "spec": template["spec"],
-    }
+    labels, annotations_ = names.SERVER.pod_selector(replica.name, replica.shard), {CREATED_BY_RESTORE: owner.uid}
+    return pvc_from_template(replica.pvc_template, owner.namespace, replica.pvc_name, labels, annotations_)
 
 
 def restore_task(
@@ -76,7 +65,7 @@ def restore_task(
     )
 
 
-def _anti_affinity(affinity: dict[str, Any] | None, labels: dict[str, str]) -> dict[str, Any]:
+def _anti_affinity(affinity: dict[str, object] | None, labels: dict[str, str]) -> dict[str, object]:
     """Spread the Jobs over nodes, because a volume may stay bound to the node where its Job ran."""
     term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": labels}}
     preferred = {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 100, "podAffinityTerm": term}]}

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from msgspec import Struct
 
-from common.control.plan import Call
+from common.control.plan import Call, Manifest
 from common.snapshot.api import Destination
 from common.snapshot.observation import ObservedJob, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
@@ -51,11 +50,11 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The names of the PVCs that exist."""
     runs: tuple[RestoreRun, ...] = ()
     image: str = ""
-    assignment: Mapping[str, Any] = {}
+    assignment: Mapping[str, object] = {}
     """The metadata that assigns the new Prometheus to the operator instance of the restore."""
 
 
 class CreateClaim(Call, frozen=True):
     """Create a PVC unless it exists. The Job checks that the volume is empty."""
 
-    claim: dict[str, Any]
+    claim: Manifest

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 import msgspec
 
 from common.control.condition import timestamp
 from common.control.plan import Apply, Condition, Event, Plan, Reason, SpecFinding, Step
 from common.control.verdict import failing
+from common.kube.json_types import JsonDict
 from common.snapshot.api import SnapshotSchedule
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (
@@ -175,7 +175,7 @@ def _report_runs(observed: SnapshotObservation, runs: Sequence[SnapshotRun]) -> 
     started = min(run.started for run in runs)
     if running := [run for run in runs if run.running]:
         return _with_possible(running_plan(next((run for run in running if run.complaint), running[0]), started))
-    status: dict[str, Any] = {"phase": "Succeeded", "startTime": timestamp(started), "message": ""}
+    status: JsonDict = {"phase": "Succeeded", "startTime": timestamp(started), "message": ""}
     status["completionTime"] = timestamp(max(r.ended for r in runs))
     status |= snapshot_status(observed.snapshots)
     status["bucket"] = next((r.said.bucket for r in runs if r.said and r.said.bucket), "")
@@ -185,6 +185,6 @@ def _report_runs(observed: SnapshotObservation, runs: Sequence[SnapshotRun]) -> 
     return Plan(status=status, conditions=_final_conditions(status), events=_events(observed))
 
 
-def _final_conditions(status: dict[str, Any]) -> tuple[Condition, ...]:
+def _final_conditions(status: JsonDict) -> tuple[Condition, ...]:
     keys = ", ".join(s["key"] for s in status.get("snapshots") or ())
     return (_possible(), final_condition(status, "Taken", keys[:1000]))

@@ -12,6 +12,7 @@ from prom_operator.api.v1_snapshot import KIND, PrometheusSnapshotSpec, shard_na
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.controllers.snapshot.observation import SnapshotSource
 from prom_operator.server import names
+from prom_operator.server.objects.job_pod import next_to_pod
 from prom_operator.server.objects.pod import route_prefix
 
 DEADLINE_SECONDS = 21600.0
@@ -33,7 +34,7 @@ def snapshot_task(source: SnapshotSource, owner: ObjectMeta, spec: PrometheusSna
         secrets=secrets,
         longest=DEADLINE_SECONDS,
         pod_template=replica.pod_template,
-        more=replica.pod_patch("snapshot", {"affinity": replica.affinity}),
+        more=replica.pod_patch("snapshot", {"affinity": next_to_pod(replica.pod)}),
         settings=spec.jobs,
         location=spec.destination,
     )

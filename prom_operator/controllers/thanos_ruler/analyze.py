@@ -6,12 +6,9 @@ from common.control.plan import Plan
 from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.controllers.thanos_ruler.rules import apply, refuse_invalid
 from prom_operator.server.analyze import analyze_workload
-from prom_operator.server.names import RULER
 from prom_operator.server.rules.status import workload_status
 
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one ThanosRuler."""
-    return analyze_workload(
-        observed, refuse_invalid, apply, lambda item: workload_status(item, RULER.selector(item.name))
-    )
+    return analyze_workload(observed, refuse_invalid, apply, workload_status)

@@ -16,16 +16,14 @@ from prom_operator.config.promql.dialect import thanos_flags
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.server.names import RULER, ServerNames
 from prom_operator.server.observation.bindings import BindingState
-from prom_operator.server.observation.rule_fields import with_omitted_fields
 from prom_operator.server.observation.workload import Workload
 
 _EMBEDDED_PROMETHEUS = (
     ((0, 40), Version(3, 5, 1)), ((0, 38), Version(3, 1, 0)), ((0, 37), Version(2, 55, 1)),
     ((0, 36), Version(2, 52, 2)), ((0, 32), Version(2, 48, 0)), ((0, 31), Version(2, 42, 0)),
-    ((0, 30), Version(2, 40, 7)), ((0, 28), Version(2, 38, 0)),
+    ((0, 30), Version(2, 40, 7)), ((0, 28), Version(2, 38, 0)), ((0, 0), Version(2, 32, 0)),
 )  # fmt: skip
 """The Prometheus version in each Thanos release's go.mod, as listed by prometheus-operator."""
-_OLDEST_EMBEDDED = Version(2, 32, 0)
 
 
 class Observation(Workload, frozen=True, kw_only=True, dict=True):
@@ -44,23 +42,21 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     def selected(self) -> tuple[Selected, ...]:
         """The rules."""
         version = self.version and self.rules_context.version
-        return tuple(with_omitted_fields(item, version) for item in self.rule_sets)
+        return tuple(item.for_version(version) for item in self.rule_sets)
 
     @cached_property
     def context(self) -> PrometheusContext:
         """The generator inputs for the Prometheus version that this Thanos embeds. Requires a valid version."""
-        assert self.version is not None  # noqa: S101 - validated earlier
-        as_prometheus = next(
-            (inside for thanos, inside in _EMBEDDED_PROMETHEUS if self.version >= thanos), _OLDEST_EMBEDDED
-        )
+        embedded = next(inside for thanos, inside in _EMBEDDED_PROMETHEUS if self.valid_version >= thanos)
+        arguments = [argument.name for argument in self.spec.additional_args]
         spec = PrometheusSpec(
             enforced_namespace_label=self.spec.enforced_namespace_label,
             excluded_from_enforcement=self.spec.excluded_from_enforcement,
             prometheus_rules_excluded_from_enforce=self.spec.prometheus_rules_excluded_from_enforce,
             remote_write=self.spec.remote_write,
-            enable_features=thanos_flags(self.version, self._features, [arg.name for arg in self.spec.additional_args]),
+            enable_features=thanos_flags(self.valid_version, self._features, arguments),
         )
-        return PrometheusContext(self.meta.namespace, as_prometheus, 1, spec)
+        return PrometheusContext(self.meta.namespace, embedded, 1, spec)
 
     @property
     def _features(self) -> tuple[str, ...]:

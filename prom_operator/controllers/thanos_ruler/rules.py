@@ -6,36 +6,28 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Plan, Refused
+from common.control.plan import Condition, Manifest, Plan, Refused
 from common.workload.version import Version
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
-from prom_operator.controllers.thanos_ruler.objects import manifests
-from prom_operator.controllers.thanos_ruler.objects.files import RulerFiles, build_files
-from prom_operator.controllers.thanos_ruler.objects.pod import CONTAINER, local_probe
+from prom_operator.controllers.thanos_ruler.objects.files import RulerFiles, build_files, file_objects
+from prom_operator.controllers.thanos_ruler.objects.pod import CONTAINER, local_probe, stateful_set
 from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.server.names import RULER
-from prom_operator.server.objects.manifests import Manifest, governing_service, web_secret
+from prom_operator.server.objects.manifests import web_secret
 from prom_operator.server.objects.pod import is_distroless
 from prom_operator.server.objects.thanos import without_options
 from prom_operator.server.objects.web import requires_client_certificate
-from prom_operator.server.rules.adoption import replace_adopted
-from prom_operator.server.rules.apply import apply_objects
-from prom_operator.server.rules.corrections import (
-    defer_corrections,
-    plan_adoption_across_upgrade,
-    uncorrected_spec,
-    with_deferral,
-)
+from prom_operator.server.rules.apply import apply_unsharded
+from prom_operator.server.rules.corrections import uncorrected_spec
 from prom_operator.server.rules.pod_validation import (
     refuse_durations,
     refuse_port_name,
     refuse_route_prefix,
     refuse_url,
 )
-from prom_operator.server.rules.selection_counts import selection_counts
-from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
+from prom_operator.server.rules.status import config_complete, selection_counts, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
-from prom_operator.server.rules.validation import refuse_name
+from prom_operator.server.rules.validation import parsed_version, refuse_name
 
 REMOTE_WRITE_SINCE = Version(0, 24, 0)
 WEB_CONFIG_SINCE = Version(0, 21, 0)
@@ -49,15 +41,13 @@ def refuse_invalid(observed: Observation) -> None:
 
 
 def _check_version(observed: Observation) -> None:
-    if observed.version is None:
-        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v0.39.2")
+    version = parsed_version(observed, "v0.39.2")
     for desired, field, least in (
         (observed.spec.remote_write, "remoteWrite", REMOTE_WRITE_SINCE),
         (observed.spec.web, "web", WEB_CONFIG_SINCE),
     ):
-        if desired and observed.version < least:
-            message = f"spec.version: {field} requires {least} or later, not {observed.version}"
-            raise Refused("UnsupportedVersion", message)
+        if desired and version < least:
+            raise Refused("UnsupportedVersion", f"spec.version: {field} requires {least} or later, not {version}")
 
 
 def _check_query_endpoints(observed: Observation) -> None:
@@ -88,29 +78,25 @@ def _check_web(observed: Observation) -> None:
 
 def apply(observed: Observation) -> Plan:
     """Return the plan that applies every object. Unchanged objects are not written."""
-    rendered = build_files(observed)
-    files = list(manifests.files(observed, rendered))
+    rendered, selected = build_files(observed), [rules.ref for rules in observed.rule_sets]
     web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []
-    rulers = manifests.stateful_set(observed, rendered)
-    uncorrected = partial(_uncorrected_stateful_sets, observed, rendered)
-    deferred = defer_corrections(observed, [rulers], uncorrected)
-    (rulers,) = deferred or [rulers]
-    adoption = plan_adoption_across_upgrade(observed, [rulers], uncorrected, files, web_files)
-    if (plan := replace_adopted(observed, adoption)) is not None:
-        return plan
-    if not adoption.kept:
-        files += web_files
-    servers = [*governing_service(observed, "ruler_service"), *([] if adoption.kept else [rulers])]
-    plan = apply_objects(
-        observed, adoption, files=files, digest=rendered.digest, servers=servers, stateful_sets=[rulers]
-    )
-    bindings = update_bindings(
-        observed.bindings, rendered.skipped, (rules.ref for rules in observed.rule_sets), observed.selected
-    )
     reconciled = Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files")
-    conditions = (available_condition(observed), reconciled, config_complete(rendered.skipped, "rule"))
-    counts = selection_counts([PROMETHEUS_RULE_KIND], (rules.ref for rules in observed.rule_sets), rendered.skipped)
-    return replace(plan, steps=(*plan.steps, *bindings), conditions=with_deferral(conditions, deferred), metrics=counts)
+    report = Plan(
+        steps=tuple(update_bindings(observed.bindings, rendered.skipped, selected, observed.selected)),
+        conditions=(reconciled, config_complete(rendered.skipped, "rule")),
+        metrics=selection_counts([PROMETHEUS_RULE_KIND], selected, rendered.skipped),
+    )
+    return apply_unsharded(
+        observed,
+        stateful_set(observed, rendered),
+        partial(_uncorrected_stateful_sets, observed, rendered),
+        report,
+        files=list(file_objects(observed, rendered)),
+        web_files=web_files,
+        other_inputs=web_files,
+        digest=rendered.digest,
+        service="ruler_service",
+    )
 
 
 def _uncorrected_stateful_sets(observed: Observation, rendered: RulerFiles) -> list[Manifest]:
@@ -125,4 +111,4 @@ def _uncorrected_stateful_sets(observed: Observation, rendered: RulerFiles) -> l
     if spec.listen_local and not is_distroless(spec, CONTAINER) and not requires_client_certificate(spec.web):
         probe = {"name": CONTAINER, "readinessProbe": local_probe(rendered.web_config.scheme)}
         spec = replace(spec, containers=[probe, *spec.containers])
-    return [manifests.stateful_set(replace(observed, spec=uncorrected_spec(spec)), rendered)]
+    return [stateful_set(replace(observed, spec=uncorrected_spec(spec)), rendered)]

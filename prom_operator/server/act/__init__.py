@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 from collections import defaultdict
+from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
 
 import msgspec
 from msgspec import field
@@ -91,7 +91,7 @@ async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None
 
 def _stateful_set_patch(
     call: calls.KeepPods | calls.RetainShard | calls.ScaleShard | calls.PauseRollout | calls.ResumeRollout,
-) -> dict[str, Any]:
+) -> dict[str, object]:
     match call:
         case calls.KeepPods(uid=uid, resource_version=version, note=value, replicas=replicas):
             metadata = {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: value}}
@@ -110,9 +110,9 @@ def _stateful_set_patch(
 
 def _rollout_patch(
     call: calls.PauseRollout | calls.ResumeRollout, partition: int | None, annotation: str | None
-) -> dict[str, Any]:
+) -> dict[str, object]:
     annotations = {names.PAUSED_ROLLOUT: annotation}
-    patch: dict[str, Any] = {
+    patch: dict[str, object] = {
         "metadata": {"uid": call.uid, "resourceVersion": call.resource_version, "annotations": annotations}
     }
     if partition is not None:
@@ -120,7 +120,9 @@ def _rollout_patch(
     return patch
 
 
-async def _patch(resource: Resource, name: str, patch: Any, key: Key, world: World, client: Client) -> None:
+async def _patch(
+    resource: Resource, name: str, patch: Mapping[str, object], key: Key, world: World, client: Client
+) -> None:
     """Send a merge patch and cache the response, because the next reconcile depends on it."""
     world.remember(resource, await client.merge_patch(resource, key.namespace, name, patch))
 
@@ -147,7 +149,7 @@ async def _read_object(
 class BindingsStatus(msgspec.Struct):
     """Undecoded bindings, so that those of other servers are written back unchanged."""
 
-    bindings: list[dict[str, Any]] | None = None
+    bindings: list[dict[str, object]] | None = None
 
 
 class BoundResource(Object, kw_only=True):

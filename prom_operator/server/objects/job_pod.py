@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
+from common.kube.json_types import JsonMapping
 from common.snapshot.job_pods import with_container_user
 from common.workload.assigned_uids import ID_FIELDS
 from common.workload.manifests import pod_security
 from prom_operator.server.names import RULER
 from prom_operator.server.objects.pod import GROUP, USER, is_distroless, pod_overrides
+from prom_operator.server.observation.workload import ServerSpec
 
 NOBODY_UID, DISTROLESS_UID, THANOS_UID = 65534, 65532, 1001
 """The users of the upstream images, which apply if a custom securityContext has no runAsUser."""
 
 
-def job_pod_template(spec: Any, container: str, *, assigned_uids: bool) -> Mapping[str, Any]:
+def job_pod_template(spec: ServerSpec, container: str, *, assigned_uids: bool) -> JsonMapping:
     """Return the pod settings that a Job inherits. It runs as the owner of the files."""
     configured = spec.security_context
     image_user = DISTROLESS_UID if is_distroless(spec, container) else NOBODY_UID
@@ -31,7 +30,7 @@ def job_pod_template(spec: Any, container: str, *, assigned_uids: bool) -> Mappi
     return with_container_user(overrides, container)
 
 
-def next_to_pod(pod: str) -> dict[str, Any]:
+def next_to_pod(pod: str) -> dict[str, object]:
     """Return the affinity for a replica's node, where a second pod can mount its ReadWriteOnce volume."""
     term = {
         "topologyKey": "kubernetes.io/hostname",

@@ -6,8 +6,9 @@ import base64
 import hashlib
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
 
+from common.control.plan import Manifest
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import json_digest, owner_reference
@@ -22,7 +23,6 @@ TEMPLATES = Templates("prom_operator.server.objects")
 
 UNPROPAGATED_PREFIXES = ("kubectl.kubernetes.io/", "triad.dev/")
 """Annotations with these prefixes are not copied from a resource to its StatefulSets."""
-Manifest = dict[str, Any]
 OWNER_DELAY_SECONDS = 3.0
 """Delay before a new resource becomes an owner of the Service, so that one write covers many new resources."""
 
@@ -36,24 +36,17 @@ def files_digest(chunks: Iterable[Mapping[str, str]], prefix: bytes = b"") -> st
     return digest.hexdigest()[:16]
 
 
-def _owned_metadata(observed: Workload, **more_labels: str) -> dict[str, Any]:
+def _owned_metadata(observed: Workload, **more_labels: str) -> JsonDict:
     labels = {**observed.names.owned_labels(observed.name), **more_labels}
     owner = owner_reference(observed.names.resource, observed.meta)
     return {"namespace": observed.meta.namespace, "labels": labels, "owner": owner}
 
 
-def render_stateful_set(
-    observed: Workload,
-    name: str,
-    selector: Mapping[str, str],
-    pod: dict[str, Any],
-    labels: Mapping[str, str] | None = None,
-) -> Manifest:
+def render_stateful_set(observed: Workload, pod: JsonMapping, shard: int = 0, **labels: str) -> Manifest:
     """Build a StatefulSet. It inherits the resource's labels and annotations, and records digests of its templates."""
     if observed.assigned_uids:
-        pod = merge_pod_template(
-            pod, without_fixed_ids({"spec": {"securityContext": observed.spec.security_context or {}}})
-        )
+        configured = {"securityContext": observed.spec.security_context or {}}
+        pod = merge_pod_template(pod, without_fixed_ids({"spec": configured}))
     spec, template, owned = observed.spec, observed.registry.pod_template(pod), _owned_metadata(observed)
     annotations = {k: v for k, v in observed.meta.annotations.items() if not k.startswith(UNPROPAGATED_PREFIXES)}
     digest = json_digest(template)
@@ -65,9 +58,9 @@ def render_stateful_set(
     }
     return TEMPLATES.render(
         "stateful_set",
-        object=name,
+        object=observed.names.stateful_set(observed.name, shard),
         namespace=owned["namespace"],
-        labels={**observed.meta.labels, **owned["labels"], **(labels or {}), names.MANAGED_BY_LABEL: names.OPERATOR},
+        labels={**observed.meta.labels, **owned["labels"], **labels, names.MANAGED_BY_LABEL: names.OPERATOR},
         owner=owned["owner"],
         annotations=annotations,
         replicas=spec.replicas,
@@ -75,14 +68,27 @@ def render_stateful_set(
         pod_management=observed.pod_management,
         update_strategy=spec.update_strategy or {"type": "RollingUpdate"},
         min_ready_seconds=spec.min_ready_seconds or 0,
-        selector=selector,
+        selector=observed.names.pod_selector(observed.name, shard),
         template=template,
         claim=observed.pvc_template,
         claim_retention=getattr(spec, "persistent_volume_claim_retention_policy", None),
     )
 
 
-def secret(observed: Workload, name: str, data: Mapping[str, str | bytes]) -> dict[str, Any]:
+def pvc_from_template(
+    template: Manifest, namespace: str, name: str, labels: Mapping[str, str], annotations: Mapping[str, str]
+) -> Manifest:
+    """Build a PVC from a volume claim template, with further labels and annotations."""
+    metadata = {
+        "name": name,
+        "namespace": namespace,
+        "labels": {**template["metadata"].get("labels", {}), **labels},
+        "annotations": {**template["metadata"].get("annotations", {}), **annotations},
+    }
+    return {**template, "metadata": metadata}
+
+
+def secret(observed: Workload, name: str, data: Mapping[str, str | bytes]) -> Manifest:
     """Build an owned Secret with these files."""
     full = {key: value.encode() if isinstance(value, str) else value for key, value in data.items()}
     encoded = {key: base64.b64encode(value).decode() for key, value in full.items()}
@@ -98,9 +104,8 @@ def asset_secrets(observed: Workload, chunks: Iterable[Mapping[str, str | bytes]
 
 def web_secret(observed: Workload, web_config: WebConfig, more: Mapping[str, str] | None = None) -> Manifest:
     """Build the web server's configuration. Adopted pods cannot use it: they mount its certificates elsewhere."""
-    return secret(
-        observed, observed.names.web_secret(observed.name), {WEB_CONFIG_FILE: web_config.text, **(more or {})}
-    )
+    files = {WEB_CONFIG_FILE: web_config.text, **(more or {})}
+    return secret(observed, observed.names.web_secret(observed.name), files)
 
 
 def rule_config_maps(observed: Workload, chunks: Iterable[Mapping[str, str]]) -> Iterator[Manifest]:
@@ -130,7 +135,7 @@ def _writes_service(observed: Workload) -> bool:
     return not service.owners or first or edited or joins
 
 
-def service_owners(observed: Workload, resource: Resource) -> list[dict[str, Any]]:
+def service_owners(observed: Workload, resource: Resource) -> list[dict[str, object]]:
     """Return the owner references of the governing Service, which all resources of a kind in a namespace share.
 
     Only a resource that is not yet an owner changes the list. The Service is deleted with its last owner.

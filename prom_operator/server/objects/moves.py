@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Literal
+from typing import Literal
 
+from common.control.plan import Manifest
 from common.snapshot.arguments import format_args
 from common.snapshot.jobs import JobTemplate, build_job, job_name
 from common.workload.manifests import json_digest, owner_reference
 from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
 from prom_operator.server.names import OPERATOR
 from prom_operator.server.objects.job_pod import job_pod_template, next_to_pod
-from prom_operator.server.objects.manifests import Manifest
+from prom_operator.server.objects.manifests import pvc_from_template
 from prom_operator.server.observation import moves
 from prom_operator.server.observation.moves import MoveRecord, ReplicaMove
 from prom_operator.server.observation.workload import Workload, requested_bytes
@@ -47,18 +48,11 @@ def target_pvc(observed: Workload, move: ReplicaMove) -> Manifest:
 
 
 def _pvc(observed: Workload, name: str, labels: Mapping[str, str], annotations: Mapping[str, str]) -> Manifest:
-    template = _template(observed)
-    metadata = {
-        "name": name,
-        "namespace": observed.meta.namespace,
-        "labels": {**template["metadata"].get("labels", {}), **labels},
-        "annotations": {**template["metadata"].get("annotations", {}), **annotations},
-    }
-    spec = {field: value for field, value in template["spec"].items() if field not in ("dataSource", "dataSourceRef")}
-    return {**template, "metadata": metadata, "spec": spec}
+    pvc = pvc_from_template(_template(observed), observed.meta.namespace, name, labels, annotations)
+    return {**pvc, "spec": {k: v for k, v in pvc["spec"].items() if k not in ("dataSource", "dataSourceRef")}}
 
 
-def _template(observed: Workload) -> Mapping[str, Any]:
+def _template(observed: Workload) -> Manifest:
     assert observed.pvc_template is not None  # noqa: S101 - a move is abandoned, or the edit refused, without one
     return observed.pvc_template
 

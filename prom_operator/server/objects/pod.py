@@ -4,15 +4,17 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from typing import Any
 
 from common.control.plan import Refused
+from common.kube.json_types import JsonDict
 from common.workload.manifests import container_security, json_digest, pod_security
 from common.workload.version import Version
-from prom_operator.api.shared import Argument, TlsConfig
-from prom_operator.api.v1 import Storage
+from prom_operator.api.alertmanager import AlertmanagerSpec
+from prom_operator.api.shared import Argument
+from prom_operator.api.thanos import ThanosSidecar
+from prom_operator.api.v1 import PrometheusSpec, Storage
 from prom_operator.config.version import image_tag, parse
-from prom_operator.server.observation.workload import data_volume_name
+from prom_operator.server.observation.workload import VERSION_LABEL, ServerSpec, Workload, data_volume_name
 
 USER, GROUP = 1000, 2000
 """The default user and group. They match kube-prometheus, so that its volumes stay readable."""
@@ -21,41 +23,45 @@ THANOS_REPOSITORY = "quay.io/thanos/thanos"
 MAX_VOLUME_NAME_CHARS = 63
 FEATURE_FLAG = "enable-feature"
 """It can be repeated, so users may add their own."""
+OUTPUT_VOLUME = {"name": "config-out", "emptyDir": {"medium": "Memory"}}
+"""For the unpacked configuration. It is in memory, because the file contains credentials."""
 Arguments = Iterator[tuple[str, str | None]]
 
 
-def image(spec: Any, version: str, repository: str) -> str:
+def image(spec: PrometheusSpec | AlertmanagerSpec | ThanosSidecar, version: str, repository: str) -> str:
     """Return the configured image, or the upstream image of the version."""
     if spec.image:
-        return str(spec.image)
+        return spec.image
     repository = spec.base_image or repository
     if spec.sha:
         return f"{repository}@sha256:{spec.sha}"
     return f"{repository}:{spec.tag or image_tag(version)}"
 
 
-def version_of_image(spec: Any, container: str, declared: Version) -> Version:
+def version_of_image(spec: PrometheusSpec | AlertmanagerSpec, container: str, declared: Version) -> Version:
     """Return the version to check a user's configuration against. A custom image may be newer than spec.version."""
     custom = str(container_patch(spec, container).get("image") or image(spec, str(declared), ""))
     tag = custom.partition("@")[0].rpartition("/")[2].partition(":")[2]
     return Version(declared.major + 1, 0, 0) if tag in ("latest", "main") else max(declared, parse(tag) or declared)
 
 
-def is_distroless(spec: Any, container: str) -> bool:
+def is_distroless(spec: ServerSpec, container: str) -> bool:
     """Whether the image of the main container is a distroless variant, which has no shell or wget."""
     patched = container_patch(spec, container).get("image")
     return "distroless" in str(patched or spec.image or getattr(spec, "tag", "") or spec.version)
 
 
-def container_patch(spec: Any, container: str) -> dict[str, Any]:
+def container_patch(spec: ServerSpec, container: str) -> JsonDict:
     """Return the fields that spec.containers sets on a container."""
     return {field: value for item in spec.containers if item.get("name") == container for field, value in item.items()}
 
 
-def template_values(spec: Any, default_grace_seconds: int) -> dict[str, Any]:
+def template_values(observed: Workload, default_grace_seconds: int, shard: int = 0) -> dict[str, object]:
     """Return the variables that the pod templates of all servers share."""
+    spec, names, name = observed.spec, observed.names, observed.name
     grace = spec.termination_grace_period_seconds
     return {
+        "labels": {**names.owned_labels(name), **names.pod_selector(name, shard), VERSION_LABEL: str(observed.version)},
         "service_account": spec.service_account_name,
         "pod_security": spec.security_context or pod_security(USER, GROUP),
         "container_security": container_security(),
@@ -64,34 +70,28 @@ def template_values(spec: Any, default_grace_seconds: int) -> dict[str, Any]:
     }
 
 
-def reloader_options(spec: Any) -> dict[str, Any]:
-    """Return the fields of a Reloader that it shares with its server."""
-    shared = {"log_level": spec.log_level, "log_format": spec.log_format, "listen_local": spec.listen_local}
-    return {"pull_policy": spec.image_pull_policy or "IfNotPresent", **shared}
-
-
-def resources_with_memory(spec: Any) -> dict[str, Any]:
+def resources_with_memory(spec: ServerSpec) -> dict[str, object]:
     """Return the container's resources, with a default memory request."""
     configured = spec.resources or {}
     return {**configured, "requests": {"memory": DEFAULT_MEMORY, **(configured.get("requests") or {})}}
 
 
-def wget_probe(url: str) -> dict[str, Any]:
+def wget_probe(url: str) -> dict[str, object]:
     """Return a probe handler for a server that listens only on localhost. Distroless images lack wget."""
     unchecked = ["--no-check-certificate"] if url.startswith("https:") else []
     return {"exec": {"command": ["wget", "-q", *unchecked, "-O", "/dev/null", url]}}
 
 
-def assets_volume(secrets: Iterable[str]) -> dict[str, Any]:
+def assets_volume(secrets: Iterable[str]) -> dict[str, object]:
     """Return the volume with TLS files. Its Secrets are optional, so adding the first file restarts no pod."""
     sources = [{"secret": {"name": name, "optional": True}} for name in secrets]
     return {"name": "tls-assets", "projected": {"sources": sources}}
 
 
-def pod_overrides(spec: Any) -> dict[str, Any]:
+def pod_overrides(spec: ServerSpec) -> JsonDict:
     """Return the pod fields of the spec as a patch for the generated template."""
     on_host = getattr(spec, "host_network", False)
-    pod: dict[str, Any] = {
+    pod: JsonDict = {
         "nodeSelector": spec.node_selector,
         "affinity": spec.affinity,
         "tolerations": spec.tolerations,
@@ -107,22 +107,19 @@ def pod_overrides(spec: Any) -> dict[str, Any]:
         "dnsPolicy": spec.dns_policy or ("ClusterFirstWithHostNet" if on_host else None),
         "hostNetwork": on_host or None,
     }
-    result: dict[str, Any] = {"spec": {k: v for k, v in pod.items() if v}}
-    for name, value in (
-        ("enableServiceLinks", spec.enable_service_links),
-        ("hostUsers", getattr(spec, "host_users", None)),
-    ):
-        if value is not None:
-            result["spec"][name] = value
-    meta = spec.pod_metadata
-    result["metadata"] = {"labels": meta.labels, "annotations": meta.annotations}
-    return result
+    switches = {"enableServiceLinks": spec.enable_service_links, "hostUsers": spec.host_users}
+    return {
+        "spec": {k: v for k, v in pod.items() if v} | {k: v for k, v in switches.items() if v is not None},
+        "metadata": {"labels": spec.pod_metadata.labels, "annotations": spec.pod_metadata.annotations},
+    }
 
 
-def extra_volumes(secrets: Iterable[str], config_maps: Iterable[str], directory: str) -> tuple[list[Any], list[Any]]:
+def extra_volumes(
+    secrets: Iterable[str], config_maps: Iterable[str], directory: str
+) -> tuple[list[JsonDict], list[JsonDict]]:
     """Return the volumes and mounts for spec.secrets and spec.configMaps, under `directory`."""
-    volumes: dict[str, Any] = {}
-    mounts: list[Any] = []
+    volumes: dict[str, JsonDict] = {}
+    mounts = []
     for prefix, source, field, names in (
         ("secret", "secret", "secretName", secrets),
         ("configmap", "configMap", "name", config_maps),
@@ -137,7 +134,7 @@ def extra_volumes(secrets: Iterable[str], config_maps: Iterable[str], directory:
     return list(volumes.values()), mounts
 
 
-def rule_volumes(config_maps: Iterable[str], directory: str) -> tuple[list[Any], list[Any]]:
+def rule_volumes(config_maps: Iterable[str], directory: str) -> tuple[list[JsonDict], list[JsonDict]]:
     """Return the volumes and mounts for the ConfigMaps with rule files, under `directory`."""
     volumes = {name: name if len(name) <= MAX_VOLUME_NAME_CHARS else _with_digest(name, name) for name in config_maps}
     return (
@@ -152,7 +149,7 @@ def _with_digest(volume: str, name: str) -> str:
     return volume[: MAX_VOLUME_NAME_CHARS - len(suffix)] + suffix
 
 
-def data_volumes(storage: Storage | None, default: str) -> list[dict[str, Any]]:
+def data_volumes(storage: Storage | None, default: str) -> list[dict[str, object]]:
     """Return the data volume, unless a PVC template provides it."""
     name = data_volume_name(storage, default)
     if storage is None or storage.empty_dir is not None:
@@ -160,9 +157,9 @@ def data_volumes(storage: Storage | None, default: str) -> list[dict[str, Any]]:
     return [] if storage.ephemeral is None else [{"name": name, "ephemeral": storage.ephemeral}]
 
 
-def data_mount(storage: Storage | None, default: str, path: str, directory: str) -> dict[str, Any]:
+def data_mount(storage: Storage | None, default: str, path: str, directory: str) -> dict[str, object]:
     """Return the data mount. It uses `directory` as the subPath, so that lost+found is not mistaken for data."""
-    result: dict[str, Any] = {"name": data_volume_name(storage, default), "mountPath": path}
+    result: dict[str, object] = {"name": data_volume_name(storage, default), "mountPath": path}
     if storage is not None and not storage.disable_mount_sub_path:
         result["subPath"] = directory
     return result
@@ -192,14 +189,14 @@ def _flag(name: str, value: str | None) -> str:
     return f"--{name}" if value is None else f"--{name}={value}"
 
 
-def grpc_tls_flags(tls: TlsConfig | None) -> Arguments:
-    """Yield the TLS flags for the gRPC server of a Thanos component."""
-    if tls is not None:
-        for name, path in (("cert", tls.cert_file), ("key", tls.key_file), ("client-ca", tls.ca_file)):
-            if path:
-                yield f"grpc-server-tls-{name}", path
+def log_flags(spec: ServerSpec) -> Arguments:
+    """Yield the flags for a log level and format that are not the defaults."""
+    if spec.log_level and spec.log_level != "info":
+        yield "log.level", spec.log_level
+    if spec.log_format and spec.log_format != "logfmt":
+        yield "log.format", spec.log_format
 
 
-def route_prefix(spec: Any) -> str:
+def route_prefix(spec: ServerSpec) -> str:
     """Return the path that everything is served under, without a trailing slash."""
     return posixpath.normpath(f"/{spec.route_prefix.strip('/')}").rstrip("/")

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonDict
 from common.workload.manifests import container_security
 from prom_operator.server.objects.manifests import TEMPLATES
+from prom_operator.server.objects.pod import log_flags
+from prom_operator.server.observation.workload import ServerSpec
 
 RELOADER_IMAGE = "quay.io/prometheus-operator/prometheus-config-reloader:v0.95.2"
 
@@ -16,6 +18,8 @@ RELOADER_IMAGE = "quay.io/prometheus-operator/prometheus-config-reloader:v0.95.2
 class Reloader(Struct, frozen=True, kw_only=True):
     """The settings of a config reloader."""
 
+    spec: ServerSpec
+    """Of the server, whose pull policy, log settings and listenLocal it shares."""
     config_file: str = ""
     """The mounted file; empty for a server that has only rules."""
     output_file: str = ""
@@ -25,26 +29,22 @@ class Reloader(Struct, frozen=True, kw_only=True):
     by_signal: bool = False
     watched: Sequence[str] = ()
     """Additional directories in which a change triggers a reload."""
-    mounts: Sequence[dict[str, Any]]
-    pull_policy: str = "IfNotPresent"
-    log_level: str = ""
-    log_format: str = ""
+    mounts: Sequence[Mapping[str, object]]
     listens: bool = True
     """Whether it serves metrics. Only one reloader in a pod can."""
-    listen_local: bool = False
     shard: int | None = None
     web: str = ""
     """The server's web configuration file, shared because charts use one scheme for both ports. Empty for HTTP."""
     variables: Mapping[str, str] = {}
     """Further variables that the configuration file refers to."""
 
-    def container(self) -> dict[str, Any]:
+    def container(self) -> JsonDict:
         """Build the sidecar container."""
         port = {"name": "reloader-web", "containerPort": 8080, "protocol": "TCP"}
         return self._render(
             "config-reloader",
             [
-                *([f"--listen-address={'127.0.0.1' if self.listen_local else ''}:8080"] if self.listens else []),
+                *([f"--listen-address={'127.0.0.1' if self.spec.listen_local else ''}:8080"] if self.listens else []),
                 # The reloader starts watching only after its first successful reload. It misses earlier changes until
                 # the next periodic check, which defaults to three minutes.
                 "--retry-interval=1s",
@@ -55,12 +55,12 @@ class Reloader(Struct, frozen=True, kw_only=True):
                 *(["--reload-method=signal"] if self.by_signal else []),
                 f"--{'runtimeinfo' if self.by_signal else 'reload'}-url={self.url}",
                 *self._files(),
-                *self._log(),
+                *(f"--{name.replace('.', '-')}={value}" for name, value in log_flags(self.spec)),
             ],
-            ports=[port] if self.listens and not self.listen_local else [],
+            ports=[port] if self.listens and not self.spec.listen_local else [],
         )
 
-    def init_container(self) -> dict[str, Any]:
+    def init_container(self) -> JsonDict:
         """Build the init container that unpacks the files before the server starts."""
         return self._render(
             "init-config-reloader", ["--watch-interval=0", "--listen-address=:8081", *self._files()], ports=[]
@@ -73,20 +73,12 @@ class Reloader(Struct, frozen=True, kw_only=True):
             *(f"--watched-dir={directory}" for directory in self.watched),
         ]
 
-    def _log(self) -> list[str]:
-        result = []
-        if self.log_level and self.log_level != "info":
-            result.append(f"--log-level={self.log_level}")
-        if self.log_format and self.log_format != "logfmt":
-            result.append(f"--log-format={self.log_format}")
-        return result
-
-    def _render(self, name: str, arguments: list[str], ports: list[dict[str, Any]]) -> dict[str, Any]:
+    def _render(self, name: str, arguments: list[str], ports: list[JsonDict]) -> JsonDict:
         return TEMPLATES.render(
             "reloader",
             name=name,
             image=RELOADER_IMAGE,
-            pull_policy=self.pull_policy,
+            pull_policy=self.spec.image_pull_policy or "IfNotPresent",
             arguments=arguments,
             shard=None if self.shard is None else str(self.shard),
             variables=self.variables,

@@ -6,7 +6,7 @@ from common.control.plan import Refused
 from common.workload.version import Version
 from prom_operator.api.thanos import GrpcServerTls
 from prom_operator.config.syntax import duration_ms
-from prom_operator.server.objects.pod import Arguments, grpc_tls_flags
+from prom_operator.server.objects.pod import Arguments
 
 MIN_VERSION_SINCE = Version(0, 37, 0)
 CIPHERS_SINCE = Version(0, 42, 0)
@@ -24,7 +24,8 @@ def grpc_flags(tls: GrpcServerTls | None, version: Version, path: str) -> Argume
         return
     if bool(tls.cert_file) != bool(tls.key_file) or (tls.ca_file and not tls.cert_file):
         raise Refused("InvalidTLS", f"{path}: both certFile and keyFile are required")
-    yield from grpc_tls_flags(tls)
+    paths = {"cert": tls.cert_file, "key": tls.key_file, "client-ca": tls.ca_file}
+    yield from ((f"grpc-server-tls-{name}", file) for name, file in paths.items() if file)
     if tls.min_version and version >= MIN_VERSION_SINCE:
         yield _MIN_VERSION, f"1.{tls.min_version[-1]}"
     if version >= CIPHERS_SINCE:

@@ -7,19 +7,18 @@ Source: prometheus/exporter-toolkit, docs/web-configuration.md.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonDict, JsonMapping
+from common.workload.pod_template import as_mapping
 from prom_operator.api.shared import SafeTlsConfig, SecretKey, SecretOrConfigMap
 from prom_operator.api.web import Headers, HttpServer, ServerTls
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import is_reference, references_in
 from prom_operator.config.yaml_text import dump_yaml
-from prom_operator.server.observation.workload import Workload
-
-Section = dict[str, Any]
+from prom_operator.server.observation.workload import ServerSpec, WebSpec, Workload
 
 WEB_CONFIG_FILE = "web-config.yaml"
 _PATH_FIELDS = ("cert_file", "key_file", "client_ca_file")
@@ -40,8 +39,8 @@ _HEADERS = {
 class WebConfig(Struct, frozen=True):
     """A configuration section, and the projected volume sources of the files that it names."""
 
-    content: Section
-    sources: tuple[Mapping[str, Any], ...] = ()
+    content: JsonMapping
+    sources: tuple[JsonMapping, ...] = ()
 
     @property
     def text(self) -> str:
@@ -53,19 +52,18 @@ class WebConfig(Struct, frozen=True):
         """The URL scheme of the server."""
         return "https" if self._tls else "http"
 
-    def for_reloader(self, directory: str) -> tuple[str, list[dict[str, Any]]]:
+    def for_reloader(self, directory: str) -> tuple[str, list[JsonDict]]:
         """Return the file and its mounts for the reloader, or neither if it names paths in the server's container."""
         if not self.content or any("/" in str(path) for name, path in self._tls.items() if name in _PATH_FIELDS):
             return "", []
         return f"{directory}/{WEB_CONFIG_FILE}", [web_mount(directory)]
 
     @property
-    def _tls(self) -> Section:
-        content: Section = self.content.get("tls_server_config", {})
-        return content
+    def _tls(self) -> JsonMapping:
+        return as_mapping(self.content.get("tls_server_config"))
 
 
-def web_mount(directory: str) -> dict[str, Any]:
+def web_mount(directory: str) -> JsonDict:
     """Return the mount of the file and its certificates."""
     return {"name": "web-config", "mountPath": directory, "readOnly": True}
 
@@ -76,38 +74,32 @@ def web_config(observed: Workload) -> WebConfig:
     if spec is None:
         return WebConfig({})
     require_references(observed, spec)
-    return build_web_config(spec.tls_config, spec.http_config)
+    tls = WebConfig({}) if spec.tls_config is None else server_tls(spec.tls_config, "", "web.tlsConfig")
+    http = {} if spec.http_config is None else dict(_http(spec.http_config))
+    sections = {"tls_server_config": tls.content, "http_server_config": http}
+    return WebConfig({name: section for name, section in sections.items() if section}, tls.sources)
 
 
-def probe_files(spec: Any, scheme: str) -> dict[str, str]:
+def probe_files(spec: ServerSpec, scheme: str) -> dict[str, str]:
     """Return the files that the probes of a server on localhost need next to the web configuration."""
     # The connection stays in the pod, and the certificate is not issued for localhost.
     needed = spec.listen_local and scheme == "https"
     return {"probe-client.yaml": "tls_config: {insecure_skip_verify: true}\n"} if needed else {}
 
 
-def requires_client_certificate(web: Any) -> bool:
+def requires_client_certificate(web: WebSpec | None) -> bool:
     """Whether spec.web rejects clients without a certificate, such as the kubelet and the config reloader."""
     return web is not None and web.tls_config is not None and web.tls_config.client_auth_type.startswith("Require")
 
 
-def require_references(observed: Workload, part: Any, path: str = "") -> None:
+def require_references(observed: Workload, part: object, path: str = "") -> None:
     """Raise ConfigError for a missing Secret or ConfigMap key, which would keep the pods from starting."""
     for reference in references_in(part, observed.meta.namespace):
         if observed.values.get(reference) is None:
             raise ConfigError("ReferenceMissing", f"{path}{reference} not found; create it or remove the reference")
 
 
-def build_web_config(tls: ServerTls | None, http: HttpServer | None) -> WebConfig:
-    """Build the web configuration. Raise ConfigError for a certificate without a key."""
-    tls_config = WebConfig({}) if tls is None else server_tls(tls, "", "web.tlsConfig")
-    content: Section = {"tls_server_config": tls_config.content} if tls_config.content else {}
-    if http is not None and (settings := dict(_http(http))):
-        content["http_server_config"] = settings
-    return WebConfig(content, tls_config.sources)
-
-
-def _http(spec: HttpServer) -> Iterator[tuple[str, Any]]:
+def _http(spec: HttpServer) -> Iterator[tuple[str, object]]:
     if spec.http2 is not None:
         yield "http2", spec.http2
     if spec.headers is not None and (headers := dict(_headers(spec.headers))):
@@ -161,7 +153,7 @@ def client_tls(spec: SafeTlsConfig, prefix: str, path: str) -> WebConfig:
     files, sources = _files((("cert", spec.cert, ""), ("key", spec.key_secret, ""), ("ca", spec.ca, "")), prefix, path)
     if "cert_file" not in files or "key_file" not in files:
         raise ConfigError("InvalidTLS", f"{path}: both a certificate and a private key are required")
-    content: Section = dict(files)
+    content: dict[str, object] = dict(files)
     if spec.server_name:
         content["server_name"] = spec.server_name
     if spec.insecure_skip_verify is not None:
@@ -171,9 +163,9 @@ def client_tls(spec: SafeTlsConfig, prefix: str, path: str) -> WebConfig:
 
 def _files(
     desired: tuple[tuple[str, SecretKey | SecretOrConfigMap | None, str], ...], prefix: str, field_path: str
-) -> tuple[dict[str, str], list[Mapping[str, Any]]]:
+) -> tuple[dict[str, str], list[JsonMapping]]:
     files: dict[str, str] = {}
-    sources: list[Mapping[str, Any]] = []
+    sources: list[JsonMapping] = []
     for name, key, path in desired:
         if key is not None and is_reference(key):
             if path:
@@ -185,7 +177,7 @@ def _files(
     return files, sources
 
 
-def _projection(key: SecretKey | SecretOrConfigMap, path: str) -> Mapping[str, Any]:
+def _projection(key: SecretKey | SecretOrConfigMap, path: str) -> JsonMapping:
     kind = "secret"
     if isinstance(key, SecretOrConfigMap):
         kind = "secret" if key.secret is not None else "configMap"
@@ -195,6 +187,6 @@ def _projection(key: SecretKey | SecretOrConfigMap, path: str) -> Mapping[str, A
     return {kind: {"name": key.name, "items": [{"key": key.key, "path": path}]}}
 
 
-def web_volume(name: str, secret: str, tls_config: WebConfig) -> Mapping[str, Any]:
+def web_volume(name: str, secret: str, tls_config: WebConfig) -> JsonMapping:
     """Return the volume with the configuration file and its certificates."""
     return {"name": name, "projected": {"sources": [{"secret": {"name": secret}}, *tls_config.sources]}}

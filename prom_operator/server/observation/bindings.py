@@ -6,7 +6,7 @@ Only resources that were ever skipped or had an ignored field get a binding, whi
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -63,8 +63,8 @@ def binding_state(key: Key, bindings: Iterable[Binding]) -> BindingState | None:
 
 
 def with_binding(
-    key: Key, state: BindingState | None, bindings: Iterable[dict[str, Any]], generation: int, now: str
-) -> list[dict[str, Any]]:
+    key: Key, state: BindingState | None, bindings: Iterable[dict[str, object]], generation: int, now: str
+) -> list[dict[str, object]]:
     """Return the bindings with the entry of the server `key` replaced, or removed if `state` is None."""
     resource = SELECTING_RESOURCES[key.kind]
     identity = {"group": resource.group, "resource": resource.plural, "namespace": key.namespace, "name": key.name}
@@ -72,7 +72,7 @@ def with_binding(
     return others if state is None else [*others, {**identity, "conditions": [_condition(state, generation, now)]}]
 
 
-def _condition(state: BindingState, generation: int, now: str) -> dict[str, Any]:
+def _condition(state: BindingState, generation: int, now: str) -> dict[str, object]:
     result = {"reason": state.reason, "message": state.message} if state.reason else {}
     status = "True" if state.accepted else "False"
     return {"type": "Accepted", "status": status, "observedGeneration": generation, "lastTransitionTime": now, **result}

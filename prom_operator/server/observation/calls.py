@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from common.control.plan import Call
+from common.control.plan import Call, Manifest
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
@@ -20,7 +18,7 @@ class ReadReferences(Call, frozen=True):
 class CreateConfiguration(Call, frozen=True):
     """Create an empty Secret for a user-managed configuration, unless it exists."""
 
-    secret: dict[str, Any]
+    secret: Manifest
 
 
 class TellVerdicts(Call, frozen=True):
@@ -120,7 +118,7 @@ class CreateRestore(Call, frozen=True):
 class CreateMoveClaim(Call, frozen=True):
     """Create the staging PVC or the new PVC of a volume move."""
 
-    claim: dict[str, Any]
+    claim: Manifest
 
 
 class RecordMove(Call, frozen=True):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from msgspec.structs import replace
 
@@ -66,6 +66,6 @@ def _with_reloaders(spec: Unpacking, settings: Settings) -> Unpacking:
     )
 
 
-def _reloader_patch(settings: Settings) -> dict[str, Any]:
+def _reloader_patch(settings: Settings) -> dict[str, object]:
     patch = {"image": settings.reloader_image, "resources": settings.reloader_resources}
     return {field: value for field, value in patch.items() if value}

@@ -1,4 +1,4 @@
-"""Label selectors, and the kinds of resources that a Prometheus selects with them.
+"""Label selectors, and the kinds of resources that a server selects with them.
 
 As in prometheus-operator, an absent object selector matches nothing and an empty one everything. An absent namespace
 selector means the server's own namespace, and an empty one all namespaces.
@@ -9,22 +9,26 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.kube.resource import Resource
+from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MONITOR_KIND
 from prom_operator.api.rules import PROMETHEUS_RULE, PROMETHEUS_RULE_KIND
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG_KIND
 from prom_operator.api.shared import LabelSelector, SelectorRequirement
 from prom_operator.api.v1 import CommonSpec
+from prom_operator.server.observation.workload import ServerSpec
 
 Labels = Mapping[str, str]
 MONITOR_KINDS = (SERVICE_MONITOR_KIND, POD_MONITOR_KIND, PROBE_KIND, SCRAPE_CONFIG_KIND)
-"""The kinds that produce scrape jobs, in job order."""
+"""The kinds that produce scrape jobs."""
 SELECTABLE_KINDS = (*MONITOR_KINDS, PROMETHEUS_RULE_KIND)
 _FIELD_PREFIXES = {
-    **{kind.resource: prefix for kind, prefix in zip(
-        MONITOR_KINDS, ("service_monitor", "pod_monitor", "probe", "scrape_config"), strict=True
-    )},
+    SERVICE_MONITOR_KIND.resource: "service_monitor",
+    POD_MONITOR_KIND.resource: "pod_monitor",
+    PROBE_KIND.resource: "probe",
+    SCRAPE_CONFIG_KIND.resource: "scrape_config",
     PROMETHEUS_RULE: "rule",
-}  # fmt: skip
+    V1ALPHA1.resource: "alertmanager_config",
+}
 
 
 def matches(selector: LabelSelector, labels: Labels) -> bool:
@@ -59,14 +63,19 @@ def _matches_requirement(item: SelectorRequirement, labels: Labels) -> bool:
 
 
 def is_selectable(resource: Resource) -> bool:
-    """Whether a Prometheus can select resources of this type."""
+    """Whether a server can select resources of this type."""
     return resource in _FIELD_PREFIXES
 
 
-def selectors_for(resource: Resource, spec: CommonSpec) -> tuple[LabelSelector | None, LabelSelector | None]:
-    """Return the object selector and namespace selector for a type. An agent has none for rules."""
+def selectors_for(resource: Resource, spec: ServerSpec) -> tuple[LabelSelector | None, LabelSelector | None]:
+    """Return the object selector and namespace selector for a type. Both are None if the kind cannot select it."""
     prefix = _FIELD_PREFIXES[resource]
     return getattr(spec, f"{prefix}_selector", None), getattr(spec, f"{prefix}_namespace_selector", None)
+
+
+def selects_namespaces(spec: ServerSpec) -> bool:
+    """Whether any namespace selector is set."""
+    return any(selectors_for(resource, spec)[1] is not None for resource in _FIELD_PREFIXES)
 
 
 def is_config_unmanaged(spec: CommonSpec) -> bool:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import Any, ClassVar
+from typing import Any, ClassVar, TypeVar
 
 from msgspec import Struct
 
 from common.control.key import Key
-from common.control.plan import Condition, Reason
+from common.control.plan import Condition, Manifest, Reason
+from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.balance import Imbalance
@@ -20,7 +21,9 @@ from common.workload.pvc import ObservedPVC
 from common.workload.registry import Registry
 from common.workload.version import Version
 from common.workload.volume_refresh import VolumeRefresh
-from prom_operator.api.v1 import Storage
+from prom_operator.api.alertmanager import AlertmanagerSpec, AlertmanagerWeb
+from prom_operator.api.thanos_ruler import RulerWeb, ThanosRulerSpec
+from prom_operator.api.v1 import CommonSpec, Storage, Web
 from prom_operator.config.errors import ConfigError, ResourceRef, Selected
 from prom_operator.config.references import Reference, Value
 from prom_operator.config.version import parse
@@ -36,6 +39,9 @@ ADOPTION_ANNOTATION = "triad.dev/inherited"
 """Our annotation: the same digest, followed by `AdoptedTemplate.valid_for`."""
 STORAGE_SHRINKS = "StorageShrinks"
 VERSION_LABEL = "app.kubernetes.io/version"
+
+ServerSpec = CommonSpec | AlertmanagerSpec | ThanosRulerSpec
+WebSpec = Web | AlertmanagerWeb | RulerWeb
 
 
 class ShardPod(Struct, frozen=True, kw_only=True, order=True):
@@ -69,7 +75,7 @@ class Shard(Struct, frozen=True, kw_only=True):
     """During a rollout, the number of pods that have the template of the last finished one."""
     pods: tuple[ShardPod, ...] = ()
     generation_observed: bool = True
-    claim_templates: tuple[Mapping[str, Any], ...] = ()
+    claim_templates: tuple[Manifest, ...] = ()
     service_name: str = ""
     pod_management: str = ""
     version: str = ""
@@ -79,7 +85,7 @@ class Shard(Struct, frozen=True, kw_only=True):
     """The digest of the PVC template. Both digests come from annotations, and are empty for an adopted StatefulSet."""
     adoption: AdoptedTemplate | None = None
     """Set if prometheus-operator wrote the pod template."""
-    update_strategy: Mapping[str, Any] = {}
+    update_strategy: JsonMapping = {}
     partition_before_pause: int | None = None
     """Set while the operator has paused its rollouts."""
     deletes_pvcs: bool = False
@@ -156,7 +162,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     names: ServerNames = SERVER
     key: Key
     meta: ObjectMeta
-    spec: Any
+    spec: ServerSpec
     now: float = 0.0
     created: float = 0.0
     """The creation time of the resource. Like `now`, it is in seconds since the epoch."""
@@ -184,7 +190,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The StorageClasses of `claims` that allow no expansion. Observed only if the volumes may grow by themselves."""
     owned_claims: tuple[ObservedPVC, ...] = ()
     """Like `claims`, but also those of removed replicas."""
-    accepted_pvc_template: Mapping[str, Any] | None = None
+    accepted_pvc_template: Manifest | None = None
     """That of the last accepted spec, if one is recorded."""
     shrinking_refused: bool = False
     """The status rejects this generation for its smaller volumes, as releases without volume moves did."""
@@ -233,6 +239,12 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     def version(self) -> Version | None:
         """The desired version; None if spec.version is not a version."""
         return parse(self.spec.version or self.DEFAULT_VERSION)
+
+    @property
+    def valid_version(self) -> Version:
+        """The desired version, for code that runs after the spec is validated."""
+        assert self.version is not None  # noqa: S101 - validated earlier
+        return self.version
 
     @property
     def shard_count(self) -> int:
@@ -287,7 +299,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         return self.spec.pod_management_policy or "Parallel"
 
     @property
-    def pvc_template(self) -> Mapping[str, Any] | None:
+    def pvc_template(self) -> Manifest | None:
         """The desired PVC template; None without persistent storage."""
         return pvc_template(self.spec.storage, self.names.database_volume(self.name))
 
@@ -305,6 +317,9 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         return next((s for s in self.shards if s.number == number), None)
 
 
+Observed = TypeVar("Observed", bound=Workload)
+
+
 class AdoptedTemplate(Struct, frozen=True):
     """A pod template that was last written by prometheus-operator."""
 
@@ -319,7 +334,7 @@ class AdoptedTemplate(Struct, frozen=True):
         return f"{self.input_hash} {valid_for}"
 
 
-def adopted_template(annotations: Mapping[str, str], template: Mapping[str, Any]) -> AdoptedTemplate | None:
+def adopted_template(annotations: Mapping[str, str], template: Manifest) -> AdoptedTemplate | None:
     """Return None if the template is ours. Its labels decide, because StatefulSet annotations survive a takeover."""
     input_hash = annotations.get(INPUT_HASH)
     if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
@@ -328,12 +343,12 @@ def adopted_template(annotations: Mapping[str, str], template: Mapping[str, Any]
     return AdoptedTemplate(input_hash, valid_for if recorded == input_hash else "", mounted_objects(template))
 
 
-def mounted_objects(template: Mapping[str, Any]) -> frozenset[tuple[str, str]]:
+def mounted_objects(template: Manifest) -> frozenset[tuple[str, str]]:
     """Return the kind and name of each ConfigMap and Secret that a pod template mounts."""
     return frozenset(_mounted_objects((template.get("spec") or {}).get("volumes") or ()))
 
 
-def _mounted_objects(volumes: Iterable[Any]) -> Iterator[tuple[str, str]]:
+def _mounted_objects(volumes: Iterable[JsonMapping]) -> Iterator[tuple[str, str]]:
     for volume in volumes:
         for source in (volume, *((volume.get("projected") or {}).get("sources") or ())):
             for field, kind in (("configMap", "ConfigMap"), ("secret", "Secret")):
@@ -346,11 +361,6 @@ def pod_version(labels: Mapping[str, str]) -> str:
     return str(labels.get(VERSION_LABEL, ""))
 
 
-def version_label(template: Mapping[str, Any]) -> str:
-    """Return the application version of a pod template."""
-    return pod_version(template.get("metadata", {}).get("labels") or {})
-
-
 def data_volume_name(storage: Storage | None, default: str) -> str:
     """Return the name in the user's volumeClaimTemplate, or `default`."""
     named = ((storage and storage.volume_claim_template) or {}).get("metadata")
@@ -358,7 +368,7 @@ def data_volume_name(storage: Storage | None, default: str) -> str:
     return str(configured) if configured else default
 
 
-def pvc_template(storage: Storage | None, default: str) -> dict[str, Any] | None:
+def pvc_template(storage: Storage | None, default: str) -> Manifest | None:
     """Return the PVC template, or None without persistent storage."""
     if storage is None or storage.empty_dir is not None or storage.ephemeral is not None:
         return None
@@ -374,7 +384,7 @@ def pvc_template(storage: Storage | None, default: str) -> dict[str, Any] | None
     }
 
 
-def requested_bytes(template: Mapping[str, Any] | None) -> int | None:
+def requested_bytes(template: Manifest | None) -> int | None:
     """Return the storage request of a PVC template in bytes, or None if it is missing or invalid."""
     node: Any = template
     for name in ("spec", "resources", "requests", "storage"):

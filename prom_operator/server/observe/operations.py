@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from typing import Any
 
 from msgspec.structs import replace
 
@@ -64,5 +63,5 @@ def _without_scale_down(key: Key, fallback: CustomResource, world: World) -> Cus
 
 
 def _scaled(resource: CustomResource, replicas: int, shards: int) -> CustomResource:
-    counts: dict[str, Any] = {"shards": shards} if hasattr(resource.spec, "shards") else {}
+    counts: dict[str, object] = {"shards": shards} if hasattr(resource.spec, "shards") else {}
     return replace(resource, spec=replace(resource.spec, replicas=replicas, **counts))

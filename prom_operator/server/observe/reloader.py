@@ -11,9 +11,10 @@ from typing import NamedTuple
 
 import aiohttp
 import msgspec
-from msgspec import Raw, Struct
+from msgspec import Raw
 
 from common.kube.objects import StatefulSet
+from common.workload.pod_template import find_container
 from prom_operator.server.observation.reloads import Reading
 
 CONTAINER = "config-reloader"
@@ -41,31 +42,14 @@ class Listener(NamedTuple):
     """Whether to try HTTPS first. The web configuration file may or may not enable it."""
 
 
-class _Container(Struct):
-    name: str = ""
-    args: tuple[str, ...] = ()
-
-
-class _PodSpec(Struct):
-    containers: tuple[_Container, ...] = ()
-
-
-class _Template(Struct):
-    spec: _PodSpec
-
-
-class _StatefulSetSpec(Struct):
-    template: _Template
-
-
 def find_listener(stateful_set: StatefulSet, *, tls: bool) -> Listener | None:
     """Return None if the reloader does not listen on the pod's address. `tls` is whether the server uses HTTPS.
 
     The pod template decides, because it may be prometheus-operator's or have the user's own arguments.
     """
     assert isinstance(stateful_set.spec, Raw)  # noqa: S101 - required by the API server
-    containers = msgspec.json.decode(stateful_set.spec, type=_StatefulSetSpec).template.spec.containers
-    arguments = " ".join(argument for c in containers if c.name == CONTAINER for argument in c.args)
+    container = find_container(msgspec.json.decode(stateful_set.spec)["template"], CONTAINER)
+    arguments = " ".join(container.get("args", ()))
     address = re.search(r"--listen-address[= ](\S*):([0-9]{1,5})\b", arguments)
     if address is None or address[1] in _LOOPBACK:
         return None

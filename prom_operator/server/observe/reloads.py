@@ -13,9 +13,10 @@ from collections.abc import Callable, Collection
 from common.control.key import Key
 from common.control.operator import World
 from common.kube.objects import Pod
-from common.kube.resource import POD, STATEFUL_SET
+from common.kube.resource import STATEFUL_SET
 from prom_operator.server.observation.reloads import Outcome, PodReload, ReloadHistory
 from prom_operator.server.observe.reloader import Unreachable, find_listener, read_reloader
+from prom_operator.server.observe.workload import running_pods
 
 log = logging.getLogger(__name__)
 
@@ -40,7 +41,7 @@ class ReloadChecks:
         """Return the latest results, and check again soon. Returns None outside a running operator."""
         if world.enqueue is None:
             return None
-        if not _running_pods(key, world):
+        if not running_pods(key, world):
             return ()
         if (checker := self._checkers.get(key)) is None:
             checker = self._checkers[key] = _Checker(key, world, lambda: self._checkers.pop(key))
@@ -62,7 +63,7 @@ class _Checker:
         self._task: asyncio.Task[None] | None = None
 
     def results(self) -> tuple[PodReload, ...]:
-        pods = _running_pods(self._key, self._world)
+        pods = running_pods(self._key, self._world)
         return tuple(self._history(pod).result for pod in pods if pod.ready or pod.metadata.uid in self._histories)
 
     def changed(self, *, tls: bool) -> None:
@@ -83,7 +84,7 @@ class _Checker:
 
     def _start(self) -> None:
         self._timer = None
-        pods = _running_pods(self._key, self._world)
+        pods = running_pods(self._key, self._world)
         if not pods or self._world.resource(self._key) is None:
             self._on_end()
             return
@@ -118,11 +119,6 @@ class _Checker:
                 return self._history(pod).answered(await read_reloader(pod.status.pod_ip, listener))
         except Unreachable as error:
             return self._history(pod).missed(str(error))
-
-
-def _running_pods(key: Key, world: World) -> list[Pod]:
-    pods: list[Pod] = world.owned(key, POD)
-    return [pod for pod in pods if pod.status.phase == "Running" and pod.metadata.deletion_timestamp is None]
 
 
 def check_interval(histories: Collection[ReloadHistory], seconds_since_change: float) -> float:

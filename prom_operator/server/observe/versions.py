@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
 
 import msgspec
 from msgspec import Raw, Struct
@@ -16,11 +15,12 @@ from common.kube.objects import PodSpec, StatefulSet
 from common.kube.resource import POD, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.workload.names import KIND
-from prom_operator.api import alertmanager, thanos, thanos_ruler, v1
+from prom_operator.api import alertmanager, thanos, v1
+from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.server import names
 from prom_operator.server.observation import versions
 from prom_operator.server.observation.versions import SIDECAR, VERSIONS_ANNOTATION
-from prom_operator.server.observation.workload import VERSION_LABEL, Workload, pod_version
+from prom_operator.server.observation.workload import VERSION_LABEL, ServerSpec, Workload, pod_version
 from prom_operator.server.observe.workload import Observe, has_status_of_0_1_0
 
 _DEFAULTS = {
@@ -28,11 +28,6 @@ _DEFAULTS = {
     "alertmanager": alertmanager.DEFAULT_VERSION,
     "thanos-ruler": thanos.DEFAULT_VERSION,
     SIDECAR: thanos.DEFAULT_VERSION,
-}
-_SERVER_CONTAINERS = {
-    **dict.fromkeys(names.BY_KIND, "prometheus"),
-    alertmanager.KIND.key: "alertmanager",
-    thanos_ruler.KIND.key: "thanos-ruler",
 }
 
 
@@ -53,7 +48,7 @@ def with_versions(observe: Observe) -> Observe:
     """Make `observe` see a spec that names every version."""
 
     async def observe_versioned(key: Key, resource: CustomResource, world: World) -> Workload:
-        spec, server = resource.spec, _SERVER_CONTAINERS[key.kind]
+        spec, server = resource.spec, names.ALL_SERVERS[key.kind].container
         unset = [name for name in (server, SIDECAR) if _spec_version(spec, name) == ""]
         if not unset:
             return await observe(key, resource, world)
@@ -68,7 +63,7 @@ def with_versions(observe: Observe) -> Observe:
     return observe_versioned
 
 
-def _spec_version(spec: Any, container: str) -> str | None:
+def _spec_version(spec: ServerSpec, container: str) -> str | None:
     """Return the version in a spec, or None if its pods have no such container."""
     part = getattr(spec, "thanos", None) if container == SIDECAR else spec
     return None if part is None else part.version or ""
@@ -85,7 +80,7 @@ def _evidence(container: str, key: Key, resource: CustomResource, world: World) 
         orphans=orphans,
         recorded=versions.read_record(resource.metadata.annotations.get(VERSIONS_ANNOTATION, "")).get(container, ""),
         previous="" if stateful_sets or orphans else _previous_version(container, resource),
-        overridden=container == SIDECAR and _overrides_sidecar_image(spec),
+        overridden=container == SIDECAR and _overrides_sidecar_image(spec, spec.thanos),
     )
 
 
@@ -98,7 +93,7 @@ def _versions(container: str, pods: Iterable[tuple[PodSpec, str]]) -> list[str]:
     return [version for image, declared in images if (version := versions.container_version(image, declared))]
 
 
-def _templates(stateful_sets: Iterable[StatefulSet], spec: Any) -> Iterator[tuple[PodSpec, str]]:
+def _templates(stateful_sets: Iterable[StatefulSet], spec: ServerSpec) -> Iterator[tuple[PodSpec, str]]:
     """Yield each pod spec with its declared version, except for retained shards, which no longer follow the spec."""
     shards = max(1, getattr(spec, "shards", 1))
     for item in stateful_sets:
@@ -110,7 +105,7 @@ def _templates(stateful_sets: Iterable[StatefulSet], spec: Any) -> Iterator[tupl
             yield template.spec, annotated or _label(labels, spec)
 
 
-def _label(labels: Mapping[str, str], spec: Any) -> str:
+def _label(labels: Mapping[str, str], spec: ServerSpec) -> str:
     """Return the version label of a pod, unless the user has replaced it."""
     return "" if VERSION_LABEL in spec.pod_metadata.labels else pod_version(labels)
 
@@ -123,6 +118,6 @@ def _previous_version(container: str, resource: CustomResource) -> str:
     return "" if accepted is None else _spec_version(accepted.spec, container) or ""
 
 
-def _overrides_sidecar_image(spec: Any) -> bool:
+def _overrides_sidecar_image(spec: ServerSpec, sidecar: ThanosSidecar) -> bool:
     patched = any(item.get("name") == SIDECAR and item.get("image") for item in spec.containers)
-    return bool(patched or spec.thanos.image or spec.thanos.tag or spec.thanos.sha)
+    return bool(patched or sidecar.image or sidecar.tag or sidecar.sha)

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
-from functools import cached_property, partial
-from typing import Any, ClassVar, TypeVar, cast
+from collections.abc import Mapping
+from functools import cached_property
+from typing import ClassVar, Generic, TypeVar
 
 import msgspec
 from msgspec import Raw
 
-from common.control.key import Key
 from common.control.operator import World
 from common.kube.objects import Object
 from common.kube.resource import CONFIG_MAP, SECRET, Resource
@@ -21,13 +20,13 @@ from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MON
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG_KIND
 from prom_operator.config.alertmanager.fragment import SelectedConfig
-from prom_operator.config.errors import ConfigError
-from prom_operator.config.prometheus.fragment import Monitor, MonitorKind
+from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.references import ReferenceKind
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.server.observation.bindings import Binding, decode_bindings
 
-Decoded = TypeVar("Decoded")
+Decoded = TypeVar("Decoded", covariant=True)
 
 # Secrets and ConfigMaps under separate names: the operator caches its own in full, and only the identity of others.
 REFERENCED_SECRET = Resource("", "v1", "ReferredSecret", "secrets")
@@ -38,21 +37,16 @@ REFERENCE_KINDS: Mapping[Resource, ReferenceKind] = {
 }  # fmt: skip
 
 
-def effective_resources(kind: str, world: World) -> Iterator[tuple[Key, CustomResource]]:
-    """Yield the resources of a kind, each with its last accepted spec while an edit is rejected."""
-    for item in world.custom[kind].all():
-        key = Key(kind, item.metadata.namespace, item.metadata.name)
-        yield key, world.resource(key) or item
-
-
 def find_referenced(source: ReferenceKind, namespace: str, name: str, world: World) -> Object | None:
     """Find a referenced Secret or ConfigMap. Both caches are searched because a user's object may have our label."""
     found = (world.store(kept).get(namespace, name) for kept in _STORES[source])
     return next((item for item in found if item is not None), None)
 
 
-class SelectableView(Object, kw_only=True, dict=True, eq=False):
+class SelectableView(Object, Generic[Decoded], kw_only=True, dict=True, eq=False):
     """A resource that servers select. Its spec is decoded lazily, once per resourceVersion."""
+
+    KIND: ClassVar[Kind]
 
     spec: Raw = Raw(b"{}")
     status: Raw = Raw(b"{}")
@@ -66,19 +60,28 @@ class SelectableView(Object, kw_only=True, dict=True, eq=False):
         """The bindings in its status."""
         return decode_bindings(self.status) if len(bytes(self.status)) > 2 else ()
 
-    def _decoded(self, kind: Kind, build: Callable[[Any, tuple[str, ...]], Decoded]) -> Decoded | ConfigError:
-        """Return what `build` makes of the decoded spec and its ignored fields, or why there is no such spec."""
+    @property
+    def ref(self) -> ResourceRef:
+        """Its kind, namespace and name."""
+        return ResourceRef(self.KIND.resource.kind, self.metadata.namespace, self.metadata.name)
+
+    @cached_property
+    def decoded(self) -> Decoded | ConfigError:
+        """The decoded resource, or why it cannot be decoded."""
         meta = {"name": self.metadata.name, "namespace": self.metadata.namespace}
         try:
             spec = msgspec.json.decode(self.spec)
         except msgspec.DecodeError:
             return ConfigError("InvalidSpec", "spec: invalid JSON")
-        decoded = decode(kind, {"metadata": meta, "spec": spec})
-        if decoded.problem is not None:
-            return ConfigError(decoded.problem.code, decoded.problem.message)
-        return build(decoded.spec, ignored_fields(spec, kind.spec))
+        resource = decode(self.KIND, {"metadata": meta, "spec": spec})
+        if resource.problem is not None:
+            return ConfigError(resource.problem.code, resource.problem.message)
+        return self._build(resource, ignored_fields(spec, self.KIND.spec))
 
-    def has_same_inputs(self, other: SelectableView) -> bool:
+    def _build(self, resource: CustomResource, ignored: tuple[str, ...]) -> Decoded:
+        raise NotImplementedError
+
+    def has_same_inputs(self, other: SelectableView[object]) -> bool:
         """Whether both states produce the same configuration."""
         return (
             self.metadata.labels == other.metadata.labels
@@ -87,14 +90,9 @@ class SelectableView(Object, kw_only=True, dict=True, eq=False):
         )
 
 
-class _MonitorView(SelectableView, kw_only=True, dict=True, eq=False):
-    KIND: ClassVar[Kind]
-
-    @cached_property
-    def monitor(self) -> Monitor | ConfigError:
-        """The decoded monitor, or why it cannot be decoded."""
-        meta, kind = self.metadata, cast(MonitorKind, self.KIND.resource.kind)
-        return self._decoded(self.KIND, partial(Monitor, kind, meta.namespace, meta.name))
+class _MonitorView(SelectableView[Monitor], kw_only=True, dict=True, eq=False):
+    def _build(self, resource: CustomResource, ignored: tuple[str, ...]) -> Monitor:
+        return Monitor(*self.ref, resource.spec, ignored)
 
 
 class ServiceMonitorView(_MonitorView, kw_only=True, dict=True, eq=False):
@@ -121,20 +119,23 @@ class ScrapeConfigView(_MonitorView, kw_only=True, dict=True, eq=False):
     KIND = SCRAPE_CONFIG_KIND
 
 
-class PrometheusRuleView(SelectableView, kw_only=True, dict=True, eq=False):
+class PrometheusRuleView(SelectableView[SelectedRule], kw_only=True, dict=True, eq=False):
     """A PrometheusRule."""
 
-    @cached_property
-    def rules(self) -> SelectedRule | ConfigError:
-        """The decoded rules, or why they cannot be decoded."""
-        meta = self.metadata
-        return self._decoded(PROMETHEUS_RULE_KIND, partial(SelectedRule, meta.namespace, meta.name, meta.uid))
+    KIND = PROMETHEUS_RULE_KIND
+
+    def _build(self, resource: CustomResource, ignored: tuple[str, ...]) -> SelectedRule:
+        return SelectedRule(self.metadata.namespace, self.metadata.name, self.metadata.uid, resource.spec, ignored)
 
 
-class AlertmanagerConfigView(SelectableView, kw_only=True, dict=True, eq=False):
+class AlertmanagerConfigView(SelectableView[SelectedConfig], kw_only=True, dict=True, eq=False):
     """An AlertmanagerConfig."""
 
-    @cached_property
-    def am_config(self) -> SelectedConfig | ConfigError:
-        """The decoded AlertmanagerConfig, or why it cannot be decoded."""
-        return self._decoded(V1ALPHA1, partial(SelectedConfig, self.metadata.namespace, self.metadata.name))
+    KIND = V1ALPHA1
+
+    def _build(self, resource: CustomResource, ignored: tuple[str, ...]) -> SelectedConfig:
+        return SelectedConfig(self.metadata.namespace, self.metadata.name, resource.spec, ignored)
+
+
+MONITOR_VIEWS = (ServiceMonitorView, PodMonitorView, ProbeView, ScrapeConfigView)
+"""In job order."""

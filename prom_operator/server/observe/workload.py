@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
 from datetime import datetime
-from typing import Any, TypeVar
 
 import msgspec
 from msgspec import Raw
@@ -15,7 +14,7 @@ from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Condition
-from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.objects import HIBERNATED_REPLICAS, Pod, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.snapshot.observe import pod_start_error
@@ -27,10 +26,10 @@ from common.workload.pvc_expansion import can_expand_to
 from prom_operator.config.references import NOT_READ, Reference, Value, reloader_variables
 from prom_operator.server import names
 from prom_operator.server.observation import workload
+from prom_operator.server.observation.workload import Observed
 from prom_operator.server.observe.references import ReferenceCache, value_in_file
 from prom_operator.server.observe.views import find_referenced
 
-Observed = TypeVar("Observed", bound=workload.Workload)
 Observe = Callable[[Key, CustomResource, World], Awaitable[workload.Workload]]
 
 
@@ -40,12 +39,6 @@ def epoch_seconds(timestamp: str) -> float:
         return datetime.fromisoformat(timestamp).timestamp()
     except ValueError:
         return 0.0  # objects loaded from files have no timestamp
-
-
-def is_namespace_terminating(namespace: str, world: World) -> bool:
-    """Whether the namespace is being deleted."""
-    location = world.store(NAMESPACE).get("", namespace)
-    return location is not None and location.metadata.deletion_timestamp is not None
 
 
 def current_conditions(resource: CustomResource) -> Iterator[Condition]:
@@ -68,44 +61,39 @@ def has_status_of_0_1_0(resource: CustomResource) -> bool:
     return bool(resource.condition("ConfigurationComplete")) and not resource.condition(accepted_spec.CONDITION)
 
 
-def observe_workload(
-    key: Key,
-    resource: CustomResource,
-    world: World,
-    cache: ReferenceCache,
-    references: Iterable[Reference],
-    service_name: str,
-) -> dict[str, Any]:
-    """Return the Workload fields that are observed in the same way for all kinds of servers."""
+async def observe_workload(
+    observed: Observed, resource: CustomResource, world: World, cache: ReferenceCache, references: Iterable[Reference]
+) -> Observed:
+    """Add the fields that are observed in the same way for all kinds of servers."""
+    key = observed.key
     # Until an edit is accepted, a reconcile may need the references of both specs.
     two_specs = resource.submitted is not None or accepted_spec.fallback(resource) is not None
     known, unread = resolve_references(key, references, world, cache, keep_previous=two_specs)
     shards = tuple(observe_shards(key, world))
     mounted = {file for shard in shards if shard.adoption is not None for file in shard.adoption.mounts}
-    return {
-        "key": key,
-        "meta": resource.metadata,
-        "now": world.now,
-        "created": epoch_seconds(resource.metadata.creation_timestamp),
-        "namespace_ends": is_namespace_terminating(key.namespace, world),
-        "registry": world.registry,
-        "assigned_uids": omits_ids(key, resource, world),
-        "values": known,
-        "unread": unread,
-        "shards": shards,
-        "pods": tuple(observe_pods(key, world)),
-        "pod_versions": frozenset(
-            workload.RunningVersion(workload.pod_version(pod.metadata.labels), KIND not in pod.metadata.labels)
-            for pod in world.owned(key, POD)
-        ),
-        "owned": tuple(observe_files(key, world, mounted)),
-        "service": observe_service(key, world, service_name),
-        "terminating_claims": tuple(c.metadata.name for c in world.owned(key, PVC) if c.metadata.deletion_timestamp),
-        "edit_rejected": resource.submitted is not None,
-        "carried_out": is_reconciled(resource),
-        "status_of_0_1_0": has_status_of_0_1_0(resource),
-        "reported": tuple(current_conditions(resource)),
-    }
+    labels = (pod.metadata.labels for pod in world.owned(key, POD))
+    namespace = world.store(NAMESPACE).get("", key.namespace)
+    observed = replace(
+        observed,
+        now=world.now,
+        created=epoch_seconds(resource.metadata.creation_timestamp),
+        namespace_ends=namespace is not None and namespace.metadata.deletion_timestamp is not None,
+        registry=world.registry,
+        assigned_uids=omits_ids(key, resource, world),
+        values=known,
+        unread=unread,
+        shards=shards,
+        pods=tuple(map(_observe_pod, running_pods(key, world))),
+        pod_versions=frozenset(workload.RunningVersion(workload.pod_version(own), KIND not in own) for own in labels),
+        owned=tuple(observe_files(key, world, mounted)),
+        service=observe_service(key, world, observed.names.governing_service),
+        terminating_claims=tuple(c.metadata.name for c in world.owned(key, PVC) if c.metadata.deletion_timestamp),
+        edit_rejected=resource.submitted is not None,
+        carried_out=is_reconciled(resource),
+        status_of_0_1_0=has_status_of_0_1_0(resource),
+        reported=tuple(current_conditions(resource)),
+    )
+    return await _with_pvcs(observed, world)
 
 
 def secret_data(namespace: str, name: str, world: World) -> bytes | Raw:
@@ -161,6 +149,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
         spec = msgspec.json.decode(item.spec) if isinstance(item.spec, Raw) else {}
         status, annotations_ = item.status, item.metadata.annotations
         template = spec.get("template") or {}
+        labels = template.get("metadata", {}).get("labels") or {}
         adopted = workload.adopted_template(annotations_, template)
         partition = annotations_.get(names.PAUSED_ROLLOUT, "")
         yield workload.Shard(
@@ -179,9 +168,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             claim_templates=tuple(spec.get("volumeClaimTemplates") or ()),
             service_name=spec.get("serviceName", ""),
             pod_management=spec.get("podManagementPolicy", ""),
-            version=annotations_.get(names.VERSION_ANNOTATION, "")
-            if adopted is None
-            else workload.version_label(template),
+            version=annotations_.get(names.VERSION_ANNOTATION, "") if adopted is None else workload.pod_version(labels),
             template_digest=annotations_.get(names.TEMPLATE_ANNOTATION, "") if adopted is None else "",
             pvc_digest=annotations_.get(names.PVC_ANNOTATION, "") if adopted is None else "",
             adoption=adopted,
@@ -211,30 +198,29 @@ def _shard_pods(pods: Iterable[Pod], revision: str) -> Iterator[workload.ShardPo
             )
 
 
-def observe_pods(key: Key, world: World) -> Iterator[workload.RunningPod]:
-    """Yield the running pods of a resource."""
-    own: list[Pod] = world.owned(key, POD)
-    for pod in own:
-        meta = pod.metadata
-        if pod.status.phase == "Running" and meta.deletion_timestamp is None:
-            refresh = volume_refresh.parse_refresh(meta.annotations.get(names.CONFIG_ANNOTATION, ""))
-            image = next((item.image for item in pod.spec.containers if item.name == "config-reloader"), "")
-            yield workload.RunningPod(
-                name=meta.name, uid=meta.uid, ready=pod.ready, last_refresh=refresh, reloader_image=image
-            )
+def running_pods(key: Key, world: World) -> list[Pod]:
+    """Return the pods of a resource that run and are not terminating."""
+    pods: list[Pod] = world.owned(key, POD)
+    return [pod for pod in pods if pod.status.phase == "Running" and pod.metadata.deletion_timestamp is None]
 
 
-async def observe_pvcs(observed: Observed, world: World) -> Observed:
+def _observe_pod(pod: Pod) -> workload.RunningPod:
+    meta = pod.metadata
+    refresh = volume_refresh.parse_refresh(meta.annotations.get(names.CONFIG_ANNOTATION, ""))
+    image = next((item.image for item in pod.spec.containers if item.name == "config-reloader"), "")
+    return workload.RunningPod(
+        name=meta.name, uid=meta.uid, ready=pod.ready, last_refresh=refresh, reloader_image=image
+    )
+
+
+async def _with_pvcs(observed: Observed, world: World) -> Observed:
     """Add the PVCs of the desired replicas to the observation, and whether they can be expanded."""
     template = observed.pvc_template
     if template is None:
         return observed
-    names_ = (
-        f"{template['metadata']['name']}-{s}-{i}" for s in observed.stateful_sets for i in range(observed.spec.replicas)
-    )
-    found: Iterable[PersistentVolumeClaim | None] = [
-        world.store(PVC).get(observed.key.namespace, name) for name in names_
-    ]
+    pods = (f"{name}-{ordinal}" for name in observed.stateful_sets for ordinal in range(observed.spec.replicas))
+    store, stem = world.store(PVC), template["metadata"]["name"]
+    found = (store.get(observed.key.namespace, f"{stem}-{pod}") for pod in pods)
     pvcs = tuple(observe_pvc(item) for item in found if item is not None and item.metadata.deletion_timestamp is None)
     expandable = await can_expand_to(workload.requested_bytes(template), pvcs, world.lookup)
     return replace(observed, claims=pvcs, expandable=expandable)

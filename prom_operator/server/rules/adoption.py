@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from typing import Any
 
 from msgspec import Struct
 
-from common.control.plan import Plan, Reason, Refused, Step
+from common.control.plan import Manifest, Plan, Reason, Refused, Step
 from common.workload.manifests import DIGEST_LENGTH, json_digest
 from common.workload.pod_template import as_mapping
-from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.calls import DropKeys, KeepPods, RemoveFinalizer
 from prom_operator.server.observation.workload import AdoptedTemplate, Shard, Workload
 from prom_operator.server.rules.rollout import recreate_next
@@ -105,7 +103,7 @@ def plan_adoption(
     return Adoption(tuple(kept), replaced, tuple(steps))
 
 
-def _without(node: Any, files: Collection[str]) -> Any:
+def _without(node: object, files: Collection[str]) -> object:
     """Return a part of a manifest without the volumes, mounts and arguments for these ConfigMaps and Secrets."""
     if files and isinstance(node, Mapping):
         return {key: _without(value, files) for key, value in node.items()}
@@ -114,7 +112,7 @@ def _without(node: Any, files: Collection[str]) -> Any:
     return node
 
 
-def _file_name(item: Any) -> str:
+def _file_name(item: object) -> str:
     if isinstance(item, Mapping):
         return str(item.get("name") or as_mapping(item.get("secret")).get("name"))
     return str(item).rpartition("/")[2]

@@ -7,16 +7,14 @@ builders return the template of 0.1.0. Corrections to pods that could not start 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition
+from common.control.plan import Condition, Manifest
 from common.workload.pod_template import find_container
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.server.names import CORRECTED_ANNOTATION
-from prom_operator.server.objects.manifests import Manifest
-from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observation.workload import ServerSpec, Workload
 from prom_operator.server.rules.adoption import Adoption, plan_adoption
 from prom_operator.server.rules.rollout import has_desired_template
 from prom_operator.server.rules.status import PODS_KEPT
@@ -26,7 +24,7 @@ Uncorrected = Callable[[], Sequence[Manifest]]
 _RELEASED_RELOADER = "quay.io/prometheus-operator/prometheus-config-reloader:v0.85.0"
 
 
-def uncorrected_spec(spec: Any) -> Any:
+def uncorrected_spec(spec: ServerSpec) -> ServerSpec:
     """Undo the corrections that all kinds share. The user's patches of a container are merged over ours."""
     init = [] if isinstance(spec, ThanosRulerSpec) else [{"name": "init-config-reloader", "image": _RELEASED_RELOADER}]
     containers = [{"name": "config-reloader", "image": _RELEASED_RELOADER}, *spec.containers]

@@ -22,9 +22,9 @@ from prom_operator.server.objects.moves import Task, move_job_name
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMove
 from prom_operator.server.observation.workload import ShardPod, Workload
-from prom_operator.server.rules.move_record import replaced_pvcs
 from prom_operator.server.rules.rollout import immutable_changes, is_on_delete
 from prom_operator.server.rules.status import combine_plans
+from prom_operator.server.rules.storage import replaced_pvcs
 from prom_operator.server.rules.windows import pending
 
 MOVE_FAILED = "VolumeMoveFailed"

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
 
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, proceed, wait
-from common.control.plan import Plan, Reason, Refused
+from common.control.plan import Manifest, Plan, Reason, Refused
 from common.control.storage import orphan_stateful_set
 from common.kube.compare import covers
+from common.kube.json_types import JsonMapping
 from common.workload.manifests import json_digest
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.workload import Shard, Workload
 
 RECREATING, ROLLING_SHARDS = "Recreating", "RollingShards"
@@ -46,7 +45,7 @@ def rollout_order(shard: Shard) -> tuple[bool, int]:
     return _is_settled(shard), shard.number
 
 
-def is_on_delete(update_strategy: Mapping[str, Any] | None) -> bool:
+def is_on_delete(update_strategy: JsonMapping | None) -> bool:
     """Whether pods get a new template only when the user deletes them."""
     return (update_strategy or {}).get("type") == "OnDelete"
 

@@ -16,7 +16,8 @@ from prom_operator.server.observation.workload import Shard, Workload
 
 def retention_seconds(observed: Workload) -> float:
     """Return how long surplus shards are retained, or 0 for no limit. Raise Refused if the period is invalid."""
-    period = as_mapping((observed.spec.shard_retention_policy or {}).get("retain")).get("retentionPeriod") or "0"
+    policy = getattr(observed.spec, "shard_retention_policy", None) or {}
+    period = as_mapping(policy.get("retain")).get("retentionPeriod") or "0"
     milliseconds = duration_ms(str(period))
     if milliseconds is None:
         path = "spec.shardRetentionPolicy.retain.retentionPeriod"

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
-from typing import Any
 
 from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan, SpecFinding, Step
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.control.verdict import failing
-from common.resources.kind import CustomResource
+from common.resources.kind import CustomResource, Kind
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.config.packing import NEARLY_TOO_LARGE
 from prom_operator.config.strict.decode import NOT_CHECKED
+from prom_operator.server.names import SHARD
 from prom_operator.server.observation.bindings import BindingState, binding_changes
 from prom_operator.server.observation.calls import TellVerdicts
 from prom_operator.server.observation.workload import Workload
@@ -43,17 +44,19 @@ def shard_counts(observed: Workload, number: int) -> dict[str, int]:
     }
 
 
-def workload_status(observed: Workload, selector: Mapping[str, str]) -> dict[str, Any]:
+def workload_status(observed: Workload) -> dict[str, object]:
     """Return the status fields other than conditions."""
     shards = [shard_counts(observed, number) for number in range(observed.shard_count)]
     return {
         "paused": observed.spec.paused,
         **{name: sum(s[name] for s in shards) for name in shards[0]},
-        "selector": ",".join(f"{k}={v}" for k, v in selector.items()),
+        "selector": ",".join(
+            f"{k}={v}" for k, v in observed.names.pod_selector(observed.name, 0).items() if k != SHARD
+        ),
     }
 
 
-def with_required_fields(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
+def with_required_fields(resource: CustomResource, status: dict[str, object]) -> dict[str, object]:
     """Fill in what the CRDs of prometheus-operator 0.85 require, which a status without an observation lacks."""
     if resource.kind.one_shot is not None:
         return status
@@ -117,7 +120,7 @@ def combine_plans(plan: Plan, other: Plan | None) -> Plan:
     )
 
 
-def with_status(observed: Workload, plan: Plan, status_: Mapping[str, Any]) -> Plan:
+def with_status(observed: Workload, plan: Plan, status_: Mapping[str, object]) -> Plan:
     """Add the status to the plan. A plan without conditions keeps the reported ones that depend on the files."""
     others = (c for c in plan.conditions or observed.reported if c.type not in _ALWAYS_OBSERVED)
     conditions = (
@@ -152,3 +155,15 @@ def update_bindings(
     changes = binding_changes(reported, problem, selected)
     if updates := tuple(islice(changes, MAX_BINDING_UPDATES)):
         yield Step(TellVerdicts(updates), "Updating the status of monitors and rules", quiet=True)
+
+
+def selection_counts(
+    kinds: Sequence[Kind], selected: Iterable[ResourceRef], skipped: Iterable[Skipped]
+) -> dict[str, float]:
+    """Return `Plan.metrics`, with keys such as `Probe/rejected`. A rejected resource also counts as selected."""
+    rejected = {item.ref for item in skipped}
+    counts: dict[str, float] = {}
+    for state, refs in (("selected", rejected.union(selected)), ("rejected", rejected)):
+        by_kind = Counter(ref.kind for ref in refs)
+        counts |= {f"{kind.resource.kind}/{state}": by_kind[kind.resource.kind] for kind in kinds}
+    return counts

@@ -1,4 +1,4 @@
-"""Expand PVCs, validate their size, and keep a pod running while its PVC is Terminating.
+"""Expand PVCs, validate their size, decide which to replace, and keep a pod running while its PVC is Terminating.
 
 Kubernetes deletes such a PVC as soon as its pod is gone, and replicas do not copy data from each other.
 """
@@ -9,14 +9,13 @@ from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace
 
-from common.control.plan import Apply, Delete, Plan, Reason, Refused, Step
+from common.control.plan import Apply, Delete, Manifest, Plan, Reason, Refused, Step
 from common.control.storage import await_expansion, expansion_unsupported, start_expansion
 from common.kube.resource import POD, STATEFUL_SET
-from common.operations.moves import recorded_moves
+from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Shard, Workload, requested_bytes
-from prom_operator.server.rules.move_record import replaced_pvcs
 from prom_operator.server.rules.rollout import is_on_delete
 
 EXPANSION_POLL_SECONDS = 15.0
@@ -69,6 +68,31 @@ def expand_pvcs(observed: Workload) -> Plan | None:
     if observed.expandable is False:
         return Plan(reasons=(expansion_unsupported("spec.storage", small, "New replicas get the larger size."),))
     return start_expansion(small, str(desired), EXPANSION_POLL_SECONDS)
+
+
+def desired_moves(observed: Workload) -> dict[str, Move]:
+    """Return the moves by StatefulSet name. The core records them before it records the edit as accepted."""
+    template, before = observed.pvc_template, observed.accepted_pvc_template
+    recorded = recorded_moves(observed.meta.annotations)
+    if template is None or not (recorded or before != template):
+        return {}
+    if before is None or before["metadata"]["name"] != template["metadata"]["name"]:
+        before = template
+    moves = {}
+    for name in observed.stateful_sets:
+        pvcs = (pvc for pvc in observed.owned_claims if pvc.name.rpartition("-")[0] == observed.pvc_name(name))
+        if (move := next_move(recorded.get(name), _volume(before), _volume(template), pvcs)) is not None:
+            moves[name] = move
+    return moves
+
+
+def replaced_pvcs(observed: Workload) -> set[str]:
+    """Return the UIDs of the PVCs that are still to be replaced."""
+    return {uid for move in desired_moves(observed).values() for uid in move.pvcs}
+
+
+def _volume(template: Manifest) -> VolumeSpec:
+    return VolumeSpec(str(template["spec"].get("storageClassName") or ""), requested_bytes(template) or 0)
 
 
 def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
 from common.control.plan import Condition, Plan, Reason, Refused, Step
 from common.workload.names import MAX_NAME_LENGTH
 from common.workload.version import Version
 from prom_operator.server.observation.calls import ReadReferences
-from prom_operator.server.observation.workload import Workload
-from prom_operator.server.rules.status import available_condition
+from prom_operator.server.observation.workload import WebSpec, Workload
 
 _NAME = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?")
 REQUEUE_NOW_SECONDS = 0.02  # not 0, so that a stale cache cannot cause a busy loop
@@ -27,7 +25,14 @@ def refuse_name(observed: Workload, longest: str) -> None:
         raise Refused("NameNotUsable", f"metadata.name {observed.name!r} is not valid in pod names; {advice}")
 
 
-def refuse_headers(web: Any, version: Version, first: Version) -> None:
+def parsed_version(observed: Workload, example: str) -> Version:
+    """Return the desired version, or raise Refused if spec.version is not one."""
+    if observed.version is None:
+        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as {example}")
+    return observed.version
+
+
+def refuse_headers(web: WebSpec | None, version: Version, first: Version) -> None:
     """Raise Refused if HTTP headers are set for a version before `first`, which would fail to start."""
     if web is not None and web.http_config is not None and web.http_config.headers and version < first:
         raise Refused("UnsupportedVersion", f"spec.web.httpConfig.headers: requires {first} or later, not {version}")
@@ -44,8 +49,7 @@ def paused(observed: Workload) -> Plan | None:
         return None
     message = "Reconciliation is paused by spec.paused"
     return Plan(
-        conditions=(available_condition(observed), Condition("Reconciled", "Unknown", "Paused", message)),
-        reasons=(Reason("Paused", message),),
+        conditions=(Condition("Reconciled", "Unknown", "Paused", message),), reasons=(Reason("Paused", message),)
     )
 
 

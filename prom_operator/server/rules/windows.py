@@ -10,11 +10,10 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.plan import Apply, Delete, Plan, Reason, Refused
+from common.control.plan import Apply, Delete, Manifest, Plan, Reason, Refused
 from common.control.verdict import MAINTENANCE_PENDING
 from common.kube.resource import STATEFUL_SET
 from prom_operator.server.names import CORRECTED_ANNOTATION, TEMPLATE_ANNOTATION
-from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.workload import Shard, Workload, mounted_objects
 
 
@@ -38,10 +37,10 @@ def edit_must_wait(observed: Workload, apply: Callable[[Any], Plan]) -> bool:
         return True
 
 
-def _restart_inputs(observed: Workload, apply: Callable[[Any], Plan]) -> list[Any]:
+def _restart_inputs(observed: Workload, apply: Callable[[Any], Plan]) -> list[object]:
     """Return the parts of the desired StatefulSets whose change would restart a pod."""
     adopted = any(shard.adoption is not None for shard in observed.shards)
-    inputs: list[Any] = []
+    inputs: list[object] = []
     for manifest in _stateful_sets(apply(replace(observed, shards=()))):
         spec = manifest["spec"]
         inputs += (

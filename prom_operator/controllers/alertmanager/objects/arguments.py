@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from msgspec.structs import replace
 
 from common.control.plan import Refused
@@ -13,7 +11,7 @@ from prom_operator.api.alertmanager import AlertmanagerSpec, Silences
 from prom_operator.config.alertmanager.compat import supported
 from prom_operator.config.syntax import size_bytes
 from prom_operator.server.names import ALERTMANAGER
-from prom_operator.server.objects.pod import command_line, route_prefix
+from prom_operator.server.objects.pod import Arguments, command_line, log_flags, route_prefix
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
 CONFIG_FILE = "/etc/alertmanager/config_out/alertmanager.env.yaml"
@@ -56,7 +54,7 @@ def is_clustered(spec: AlertmanagerSpec) -> bool:
     return spec.replicas != 1 or spec.force_enable_cluster_mode or bool(spec.additional_peers)
 
 
-def _generated(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> Iterator[tuple[str, str | None]]:
+def _generated(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> Arguments:
     yield "config.file", CONFIG_FILE
     yield "storage.path", DATA_DIR
     yield "data.retention", go_duration(spec.retention) or DEFAULT_RETENTION
@@ -69,13 +67,10 @@ def _generated(namespace: str, name: str, spec: AlertmanagerSpec, version: Versi
     yield from _cluster(namespace, name, spec, version)
     if spec.enable_features:
         yield "enable-feature", ",".join(spec.enable_features)
-    if spec.log_level and spec.log_level != "info":
-        yield "log.level", spec.log_level
-    if spec.log_format and spec.log_format != "logfmt":
-        yield "log.format", spec.log_format
+    yield from log_flags(spec)
 
 
-def _limits(spec: Silences) -> Iterator[tuple[str, str | None]]:
+def _limits(spec: Silences) -> Arguments:
     if spec.max_silences is not None:
         yield "silences.max-silences", str(spec.max_silences)
     if spec.max_per_silence_bytes:
@@ -85,7 +80,7 @@ def _limits(spec: Silences) -> Iterator[tuple[str, str | None]]:
         yield "silences.max-silence-size-bytes", str(limit)
 
 
-def _web(spec: AlertmanagerSpec) -> Iterator[tuple[str, str | None]]:
+def _web(spec: AlertmanagerSpec) -> Arguments:
     yield "web.listen-address", "127.0.0.1:9093" if spec.listen_local else ":9093"
     yield "web.config.file", f"{WEB_DIR}/{WEB_CONFIG_FILE}"
     if spec.external_url:
@@ -99,7 +94,7 @@ def _web(spec: AlertmanagerSpec) -> Iterator[tuple[str, str | None]]:
         yield "web.timeout", f"{spec.web.timeout}s" if spec.web.timeout else "0"
 
 
-def _cluster(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> Iterator[tuple[str, str | None]]:
+def _cluster(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> Arguments:
     if not is_clustered(spec):
         yield "cluster.listen-address", ""
         return

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.plan import Refused, SpecFinding
+from common.control.plan import Manifest, Refused, SpecFinding
 from prom_operator.config.alertmanager.base import base_config
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY
@@ -21,8 +21,11 @@ from prom_operator.config.published import published_text
 from prom_operator.config.references import NOT_READ, references_in
 from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.config.yaml_text import dump_yaml
+from prom_operator.controllers.alertmanager.objects.arguments import CLUSTER_TLS_FILE
 from prom_operator.controllers.alertmanager.observation import Observation
+from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects import web
+from prom_operator.server.objects.manifests import asset_secrets, secret, web_secret
 from prom_operator.server.objects.pod import version_of_image
 from prom_operator.server.objects.web import WebConfig
 
@@ -148,3 +151,16 @@ def _digest(observed: Observation, text: str, assets: Mapping[str, str]) -> str:
     for reference in references_in(observed.spec.alertmanager_configuration, observed.meta.namespace):
         digest.update(f"\0{observed.values.get(reference)}".encode())
     return digest.hexdigest()[:16]
+
+
+def file_secrets(observed: Observation, rendered: AlertmanagerFiles) -> Iterator[Manifest]:
+    """Build the Secrets that all pods mount."""
+    yield secret(observed, ALERTMANAGER.config_secret(observed.name), {GENERATED_KEY: rendered.configuration})
+    yield from asset_secrets(observed, rendered.assets)
+
+
+def web_secrets(observed: Observation, rendered: AlertmanagerFiles, probes: Mapping[str, str]) -> Iterator[Manifest]:
+    """Build the Secrets that adopted pods cannot use. `probes` has the files that the probes need."""
+    yield web_secret(observed, rendered.web_config, probes)
+    if rendered.gossip is not None:
+        yield secret(observed, ALERTMANAGER.cluster_tls_secret(observed.name), {CLUSTER_TLS_FILE: rendered.gossip.text})

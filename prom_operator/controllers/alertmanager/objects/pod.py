@@ -1,10 +1,11 @@
-"""Build the pod template of an Alertmanager."""
+"""Build the StatefulSet and the pod template of an Alertmanager."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
 
+from common.control.plan import Manifest
+from common.kube.json_types import JsonDict
 from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
 from common.workload.version import Version
@@ -12,57 +13,51 @@ from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.config.alertmanager.base import TEMPLATES_DIR
 from prom_operator.config.alertmanager.writer import CERTS_DIR
 from prom_operator.controllers.alertmanager.objects import arguments
-from prom_operator.controllers.alertmanager.objects.probes import probes
+from prom_operator.controllers.alertmanager.objects.files import AlertmanagerFiles
+from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects import pod as shared
 from prom_operator.server.objects import web
-from prom_operator.server.objects.manifests import TEMPLATES
+from prom_operator.server.objects.manifests import TEMPLATES, render_stateful_set
 from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.objects.web import WebConfig
 
 REPOSITORY = "quay.io/prometheus/alertmanager"
 CONFIG_DIR = "/etc/alertmanager/config"
 GRACE_SECONDS = 120  # as in prometheus-operator
+AMTOOL_SINCE = (0, 25)
+"""The first version whose amtool reads a file with HTTP client settings."""
 
 
-def pod_template(
-    namespace: str, name: str, spec: AlertmanagerSpec, version: Version, assets: Sequence[str], web_config: WebConfig,
-    gossip: WebConfig | None, *, corrected: bool = True,
-) -> dict[str, Any]:  # fmt: skip
-    """Build the pod template with the user's overrides.
-
-    `gossip` is the TLS configuration for cluster traffic. Unless `corrected`, flags and probes are those of 0.1.0.
-    """
+def stateful_set(observed: Observation, rendered: AlertmanagerFiles, *, corrected: bool = True) -> Manifest:
+    """Build the StatefulSet with the user's overrides. Unless `corrected`, its flags and probes are those of 0.1.0."""
+    name, spec, version = observed.name, observed.spec, observed.valid_version
+    web_config, gossip = rendered.web_config, rendered.gossip
+    assets = [ALERTMANAGER.assets_secret(name, n) for n in range(len(rendered.assets))]
     volumes, mounts = shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/alertmanager")
-    volumes += _volumes(name, spec, assets, web_config, gossip)
     template_mounts = list(_template_mounts(spec))
     reloader = _reloader(spec, web_config, [*mounts, *template_mounts])
     generated = TEMPLATES.render(
         "alertmanager_pod",
-        labels=_labels(name, version),
         # Alertmanager reads this file only at startup, so a change must restart the pods.
         gossip="" if gossip is None else json_digest(gossip.content),
         automount=spec.automount_service_account_token,
-        **shared.template_values(spec, GRACE_SECONDS),
+        **shared.template_values(observed, GRACE_SECONDS),
         init_reloader=reloader.init_container(),
         reloader=reloader.container(),
         image=shared.image(spec, spec.version, REPOSITORY),
-        arguments=arguments.container_args(namespace, name, spec, version, corrected=corrected),
+        arguments=arguments.container_args(observed.meta.namespace, name, spec, version, corrected=corrected),
         pod_name=corrected and version >= arguments.PEER_NAME_SINCE,
         ports=_ports(spec),
         resources=shared.resources_with_memory(spec),
-        **probes(spec, version, web_config.scheme, corrected=corrected),
+        **_probes(spec, version, web_config.scheme, corrected=corrected),
         mounts=[*_mounts(name, spec, gossip), *mounts, *template_mounts, *spec.volume_mounts],
-        volumes=volumes,
+        volumes=[*volumes, *_volumes(name, spec, assets, web_config, gossip)],
     )
-    return merge_pod_template(generated, shared.pod_overrides(spec))
+    return render_stateful_set(observed, merge_pod_template(generated, shared.pod_overrides(spec)))
 
 
-def _labels(name: str, version: Version) -> dict[str, str]:
-    return {**ALERTMANAGER.owned_labels(name), **ALERTMANAGER.selector(name), "app.kubernetes.io/version": str(version)}
-
-
-def _reloader(spec: AlertmanagerSpec, web_config: WebConfig, directories: Sequence[dict[str, Any]]) -> Reloader:
+def _reloader(spec: AlertmanagerSpec, web_config: WebConfig, directories: Sequence[JsonDict]) -> Reloader:
     web_file, web_mounts = web_config.for_reloader(arguments.WEB_DIR)
     return Reloader(
         config_file=f"{CONFIG_DIR}/alertmanager.yaml.gz",
@@ -75,12 +70,33 @@ def _reloader(spec: AlertmanagerSpec, web_config: WebConfig, directories: Sequen
             *web_mounts,
             *directories,
         ],
-        **shared.reloader_options(spec),
+        spec=spec,
         web=web_file,
     )
 
 
-def _ports(spec: AlertmanagerSpec) -> list[dict[str, Any]]:
+def _probes(spec: AlertmanagerSpec, version: Version, scheme: str, *, corrected: bool) -> dict[str, object]:
+    """Return the probes as variables of the pod template. Unless `corrected`, they never use amtool."""
+    url = f"{scheme}://localhost:9093{shared.route_prefix(spec)}"
+
+    def handler(what: str) -> dict[str, object]:
+        if not spec.listen_local:
+            path = f"{shared.route_prefix(spec)}/-/{what}"
+            return {"httpGet": {"path": path, "port": spec.port_name or "web", "scheme": scheme.upper()}}
+        # The kubelet cannot reach localhost. The wget of BusyBox supports few ciphers, and distroless images lack it.
+        if corrected and version >= AMTOOL_SINCE and (scheme == "https" or shared.is_distroless(spec, "alertmanager")):
+            client = [f"--http.config.file={arguments.WEB_DIR}/{name}" for name in web.probe_files(spec, scheme)]
+            return {"exec": {"command": ["/bin/amtool", "config", "show", f"--alertmanager.url={url}", *client]}}
+        return shared.wget_probe(f"{url}/-/{what}")
+
+    timing = {"timeoutSeconds": 3, "failureThreshold": 10}
+    return {
+        "liveness_probe": {**handler("healthy"), **timing, "periodSeconds": 10},
+        "readiness_probe": {**handler("ready"), **timing, "periodSeconds": 5, "initialDelaySeconds": 3},
+    }
+
+
+def _ports(spec: AlertmanagerSpec) -> list[dict[str, object]]:
     web_port = {"name": spec.port_name or "web", "containerPort": 9093, "protocol": "TCP"}
     return [
         *([] if spec.listen_local else [web_port]),
@@ -92,7 +108,7 @@ def _ports(spec: AlertmanagerSpec) -> list[dict[str, Any]]:
 _CONFIG_MOUNT = {"name": "config-volume", "mountPath": CONFIG_DIR, "readOnly": True}
 
 
-def _mounts(name: str, spec: AlertmanagerSpec, gossip: WebConfig | None) -> Iterator[dict[str, Any]]:
+def _mounts(name: str, spec: AlertmanagerSpec, gossip: WebConfig | None) -> Iterator[dict[str, object]]:
     yield _CONFIG_MOUNT
     yield {"name": "config-out", "mountPath": "/etc/alertmanager/config_out", "readOnly": True}
     yield {"name": "tls-assets", "mountPath": CERTS_DIR, "readOnly": True}
@@ -102,21 +118,20 @@ def _mounts(name: str, spec: AlertmanagerSpec, gossip: WebConfig | None) -> Iter
     yield shared.data_mount(spec.storage, ALERTMANAGER.database_volume(name), arguments.DATA_DIR, "alertmanager-db")
 
 
-def _template_mounts(spec: AlertmanagerSpec) -> Iterator[dict[str, Any]]:
+def _template_mounts(spec: AlertmanagerSpec) -> Iterator[dict[str, object]]:
     if spec.alertmanager_configuration is not None and spec.alertmanager_configuration.templates:
         yield {"name": "notification-templates", "mountPath": TEMPLATES_DIR, "readOnly": True}
 
 
 def _volumes(
     name: str, spec: AlertmanagerSpec, assets: Sequence[str], web_config: WebConfig, gossip: WebConfig | None
-) -> Iterator[Any]:
+) -> Iterator[Mapping[str, object]]:
     """Yield the volumes. The configuration volume includes the user's Secret, which may contain templates."""
     users = {"secret": {"name": spec.config_secret or ALERTMANAGER.stateful_set(name), "optional": True}}
     generated = {"secret": {"name": ALERTMANAGER.config_secret(name)}}
     yield {"name": "config-volume", "projected": {"sources": [users, generated]}}
     yield shared.assets_volume(assets)
-    # In memory, because the file contains credentials.
-    yield {"name": "config-out", "emptyDir": {"medium": "Memory"}}
+    yield shared.OUTPUT_VOLUME
     yield web.web_volume("web-config", ALERTMANAGER.web_secret(name), web_config)
     if gossip is not None:
         yield web.web_volume("cluster-tls-config", ALERTMANAGER.cluster_tls_secret(name), gossip)
@@ -125,7 +140,7 @@ def _volumes(
     yield from shared.data_volumes(spec.storage, ALERTMANAGER.database_volume(name))
 
 
-def _template_sources(spec: AlertmanagerSpec) -> Iterator[dict[str, Any]]:
+def _template_sources(spec: AlertmanagerSpec) -> Iterator[dict[str, object]]:
     """Yield one file per template, named after its key. The first of several with the same key wins."""
     assert spec.alertmanager_configuration is not None  # noqa: S101 - checked by the caller
     used: set[str] = set()

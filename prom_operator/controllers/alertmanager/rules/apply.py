@@ -2,30 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Plan, Refused, SpecFinding
+from common.control.plan import Condition, Manifest, Plan, Refused, SpecFinding
 from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.config.alertmanager.file_access import GENERATED_KEY
 from prom_operator.config.references import NOT_READ
-from prom_operator.controllers.alertmanager.objects import manifests
-from prom_operator.controllers.alertmanager.objects.files import AlertmanagerFiles, build_files
+from prom_operator.controllers.alertmanager.objects.files import (
+    AlertmanagerFiles,
+    build_files,
+    file_secrets,
+    web_secrets,
+)
+from prom_operator.controllers.alertmanager.objects.pod import stateful_set
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.server.names import ALERTMANAGER
-from prom_operator.server.objects.manifests import Manifest, governing_service
 from prom_operator.server.objects.web import probe_files
-from prom_operator.server.rules.adoption import replace_adopted
-from prom_operator.server.rules.apply import apply_objects
-from prom_operator.server.rules.corrections import (
-    defer_corrections,
-    plan_adoption_across_upgrade,
-    uncorrected_spec,
-    with_deferral,
-)
-from prom_operator.server.rules.selection_counts import selection_counts
-from prom_operator.server.rules.status import available_condition, config_complete, config_warnings
+from prom_operator.server.rules.apply import apply_unsharded
+from prom_operator.server.rules.corrections import uncorrected_spec
+from prom_operator.server.rules.status import config_complete, config_warnings, selection_counts
 
 CONFIGURED = "Configured"
 
@@ -83,43 +81,36 @@ def apply(observed: Observation) -> Plan:
     """Return the plan that applies every object, or raise Refused. Unchanged objects are not written."""
     refuse_missing_config(observed)
     rendered = build_files(observed)
-    files = list(manifests.files(observed, rendered))
-    members = manifests.stateful_set(observed, rendered)
-    uncorrected = partial(_uncorrected_stateful_sets, observed, rendered)
-    deferred = defer_corrections(observed, [members], uncorrected)
-    (members,) = deferred or [members]
-    extra = [*manifests.web_files(observed, rendered, {}), *_copied_secret_revision(observed, files)]
-    adoption = plan_adoption_across_upgrade(observed, [members], uncorrected, files, extra)
-    if (plan := replace_adopted(observed, adoption)) is not None:
-        return plan
-    if not adoption.kept:
-        files += manifests.web_files(observed, rendered, probe_files(observed.spec, rendered.web_config.scheme))
-    servers = [*governing_service(observed, "alertmanager_service"), *([] if adoption.kept else [members])]
-    plan = apply_objects(
-        observed, adoption, files=files, digest=rendered.digest, servers=servers, stateful_sets=[members]
-    )
     conditions = (
-        available_condition(observed),
         Condition("Reconciled", "True", "Applied", f"Merged {rendered.merged} AlertmanagerConfigs"),
         config_complete(rendered.skipped, "AlertmanagerConfig", rendered.findings),
         *config_warnings(rendered.findings),
         configured_condition(observed),
     )
     counts = selection_counts([V1ALPHA1], (item.ref for item in observed.am_configs), rendered.skipped)
-    return replace(plan, conditions=with_deferral(conditions, deferred), metrics=counts)
+    return apply_unsharded(
+        observed,
+        stateful_set(observed, rendered),
+        partial(_uncorrected_stateful_sets, observed, rendered),
+        Plan(conditions=conditions, metrics=counts),
+        files=list(file_secrets(observed, rendered)),
+        web_files=list(web_secrets(observed, rendered, probe_files(observed.spec, rendered.web_config.scheme))),
+        other_inputs=[*web_secrets(observed, rendered, {}), *_copied_secret_revision(observed)],
+        digest=rendered.digest,
+        service="alertmanager_service",
+    )
 
 
 def _uncorrected_stateful_sets(observed: Observation, rendered: AlertmanagerFiles) -> list[Manifest]:
     spec = uncorrected_spec(replace(observed.spec, host_network=False))
-    return [manifests.stateful_set(replace(observed, spec=spec), rendered, corrected=False)]
+    return [stateful_set(replace(observed, spec=spec), rendered, corrected=False)]
 
 
-def _copied_secret_revision(observed: Observation, files: Sequence[Manifest]) -> Iterator[str]:
+def _copied_secret_revision(observed: Observation) -> Iterator[str]:
     """Yield the revision of the user's Secret if prometheus-operator copied notification templates from it.
 
     Adopted pods mount only the copy, so they must be replaced when the Secret changes.
     """
     name = ALERTMANAGER.config_secret(observed.name)
-    generated = next(f for f in files if f["metadata"]["name"] == name)
-    if any(item.name == name and item.keys - generated["data"].keys() for item in observed.owned):
+    if any(item.name == name and item.keys - {GENERATED_KEY} for item in observed.owned):
         yield observed.mounted

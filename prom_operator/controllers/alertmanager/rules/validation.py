@@ -19,7 +19,7 @@ from prom_operator.server.objects.pod import FEATURE_FLAG, container_patch
 from prom_operator.server.objects.web import requires_client_certificate
 from prom_operator.server.rules.pod_validation import refuse_port_name, refuse_route_prefix
 from prom_operator.server.rules.storage import refuse_shrinking
-from prom_operator.server.rules.validation import refuse_headers, refuse_name
+from prom_operator.server.rules.validation import parsed_version, refuse_headers, refuse_name
 
 MIN_VERSION = Version(0, 22, 0)
 """The first release with the current matcher syntax, which allows several matchers for one label."""
@@ -40,7 +40,10 @@ _PORT_NAMES = ("mesh-tcp", "mesh-udp", "tcp-mesh", "udp-mesh")
 def refuse_invalid(observed: Observation) -> None:
     """Raise Refused for the first problem in the spec."""
     refuse_name(observed, ALERTMANAGER.stateful_set(observed.name))
-    version = _checked_version(observed)
+    version = parsed_version(observed, "v0.28.1")
+    if version < MIN_VERSION or version.major > 0:
+        message = f"spec.version: {version} is not supported; use {MIN_VERSION} or a later 0.x release"
+        raise Refused("UnsupportedVersion", message)
     spec = supported(observed.spec, version)
     refuse_headers(spec.web, version, HEADERS_SINCE)
     refuse_port_name(observed, _PORT_NAMES)
@@ -51,15 +54,6 @@ def refuse_invalid(observed: Observation) -> None:
     if is_clustered(spec):
         _check_cluster(spec)
     refuse_shrinking(observed)
-
-
-def _checked_version(observed: Observation) -> Version:
-    if observed.version is None:
-        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v0.28.1")
-    if observed.version < MIN_VERSION or observed.version.major > 0:
-        message = f"spec.version: {observed.version} is not supported; use {MIN_VERSION} or a later 0.x release"
-        raise Refused("UnsupportedVersion", message)
-    return observed.version
 
 
 def _check_durations(spec: AlertmanagerSpec) -> None:

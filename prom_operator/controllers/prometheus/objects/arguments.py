@@ -7,9 +7,10 @@ from collections.abc import Iterator
 from common.workload.version import Version
 from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.config.prometheus.remote import PROTOBUF_MESSAGES
 from prom_operator.config.prometheus.retention import DEFAULT_RETENTION, RETENTION_IN_FILE_SINCE
 from prom_operator.config.version import parse
-from prom_operator.server.objects.pod import FEATURE_FLAG, command_line, route_prefix
+from prom_operator.server.objects.pod import FEATURE_FLAG, Arguments, command_line, log_flags, route_prefix
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 from prom_operator.server.observation.selectors import is_config_unmanaged
 
@@ -59,9 +60,7 @@ def reloads_by_signal(spec: PrometheusSpec) -> bool:
     return spec.reload_strategy == "ProcessSignal"
 
 
-def _generated(
-    spec: PrometheusSpec, version: Version, agent: bool, web_config_file: bool
-) -> Iterator[tuple[str, str | None]]:
+def _generated(spec: PrometheusSpec, version: Version, agent: bool, web_config_file: bool) -> Arguments:
     yield "config.file", CONFIG_FILE
     yield from _agent_storage(spec) if agent else _storage(spec, version)
     yield from _web(spec, version, web_config_file)
@@ -71,10 +70,7 @@ def _generated(
         yield "agent", None
     if features := list(_features(spec, version, agent)):
         yield FEATURE_FLAG, ",".join(features)
-    if spec.log_level and spec.log_level != "info":
-        yield "log.level", spec.log_level
-    if spec.log_format and spec.log_format != "logfmt":
-        yield "log.format", spec.log_format
+    yield from log_flags(spec)
 
 
 def _features(spec: PrometheusSpec, version: Version, agent: bool) -> Iterator[str]:
@@ -99,7 +95,7 @@ def _otlp_enabled(spec: PrometheusSpec) -> bool:
     return spec.otlp is not None if spec.enable_otlp_receiver is None else spec.enable_otlp_receiver
 
 
-def _storage(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str | None]]:
+def _storage(spec: PrometheusSpec, version: Version) -> Arguments:
     yield "storage.tsdb.path", DATA_DIR
     # The retention of a user-managed file is left to that file, as by prometheus-operator.
     in_users_file = version >= RETENTION_IN_FILE_SINCE and is_config_unmanaged(spec)
@@ -158,13 +154,13 @@ def uploads_blocks(sidecar: ThanosSidecar) -> bool:
     return sidecar.object_storage_config is not None or bool(sidecar.object_storage_config_file)
 
 
-def _agent_storage(spec: PrometheusSpec) -> Iterator[tuple[str, str | None]]:
+def _agent_storage(spec: PrometheusSpec) -> Arguments:
     yield "storage.agent.path", DATA_DIR
     if spec.wal_compression is not None:
         yield f"{'' if spec.wal_compression else 'no-'}storage.agent.wal-compression", None
 
 
-def _web(spec: PrometheusSpec, version: Version, web_config_file: bool) -> Iterator[tuple[str, str | None]]:
+def _web(spec: PrometheusSpec, version: Version, web_config_file: bool) -> Arguments:
     if not reloads_by_signal(spec):
         yield "web.enable-lifecycle", None
     if version < (3, 0):
@@ -185,17 +181,16 @@ def _web(spec: PrometheusSpec, version: Version, web_config_file: bool) -> Itera
         yield "web.enable-admin-api", None
 
 
-def _receivers(spec: PrometheusSpec) -> Iterator[tuple[str, str | None]]:
+def _receivers(spec: PrometheusSpec) -> Arguments:
     if spec.enable_remote_write_receiver:
         yield "web.enable-remote-write-receiver", None
-    known = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
     for name in dict.fromkeys(spec.remote_write_receiver_message_versions):  # the flag does not take a list
-        yield "web.remote-write-receiver.accepted-protobuf-messages", known.get(name, name)
+        yield "web.remote-write-receiver.accepted-protobuf-messages", PROTOBUF_MESSAGES.get(name, name)
     if _otlp_enabled(spec):
         yield "web.enable-otlp-receiver", None
 
 
-def _evaluation(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str | None]]:
+def _evaluation(spec: PrometheusSpec, version: Version) -> Arguments:
     query = spec.query
     if query is not None:
         if query.lookback_delta:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
+from collections.abc import Iterable, Iterator
 
 from common.control.plan import Refused
+from common.kube.json_types import JsonDict, JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.prometheus.generate import LOG_DIR, log_file
@@ -25,7 +25,7 @@ def log_mounts(spec: PrometheusSpec) -> list[dict[str, str]]:
     return [{"name": LOG_VOLUME, "mountPath": LOG_DIR}] if bare and not provided else []
 
 
-def with_log_volume(pod: dict[str, Any], spec: PrometheusSpec) -> dict[str, Any]:
+def with_log_volume(pod: JsonDict, spec: PrometheusSpec) -> JsonDict:
     """Mount the log volume for each absolute path that would otherwise be on the read-only root file system."""
     for field, path in _log_files(spec):
         container, directory = find_container(pod, "prometheus"), posixpath.dirname(posixpath.normpath(path))
@@ -36,7 +36,7 @@ def with_log_volume(pod: dict[str, Any], spec: PrometheusSpec) -> dict[str, Any]
         if directory in _IMAGE_DIRECTORIES:
             raise Refused("InvalidSpec", f"spec.{field}: {directory} is read-only; use a name such as prometheus.log")
         mount = {"name": LOG_VOLUME, "mountPath": directory}
-        patch: dict[str, Any] = {"containers": [{"name": "prometheus", "volumeMounts": [mount]}]}
+        patch: JsonDict = {"containers": [{"name": "prometheus", "volumeMounts": [mount]}]}
         if all(volume.get("name") != LOG_VOLUME for volume in pod["spec"]["volumes"]):
             patch["volumes"] = [{"name": LOG_VOLUME, "emptyDir": {}}]
         pod = merge_pod_template(pod, {"spec": patch})
@@ -49,6 +49,6 @@ def _log_files(spec: PrometheusSpec) -> Iterator[tuple[str, str]]:
             yield field, path
 
 
-def _is_mounted(path: str, mounts: Iterable[Mapping[str, Any]]) -> bool:
+def _is_mounted(path: str, mounts: Iterable[JsonMapping]) -> bool:
     roots = (posixpath.normpath(f"/{str(mount.get('mountPath')).lstrip('/')}") for mount in mounts)
     return any(posixpath.commonpath((path, root)) == root for root in roots)

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from common.control.plan import Manifest
 from prom_operator.controllers.prometheus.objects import pod
 from prom_operator.controllers.prometheus.objects.files import CONFIG_KEY, PrometheusFiles
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server import names
 from prom_operator.server.objects import manifests as shared
-from prom_operator.server.objects.manifests import Manifest
 
 
 def files(observed: Observation, rendered: PrometheusFiles) -> Iterator[Manifest]:
@@ -42,8 +42,7 @@ def stateful_sets(observed: Observation, rendered: PrometheusFiles) -> Iterator[
     rule_maps = [observed.names.rules_config_map(observed.name, n) for n in range(len(rendered.rules))]
     assets = [observed.names.assets_secret(observed.name, n) for n in range(len(rendered.assets))]
     configs = config_secrets(observed, rendered)
-    for shard, name in enumerate(observed.stateful_sets):
-        selector = observed.names.pod_selector(observed.name, shard)
+    for shard in range(observed.shard_count):
         template = pod.pod_template(observed, shard, configs, rule_maps, assets, rendered.web_config)
         labels = {names.SHARD: str(shard), names.NAME: observed.name, names.MODE: observed.names.mode}
-        yield shared.render_stateful_set(observed, name, selector, template, labels)
+        yield shared.render_stateful_set(observed, template, shard, **labels)

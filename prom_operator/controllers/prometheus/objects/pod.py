@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
 
 from msgspec.structs import replace
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.workload.pod_template import merge_pod_template
 from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
@@ -38,10 +38,9 @@ def pod_template(
     rule_maps: Sequence[str],
     assets: Sequence[str],
     web_config: WebConfig,
-) -> dict[str, Any]:
+) -> JsonDict:
     """Build the pod template of a shard with the user's overrides. `parts` names the configuration Secrets."""
-    assert observed.version is not None  # noqa: S101 - validated earlier
-    spec, version = observed.spec, observed.version
+    spec, version = observed.spec, observed.valid_version
     rule_volumes, rule_mounts = shared.rule_volumes(rule_maps, RULES_DIR)
     web_file, web_mounts = web_config.for_reloader(arguments.WEB_DIR)
     reload_path = RUNTIME_INFO if arguments.reloads_by_signal(spec) else "-/reload"
@@ -52,19 +51,20 @@ def pod_template(
         by_signal=arguments.reloads_by_signal(spec),
         watched=[mount["mountPath"] for mount in rule_mounts],
         mounts=[*_RELOADER_MOUNTS, *web_mounts, *rule_mounts],
-        **shared.reloader_options(spec),
+        spec=spec,
         shard=shard,
         web=web_file,
         variables=topology.reloader_variables(spec, shard),
     )
     delayed = arguments.delays_compaction(spec, version)
+    config = {"name": "config", "secret": {"secretName": parts[0]}}
+    volumes = [config, shared.assets_volume(assets), shared.OUTPUT_VOLUME, *rule_volumes]
     generated = TEMPLATES.render(
         "pod",
-        labels=_labels(observed, shard),
         annotations={"kubectl.kubernetes.io/default-container": "prometheus"},
         share_process_namespace=arguments.reloads_by_signal(spec),
         automount=spec.automount_service_account_token is not False,
-        **shared.template_values(spec, GRACE_SECONDS),
+        **shared.template_values(observed, GRACE_SECONDS, shard),
         init_reloader=reloader.init_container(),
         reloader=reloader.container(),
         image=shared.image(spec, spec.version or DEFAULT_VERSION, REPOSITORY),
@@ -76,8 +76,8 @@ def pod_template(
         listen_local=spec.listen_local,
         resources=spec.resources or {},
         **probes(spec, version, web_config.scheme),
-        mounts=[*_mounts(observed), *([web.web_mount(arguments.WEB_DIR)] if web_config.content else []), *rule_mounts],
-        volumes=[*_volumes(observed, parts[0], rule_volumes, assets), *_web_volumes(observed, web_config)],
+        mounts=[*_mounts(observed, web_config), *rule_mounts],
+        volumes=[*volumes, *_other_volumes(observed, web_config)],
         sidecars=list(sidecars(spec, web_config.scheme, _data_mount(observed), delays_compaction=delayed)),
     )
     selector = observed.names.pod_selector(observed.name, shard)
@@ -89,7 +89,7 @@ def pod_template(
     return pod
 
 
-def _with_job_file(pod: Mapping[str, Any], first: Reloader, number: int, secret: str) -> dict[str, Any]:
+def _with_job_file(pod: JsonMapping, first: Reloader, number: int, secret: str) -> JsonDict:
     """Add reloader containers for one job file, modeled on the first reloader. Each can unpack only one file."""
     volume = f"config-{number}"
     config_file, output_file = _RELOADER_MOUNTS
@@ -104,7 +104,7 @@ def _with_job_file(pod: Mapping[str, Any], first: Reloader, number: int, secret:
     return content
 
 
-def _spread_constraint(constraint: Mapping[str, Any], own: Mapping[str, str]) -> dict[str, Any]:
+def _spread_constraint(constraint: JsonMapping, own: Mapping[str, str]) -> dict[str, object]:
     """Turn `additionalLabelSelectors`, which Kubernetes does not know, into pod labels in the label selector.
 
     OnResource matches the pods of all shards, and OnShard those of the same shard.
@@ -125,55 +125,34 @@ _RELOADER_MOUNTS = (
 )
 
 
-def _labels(observed: Observation, shard: int) -> dict[str, str]:
-    return {
-        **observed.names.owned_labels(observed.name),
-        **observed.names.pod_selector(observed.name, shard),
-        "app.kubernetes.io/version": str(observed.version),
-    }
-
-
 def _environment(spec: PrometheusSpec, version: Version) -> Iterator[dict[str, str]]:
     """Yield GOGC for releases that cannot read it from the configuration file."""
     if spec.runtime is not None and spec.runtime.go_gc is not None and version < RUNTIME_SINCE:
         yield {"name": "GOGC", "value": str(spec.runtime.go_gc)}
 
 
-def _data_mount(observed: Observation) -> dict[str, Any]:
+def _data_mount(observed: Observation) -> dict[str, object]:
     volume = observed.names.database_volume(observed.name)
     return shared.data_mount(observed.spec.storage, volume, arguments.DATA_DIR, "prometheus-db")
 
 
-def _web_volumes(observed: Observation, web_config: WebConfig) -> list[Mapping[str, Any]]:
-    secret = observed.names.web_secret(observed.name)
-    return [web.web_volume("web-config", secret, web_config)] if web_config.content else []
-
-
-def _mounts(observed: Observation) -> list[dict[str, Any]]:
+def _mounts(observed: Observation, web_config: WebConfig) -> Iterator[JsonMapping]:
     spec = observed.spec
-    mounts = [
-        {"name": "config-out", "mountPath": "/etc/prometheus/config_out", "readOnly": True},
-        {"name": "tls-assets", "mountPath": CERTS_DIR, "readOnly": True},
-        _data_mount(observed),
-        *spec.volume_mounts,
-    ]
-    mounts += shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[1]
-    return [*mounts, *log_mounts(spec)]
+    yield {"name": "config-out", "mountPath": "/etc/prometheus/config_out", "readOnly": True}
+    yield {"name": "tls-assets", "mountPath": CERTS_DIR, "readOnly": True}
+    yield _data_mount(observed)
+    yield from spec.volume_mounts
+    yield from shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[1]
+    yield from log_mounts(spec)
+    if web_config.content:
+        yield web.web_mount(arguments.WEB_DIR)
 
 
-def _volumes(
-    observed: Observation, config: str, rule_volumes: Sequence[Any], assets: Sequence[str]
-) -> list[dict[str, Any]]:
+def _other_volumes(observed: Observation, web_config: WebConfig) -> Iterator[JsonMapping]:
     spec = observed.spec
-    volumes: list[dict[str, Any]] = [
-        {"name": "config", "secret": {"secretName": config}},
-        shared.assets_volume(assets),
-        # In memory, because the file contains credentials.
-        {"name": "config-out", "emptyDir": {"medium": "Memory"}},
-        *rule_volumes,
-        *shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[0],
-    ]
-    volumes += shared.data_volumes(spec.storage, observed.names.database_volume(observed.name))
+    yield from shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[0]
+    yield from shared.data_volumes(spec.storage, observed.names.database_volume(observed.name))
     if log_mounts(spec):
-        volumes.append({"name": LOG_VOLUME, "emptyDir": {}})
-    return volumes
+        yield {"name": LOG_VOLUME, "emptyDir": {}}
+    if web_config.content:
+        yield web.web_volume("web-config", observed.names.web_secret(observed.name), web_config)

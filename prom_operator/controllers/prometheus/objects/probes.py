@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.control.plan import Refused
 from common.workload.version import Version
 from prom_operator.api.v1 import PrometheusSpec
@@ -17,7 +15,7 @@ PROMTOOL_SINCE = Version(2, 44, 0)
 PATHS = {"startup": "ready", "liveness": "healthy", "readiness": "ready"}
 
 
-def probes(spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, Any]:
+def probes(spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, object]:
     """Return the probes as variables of the pod template."""
     longest = spec.maximum_startup_duration_seconds or MAX_STARTUP_SECONDS
     timing = {
@@ -49,7 +47,7 @@ def refuse_failing_probes(spec: PrometheusSpec, version: Version) -> None:
         raise Refused("UnsupportedVersion", f"spec.listenLocal: {problem}, {alternative}")
 
 
-def _handler(path: str, spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, Any]:
+def _handler(path: str, spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, object]:
     if not spec.listen_local:
         port = spec.port_name or "web"
         return {"httpGet": {"path": f"{route_prefix(spec)}/-/{path}", "port": port, "scheme": scheme.upper()}}

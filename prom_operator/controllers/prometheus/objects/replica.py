@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from msgspec import Struct
 
-from common.control.plan import Reason
+from common.control.plan import Manifest, Reason
+from common.kube.json_types import JsonMapping
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.server import names
-from prom_operator.server.objects.job_pod import job_pod_template, next_to_pod
+from prom_operator.server.objects.job_pod import job_pod_template
 from prom_operator.server.objects.pod import data_mount
 from prom_operator.server.observation import workload
 
@@ -34,7 +32,7 @@ class Replica(Struct, frozen=True):
         return f"{names.SERVER.stateful_set(self.name, self.shard)}-{self.number}"
 
     @property
-    def pvc_template(self) -> Mapping[str, Any]:
+    def pvc_template(self) -> Manifest:
         """The volume claim template. The Prometheus must have one."""
         found = workload.pvc_template(self.spec.storage, names.SERVER.database_volume(self.name))
         assert found is not None  # noqa: S101 - see volume_blocker
@@ -46,11 +44,11 @@ class Replica(Struct, frozen=True):
         return f"{self.pvc_template['metadata']['name']}-{self.pod}"
 
     @property
-    def pod_template(self) -> Mapping[str, Any]:
+    def pod_template(self) -> JsonMapping:
         """The pod settings that a Job inherits. It runs as the owner of the files."""
         return job_pod_template(self.spec, CONTAINER, assigned_uids=self.assigned_uids)
 
-    def pod_patch(self, program: str, placement: Mapping[str, Any]) -> dict[str, Any]:
+    def pod_patch(self, program: str, placement: JsonMapping) -> dict[str, object]:
         """Return the patch that mounts the data volume in a Job's pod."""
         mount = data_mount(self.spec.storage, DATA_VOLUME, DATA_DIR, "prometheus-db") | {"name": DATA_VOLUME}
         return {
@@ -60,11 +58,6 @@ class Replica(Struct, frozen=True):
                 **placement,
             }
         }
-
-    @property
-    def affinity(self) -> dict[str, Any]:
-        """The affinity for this replica's node, where a second pod can mount its ReadWriteOnce volume."""
-        return next_to_pod(self.pod)
 
 
 def volume_blocker(name: str, spec: PrometheusSpec) -> Reason | None:

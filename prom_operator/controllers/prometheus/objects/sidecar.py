@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from common.control.plan import Refused
+from common.kube.json_types import JsonMapping
 from common.workload.manifests import container_security
 from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
@@ -21,8 +21,8 @@ GRPC_PORT, HTTP_PORT = 10901, 10902
 
 
 def sidecars(
-    spec: PrometheusSpec, scheme: str, database: Mapping[str, Any], *, delays_compaction: bool = False
-) -> Iterator[dict[str, Any]]:
+    spec: PrometheusSpec, scheme: str, database: JsonMapping, *, delays_compaction: bool = False
+) -> Iterator[dict[str, object]]:
     """Yield the sidecar container if spec.thanos is set. The other parameters describe the server."""
     desired = spec.thanos
     if desired is None:
@@ -49,7 +49,7 @@ def sidecars(
     }
 
 
-def _secret_env(name: str, configured: Mapping[str, Any] | None, field: str) -> Iterator[dict[str, Any]]:
+def _secret_env(name: str, configured: JsonMapping | None, field: str) -> Iterator[dict[str, object]]:
     """Yield a variable from a Secret key, or raise Refused. Helm chart values nest the key under existingSecret."""
     if configured is None:
         return

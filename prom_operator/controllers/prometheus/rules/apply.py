@@ -5,11 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator
 from functools import partial
-from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Plan, Refused, Step
+from common.control.plan import Condition, Manifest, Plan, Refused, Step
 from common.kube.quantity import QuantityError
 from common.kube.quantity import parse as parse_quantity
 from common.resources.fields import TIME_PATTERN
@@ -25,8 +24,7 @@ from prom_operator.controllers.prometheus.objects.probes import refuse_failing_p
 from prom_operator.controllers.prometheus.objects.topology import zones
 from prom_operator.controllers.prometheus.objects.uncorrected import uncorrected_config, uncorrected_pods
 from prom_operator.controllers.prometheus.observation import MAX_SHARDS, Observation
-from prom_operator.server import names
-from prom_operator.server.objects.manifests import Manifest, web_secret
+from prom_operator.server.objects.manifests import web_secret
 from prom_operator.server.objects.web import probe_files
 from prom_operator.server.observation.calls import CreateConfiguration
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
@@ -46,11 +44,10 @@ from prom_operator.server.rules.pod_validation import (
     refuse_url,
 )
 from prom_operator.server.rules.rollout import immutable_changes, one_shard_at_a_time
-from prom_operator.server.rules.selection_counts import selection_counts
 from prom_operator.server.rules.shard_retention import expire_shards
-from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
+from prom_operator.server.rules.status import config_complete, selection_counts, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
-from prom_operator.server.rules.validation import refuse_headers, refuse_name
+from prom_operator.server.rules.validation import parsed_version, refuse_headers, refuse_name
 
 MIN_VERSION = Version(2, 0, 0)
 WEB_CONFIG_SINCE = Version(2, 24, 0)
@@ -63,20 +60,16 @@ MIN_DOWNGRADE_FROM_V3 = Version(2, 55, 0)
 
 def refuse_invalid(observed: Observation) -> None:
     """Raise Refused for the first problem in the spec."""
-    for check in (
-        _check_shards,
-        _check_name,
-        _check_version,
-        _check_agent,
-        _check_web,
-        _check_downgrade,
-        _check_durations,
-        _check_sizes,
-        _check_sidecar,
-        refuse_shrinking,
-    ):
+    _check_shards(observed)
+    refuse_name(observed, observed.names.stateful_set(observed.name, observed.shard_count - 1))
+    version = parsed_version(observed, "v3.5.0")
+    if version < MIN_VERSION or version.major > MAX_MAJOR:
+        raise Refused("UnsupportedVersion", f"spec.version: {version} is not supported; use 2.x or 3.x")
+    _check_agent(observed, version)
+    _check_web(observed, version)
+    _check_downgrade(observed, version)
+    for check in (_check_durations, _check_sizes, _check_sidecar, refuse_shrinking, refuse_invalid_percentage):
         check(observed)
-    refuse_invalid_percentage(observed)
 
 
 def _check_shards(observed: Observation) -> None:
@@ -87,52 +80,37 @@ def _check_shards(observed: Observation) -> None:
         raise Refused("InvalidSpec", message)
 
 
-def _check_name(observed: Observation) -> None:
-    refuse_name(observed, observed.names.stateful_set(observed.name, observed.shard_count - 1))
-
-
-def _check_version(observed: Observation) -> None:
-    version = observed.version
-    if version is None:
-        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v3.5.0")
-    if version < MIN_VERSION or version.major > MAX_MAJOR:
-        raise Refused("UnsupportedVersion", f"spec.version: {version} is not supported; use 2.x or 3.x")
-
-
-def _check_agent(observed: Observation) -> None:
-    assert observed.version is not None  # noqa: S101 - validated earlier
-    if observed.is_agent and observed.version < AGENT_SINCE:
-        message = f"spec.version: agent mode requires {AGENT_SINCE} or later, not {observed.version}"
+def _check_agent(observed: Observation, version: Version) -> None:
+    if observed.is_agent and version < AGENT_SINCE:
+        message = f"spec.version: agent mode requires {AGENT_SINCE} or later, not {version}"
         raise Refused("UnsupportedVersion", message)
     if observed.mode not in ("", "StatefulSet"):
         raise Refused("InvalidSpec", f"spec.mode: {observed.mode!r} is not supported; use StatefulSet")
 
 
-def _check_web(observed: Observation) -> None:
+def _check_web(observed: Observation, version: Version) -> None:
     """Refuse web settings with which the pods would not start, or would silently serve plain HTTP."""
-    assert observed.version is not None  # noqa: S101 - validated earlier
     web = observed.spec.web
-    if web is not None and (web.tls_config or web.http_config) and observed.version < WEB_CONFIG_SINCE:
-        message = f"web.tlsConfig and web.httpConfig require {WEB_CONFIG_SINCE} or later, not {observed.version}"
+    if web is not None and (web.tls_config or web.http_config) and version < WEB_CONFIG_SINCE:
+        message = f"web.tlsConfig and web.httpConfig require {WEB_CONFIG_SINCE} or later, not {version}"
         raise Refused("UnsupportedVersion", f"spec.version: {message}")
-    refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
+    refuse_headers(observed.spec.web, version, HEADERS_SINCE)
     if web is not None and web.max_connections is not None and web.max_connections < 1:
         raise Refused("InvalidSpec", "spec.web.maxConnections: the probes need a connection; set a limit such as 512")
     refuse_port_name(observed, ("grpc",) if observed.spec.thanos is not None else ())
     refuse_route_prefix(observed)
     refuse_url("externalUrl", observed.spec.external_url)
-    refuse_failing_probes(observed.spec, observed.version)
+    refuse_failing_probes(observed.spec, version)
 
 
-def _check_downgrade(observed: Observation) -> None:
+def _check_downgrade(observed: Observation, version: Version) -> None:
     """Refuse a downgrade from 3.x to a release before 2.55, which may be unable to read the index and start.
 
     This is a precaution: releases up to 3.16 still write the old format, and 2.53 can read data from 3.5.
     """
-    assert observed.version is not None  # noqa: S101 - validated earlier
     runs = max((v for v in (parse(s.version) for s in observed.shards) if v is not None), default=None)
-    if runs is not None and runs.major >= 3 and observed.version < MIN_DOWNGRADE_FROM_V3:
-        message = f"{observed.version} cannot read data written by {runs}; downgrade to {MIN_DOWNGRADE_FROM_V3} first"
+    if runs is not None and runs.major >= 3 and version < MIN_DOWNGRADE_FROM_V3:
+        message = f"{version} cannot read data written by {runs}; downgrade to {MIN_DOWNGRADE_FROM_V3} first"
         raise Refused("DowngradeNotPossible", f"spec.version: {message}")
 
 
@@ -212,12 +190,7 @@ def refuse_mixed_retention(observed: Observation, kept: Collection[str]) -> None
     `kept` names the StatefulSets whose adopted pods keep running.
     """
     adopted = observed.version_without_retention_flags
-    if (
-        adopted is None
-        or observed.version is None
-        or observed.version >= RETENTION_IN_FILE_SINCE
-        or set(observed.stateful_sets) <= set(kept)
-    ):
+    if adopted is None or observed.valid_version >= RETENTION_IN_FILE_SINCE or set(observed.stateful_sets) <= set(kept):
         return
     raise Refused(
         "DowngradeNotPossible",
@@ -227,16 +200,14 @@ def refuse_mixed_retention(observed: Observation, kept: Collection[str]) -> None
     )
 
 
-def prometheus_status(observed: Observation) -> dict[str, Any]:
+def prometheus_status(observed: Observation) -> dict[str, object]:
     """Return the status fields other than conditions."""
-    selector = {k: v for k, v in observed.names.pod_selector(observed.name, 0).items() if k != names.SHARD}
     shards = [{"shardID": str(n), **status.shard_counts(observed, n)} for n in range(observed.shard_count)]
-    return {**status.workload_status(observed, selector), "shards": observed.shard_count, "shardStatuses": shards}
+    return {**status.workload_status(observed), "shards": observed.shard_count, "shardStatuses": shards}
 
 
 def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> Iterator[Condition]:
     """Yield the conditions of a Prometheus whose objects are applied."""
-    yield available_condition(observed)
     if not rendered.configuration:
         secret = observed.names.config_secret(observed.name)
         message = f"No monitor selector is set, so you manage the configuration in Secret {secret}"

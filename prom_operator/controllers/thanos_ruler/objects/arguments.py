@@ -10,7 +10,7 @@ from typing import NamedTuple
 from common.workload.version import Version
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
-from prom_operator.server.objects.pod import command_line
+from prom_operator.server.objects.pod import Arguments, command_line
 from prom_operator.server.objects.thanos import GRPC_TLS_OPTIONS, go_duration, grpc_flags
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
@@ -24,7 +24,6 @@ RELABEL_FLAG = "alert.relabel-config-file"
 REPLICA_LABEL = "thanos_ruler_replica"
 HTTP_PORT, GRPC_PORT = 10902, 10901
 _ESCAPED = re.compile(r'(?:[^"\\\n]|\\(?:[abfnrtv"\\]|[0-3][0-7]{2}|x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}))*')
-Arguments = Iterator[tuple[str, str | None]]
 
 
 def container_args(spec: ThanosRulerSpec, version: Version, *, web_config_file: bool) -> list[str]:

@@ -6,17 +6,22 @@ from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
 
-from common.control.plan import Refused
+from common.control.plan import Manifest, Refused
 from prom_operator.config.errors import ConfigError, Skipped
 from prom_operator.config.packing import pack_files
 from prom_operator.config.prometheus import remote
 from prom_operator.config.references import Resolver
 from prom_operator.config.rule_files.generate import rule_files
 from prom_operator.config.yaml_text import dump_yaml
-from prom_operator.controllers.thanos_ruler.objects.arguments import REMOTE_WRITE_VOLUME, secret_files
+from prom_operator.controllers.thanos_ruler.objects.arguments import (
+    REMOTE_WRITE_FILE,
+    REMOTE_WRITE_VOLUME,
+    secret_files,
+)
 from prom_operator.controllers.thanos_ruler.observation import Observation
+from prom_operator.server.names import RULER
 from prom_operator.server.objects import web
-from prom_operator.server.objects.manifests import files_digest
+from prom_operator.server.objects.manifests import files_digest, rule_config_maps, secret
 from prom_operator.server.objects.web import WebConfig
 
 
@@ -76,3 +81,12 @@ def _remote_write(observed: Observation, values: Resolver) -> str:
     remote.check_names(endpoints, "remoteWrite")
     written = [remote.write_config(item, i, observed.context, values) for i, item in enumerate(endpoints)]
     return dump_yaml({"remote_write": written}) if written else ""
+
+
+def file_objects(observed: Observation, rendered: RulerFiles) -> Iterator[Manifest]:
+    """Build the Secrets and ConfigMaps that all pods mount."""
+    if rendered.remote_write:
+        yield secret(observed, RULER.config_secret(observed.name), {REMOTE_WRITE_FILE: rendered.remote_write})
+    for n, chunk in enumerate(rendered.assets):
+        yield secret(observed, RULER.assets_secret(observed.name, n), chunk)
+    yield from rule_config_maps(observed, rendered.rules)

@@ -1,10 +1,11 @@
-"""Build the pod template of a ThanosRuler."""
+"""Build the StatefulSet and the pod template of a ThanosRuler."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
 
+from common.control.plan import Manifest
+from common.kube.json_types import JsonDict
 from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
 from prom_operator.api.thanos import DEFAULT_VERSION
@@ -17,7 +18,7 @@ from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.server.names import RULER
 from prom_operator.server.objects import pod as shared
 from prom_operator.server.objects import web
-from prom_operator.server.objects.manifests import TEMPLATES
+from prom_operator.server.objects.manifests import TEMPLATES, render_stateful_set
 from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.observation import workload
 
@@ -26,23 +27,17 @@ CONTAINER = "thanos-ruler"
 _PROBE_TIMING = {"timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 3}
 
 
-def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
-    """Build the pod template with the user's overrides."""
-    assert observed.version is not None  # noqa: S101 - validated earlier
-    spec = observed.spec
+def stateful_set(observed: Observation, rendered: RulerFiles) -> Manifest:
+    """Build the StatefulSet with the user's overrides."""
+    spec, version = observed.spec, observed.valid_version
     config_maps = [RULER.rules_config_map(observed.name, n) for n in range(len(rendered.rules))]
     rule_volumes, directories = shared.rule_volumes(config_maps, arguments.RULES_DIR)
     generated = TEMPLATES.render(
         "ruler_pod",
-        labels={
-            **RULER.owned_labels(observed.name),
-            **RULER.selector(observed.name),
-            "app.kubernetes.io/version": str(observed.version),
-        },
         startup_files=json_digest(rendered.startup_files) if rendered.startup_files else "",
-        **shared.template_values(spec, GRACE_SECONDS),
+        **shared.template_values(observed, GRACE_SECONDS),
         image=spec.image or f"{shared.THANOS_REPOSITORY}:{image_tag(spec.version or DEFAULT_VERSION)}",
-        arguments=arguments.container_args(spec, observed.version, web_config_file=bool(rendered.web_config.content)),
+        arguments=arguments.container_args(spec, version, web_config_file=bool(rendered.web_config.content)),
         ports=_ports(spec),
         readiness_probe=_readiness_probe(spec, rendered.web_config.scheme),
         resources=shared.resources_with_memory(spec),
@@ -50,21 +45,21 @@ def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
         reloader=_reloader(spec, rendered, directories).container(),
         volumes=list(_volumes(observed, rendered, rule_volumes)),
     )
-    return merge_pod_template(generated, shared.pod_overrides(spec))
+    return render_stateful_set(observed, merge_pod_template(generated, shared.pod_overrides(spec)))
 
 
-def _reloader(spec: ThanosRulerSpec, rendered: RulerFiles, directories: Sequence[dict[str, Any]]) -> Reloader:
+def _reloader(spec: ThanosRulerSpec, rendered: RulerFiles, directories: Sequence[JsonDict]) -> Reloader:
     web_file, web_mounts = rendered.web_config.for_reloader(arguments.WEB_DIR)
     return Reloader(
         url=f"{rendered.web_config.scheme}://localhost:{arguments.HTTP_PORT}{shared.route_prefix(spec)}/-/reload",
         watched=[directory["mountPath"] for directory in directories],
         mounts=[*directories, *web_mounts],
-        **shared.reloader_options(spec),
+        spec=spec,
         web=web_file,
     )
 
 
-def _readiness_probe(spec: ThanosRulerSpec, scheme: str) -> dict[str, Any] | None:
+def _readiness_probe(spec: ThanosRulerSpec, scheme: str) -> dict[str, object] | None:
     """Return a probe that stops a rollout at the first crashing pod. Its path ignores the route prefix.
 
     The kubelet has no client certificate, so a ruler that requires one gets a TCP probe. Only wget can probe localhost,
@@ -80,12 +75,12 @@ def _readiness_probe(spec: ThanosRulerSpec, scheme: str) -> dict[str, Any] | Non
     return {"httpGet": {"path": "/-/ready", "port": port, "scheme": scheme.upper()}, **_PROBE_TIMING}
 
 
-def local_probe(scheme: str) -> dict[str, Any]:
+def local_probe(scheme: str) -> dict[str, object]:
     """Return the readiness probe of a ruler that listens on localhost."""
     return {**shared.wget_probe(f"{scheme}://localhost:{arguments.HTTP_PORT}/-/ready"), **_PROBE_TIMING}
 
 
-def _ports(spec: ThanosRulerSpec) -> list[dict[str, Any]]:
+def _ports(spec: ThanosRulerSpec) -> list[dict[str, object]]:
     http = {"name": spec.port_name or "web", "containerPort": arguments.HTTP_PORT, "protocol": "TCP"}
     return [
         {"name": "grpc", "containerPort": arguments.GRPC_PORT, "protocol": "TCP"},
@@ -93,7 +88,7 @@ def _ports(spec: ThanosRulerSpec) -> list[dict[str, Any]]:
     ]
 
 
-def _mounts(observed: Observation, rendered: RulerFiles) -> Iterator[dict[str, Any]]:
+def _mounts(observed: Observation, rendered: RulerFiles) -> Iterator[dict[str, object]]:
     # No subPath, as in prometheus-operator, so that an adopted ruler finds its data.
     data = workload.data_volume_name(observed.spec.storage, RULER.database_volume(observed.name))
     yield {"name": data, "mountPath": arguments.DATA_DIR}
@@ -107,7 +102,9 @@ def _mounts(observed: Observation, rendered: RulerFiles) -> Iterator[dict[str, A
         yield web.web_mount(arguments.WEB_DIR)
 
 
-def _volumes(observed: Observation, rendered: RulerFiles, rule_volumes: Sequence[Any]) -> Iterator[Any]:
+def _volumes(
+    observed: Observation, rendered: RulerFiles, rule_volumes: Sequence[JsonDict]
+) -> Iterator[Mapping[str, object]]:
     assets = [RULER.assets_secret(observed.name, n) for n in range(max(1, len(rendered.assets)))]
     yield shared.assets_volume(assets)
     for file in arguments.secret_files(observed.spec):

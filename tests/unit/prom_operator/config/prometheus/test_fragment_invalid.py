@@ -112,14 +112,14 @@ def test_unexpected_exception_skips_only_that_resource() -> None:
     """Otherwise an operator bug triggered by one resource would block changes to all the others."""
     right = [service_monitor("right"), rules("right", {"alert": "A", "expr": "x"}), alertmanager_config("right")]
     cluster = Cluster(prometheus(**EVERYTHING), alertmanager(**SELECTING), *right)
-    for resource_, attribute, odd in (
-        (SERVICE_MONITOR, "monitor", Monitor("ServiceMonitor", "default", "odd", None)),
-        (PROMETHEUS_RULE, "rules", SelectedRule("default", "odd", "uid", cast(Any, None))),
-        (V1ALPHA1.resource, "am_config", SelectedConfig("default", "odd", cast(Any, None))),
+    for resource_, odd in (
+        (SERVICE_MONITOR, Monitor("ServiceMonitor", "default", "odd", None)),
+        (PROMETHEUS_RULE, SelectedRule("default", "odd", "uid", cast(Any, None))),
+        (V1ALPHA1.resource, SelectedConfig("default", "odd", cast(Any, None))),
     ):
         (valid,) = cluster.world.store(resource_).of("default")
         another = msgspec.structs.replace(valid, metadata=msgspec.structs.replace(valid.metadata, name="odd"))
-        vars(another)[attribute] = odd
+        vars(another)["decoded"] = odd
         cluster.world.store(resource_).put(another)
     for name, kind in (("p", "Prometheus"), ("a", "Alertmanager")):
         plan = cluster.plan(name, kind=kind)

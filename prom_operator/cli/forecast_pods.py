@@ -8,21 +8,20 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 import msgspec
 from msgspec.structs import replace
 
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
-from common.control.plan import Plan, Reason
+from common.control.plan import Manifest, Plan, Reason
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.resource import POD, PVC
 from common.operations import balance
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
-from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.objects.moves import MAX_SHARE
 from prom_operator.server.observation.workload import Shard, Workload, data_volume_name
 from prom_operator.server.rules.moves import replicas_to_move
@@ -103,12 +102,12 @@ def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
     first = max((restart.wave for restart in forecast.restarts), default=0) + 1
     restarts = (Restart(pod, "It stops while its volume is copied", first + n) for n, (pod, _) in enumerate(moved))
     losses = (DataLoss(PVC.kind, pvc.name, "Replaced after its copy is verified", True) for _, pvc in moved)
-    note = f"A replica is moved only if a Job finds that its data takes at most {MAX_SHARE:.0%} of the new volume."
+    message = f"A replica is moved only if a Job finds that its data takes at most {MAX_SHARE:.0%} of the new volume."
     return replace(
         forecast,
         restarts=(*forecast.restarts, *restarts),
         data_loss=(*forecast.data_loss, *losses),
-        messages=(*forecast.messages, note),
+        messages=(*forecast.messages, message),
     )
 
 
@@ -205,8 +204,8 @@ class _Prediction:
         rolling = as_mapping(strategy.get("rollingUpdate"))
         partition = _number(rolling.get("partition"))
         latest = self.running.stateful_set(shard.name).status.update_revision
-        held = [n for n in pods if is_on_delete(shard.update_strategy) or n < shard.partition]
-        due = [n for n, pod in pods.items() if changed or (n in held and pod.revision != latest)]
+        pinned = [n for n in pods if is_on_delete(shard.update_strategy) or n < shard.partition]
+        due = [n for n, pod in pods.items() if changed or (n in pinned and pod.revision != latest)]
         replaced = [] if is_on_delete(strategy) else [n for n in due if n >= partition]
         if changed and (waiting := [pods[n].metadata.name for n in due if n not in replaced]):
             self.messages.append(
@@ -219,7 +218,7 @@ class _Prediction:
             return [[pods[n] for n in replaced]]
         return [[pods[n]] for n in replaced]
 
-    def _spec(self, shard: Shard) -> dict[str, Any]:
+    def _spec(self, shard: Shard) -> JsonDict:
         raw = self.running.stateful_set(shard.name).spec
         return msgspec.json.decode(raw) if isinstance(raw, msgspec.Raw) else {}
 
@@ -253,7 +252,7 @@ class _Prediction:
             self.messages.append(f"These PVCs are kept: {', '.join(pvcs)}.")
 
 
-def _number(value: Any) -> int:
+def _number(value: object) -> int:
     return value if isinstance(value, int) else 0
 
 
@@ -271,5 +270,5 @@ def _changed_parts(before: Manifest, after: Manifest) -> Iterator[str]:
             yield from _changed_keys(old[container], new[container])
 
 
-def _changed_keys(before: Mapping[str, Any], after: Mapping[str, Any]) -> list[str]:
+def _changed_keys(before: JsonMapping, after: JsonMapping) -> list[str]:
     return [name for name in {**before, **after} if before.get(name) != after.get(name)]

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from common.control.plan import Manifest
 from common.kube.compare import covers
 from prom_operator.controllers.kubelet import objects
-from prom_operator.controllers.kubelet.objects import SKIP_MIRROR, Manifest
+from prom_operator.controllers.kubelet.objects import SKIP_MIRROR
 from prom_operator.controllers.kubelet.observation import Address
 from prom_operator.settings import KubeletSettings
 
@@ -49,7 +50,7 @@ def update_slices(
         ips = (ip for endpoint in found.get("endpoints") or () for ip in endpoint["addresses"])
         slices.append((found, found["addressType"], [unplaced.pop(ip) for ip in ips if ip in unplaced]))
     for address in unplaced.values():
-        with_room = (held for _, family, held in slices if family == address.family and len(held) < MAX_SLICE_ENDPOINTS)
+        with_room = (own for _, family, own in slices if family == address.family and len(own) < MAX_SLICE_ENDPOINTS)
         if (members := next(with_room, None)) is None:
             slices.append((None, address.family, [address]))
         else:

@@ -16,7 +16,8 @@ from prom_operator.server.observation.workload import Shard, Workload
 
 def retention_seconds(observed: Workload) -> float:
     """Return how long surplus shards are retained, or 0 for no limit. Raise Refused if the period is invalid."""
-    period = as_mapping((observed.spec.shard_retention_policy or {}).get("retain")).get("retentionPeriod") or "0"
+    policy = getattr(observed.spec, "shard_retention_policy", None) or {}
+    period = as_mapping(policy.get("retain")).get("retentionPeriod") or "0"
     milliseconds = duration_ms(str(period))
     if milliseconds is None:
         path = "spec.shardRetentionPolicy.retain.retentionPeriod"
@@ -32,9 +33,9 @@ def expire_shards(observed: Workload) -> Plan | None:
     steps, waits = [], []
     for shard in surplus:
         since = _surplus_since(observed, shard)
-        note = f"{observed.meta.uid} {observed.meta.generation} {since}"
-        if note != shard.retained:
-            steps.append(Step(RetainShard(shard.name, shard.uid, note), f"Retaining shard {shard.name}", quiet=True))
+        record = f"{observed.meta.uid} {observed.meta.generation} {since}"
+        if record != shard.retained:
+            steps.append(Step(RetainShard(shard.name, shard.uid, record), f"Retaining shard {shard.name}", quiet=True))
         elif observed.now >= since + period:
             delete = Delete(STATEFUL_SET.api_version, STATEFUL_SET.kind, observed.meta.namespace, shard.name, shard.uid)
             steps.append(Step(delete, f"Deleting surplus shard {shard.name}: its retention period has passed"))

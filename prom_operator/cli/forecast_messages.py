@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from common.cli.preview.forecast import DataLoss
 from common.cli.units import size
 from common.control.plan import Apply, Delete
+from common.kube.json_types import JsonMapping
+from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast_desired import Desired
 from prom_operator.config.prometheus.retention import DEFAULT_RETENTION
 from prom_operator.config.syntax import duration_ms, size_bytes
@@ -16,14 +18,13 @@ from prom_operator.server import names
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.budgets import reconcile_budgets
 from prom_operator.server.rules.growth import NEARLY_FULL
-from prom_operator.server.rules.move_record import replaced_pvcs
 from prom_operator.server.rules.reports import listed
-from prom_operator.server.rules.storage import expand_pvcs
+from prom_operator.server.rules.storage import expand_pvcs, replaced_pvcs
 
 _BINARY_DEFAULT_RETENTION = "15d"  # of Prometheus itself, if no limit is above zero
 
 
-def configuration_notes(before: Desired | None, after: Desired, *, restarts: bool) -> Iterator[str]:
+def configuration_messages(before: Desired | None, after: Desired, *, restarts: bool) -> Iterator[str]:
     """Yield what changes in the configuration."""
     old = () if before is None else before.skipped
     yield from (f"Skipped: {item}" for item in after.skipped if item not in old)
@@ -40,7 +41,7 @@ def configuration_notes(before: Desired | None, after: Desired, *, restarts: boo
         yield "Targets move between shards; their earlier samples do not."
 
 
-def storage_notes(before: Desired | None, after: Desired) -> Iterator[str]:
+def storage_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     """Yield what happens to the PVCs that stay."""
     observed, template = after.observed, after.observed.pvc_template
     name = None if template is None else template["metadata"]["name"]
@@ -62,7 +63,7 @@ def storage_notes(before: Desired | None, after: Desired) -> Iterator[str]:
         yield "Only new PVCs follow the changed volumeClaimTemplate."
 
 
-def growth_notes(before: Desired | None, after: Desired) -> Iterator[str]:
+def growth_messages(before: Desired | None, after: Desired) -> Iterator[str]:
     """Yield a new limit of automatic growth. The forecast does not read how full the volumes are."""
     observed, limit = after.observed, after.observed.operations.max_size
     changed = limit != (0 if before is None else before.observed.operations.max_size)
@@ -70,7 +71,7 @@ def growth_notes(before: Desired | None, after: Desired) -> Iterator[str]:
         yield f"A PVC that is over {NEARLY_FULL:.0%} full is expanded, up to {size(limit)}."
 
 
-def budget_notes(observed: Workload) -> Iterator[str]:
+def budget_messages(observed: Workload) -> Iterator[str]:
     """Yield the PodDisruptionBudgets that are created or deleted."""
     for step in reconcile_budgets(observed).steps:
         match step.action:
@@ -90,10 +91,10 @@ def shortened_retention(before: Workload, after: Workload) -> Iterator[DataLoss]
 
 def _limits(observed: Workload) -> dict[str, tuple[float, str]]:
     """Return the retention limits. An agent keeps no samples, and Alertmanager's entries keep their expiry."""
-    spec = observed.spec
-    if observed.names is names.RULER:
-        section = {"time": spec.retention or DEFAULT_RETENTION}
+    if isinstance(observed.spec, ThanosRulerSpec):
+        section: JsonMapping = {"time": observed.spec.retention or DEFAULT_RETENTION}
     elif isinstance(observed, Observation) and not observed.is_agent:
+        spec = observed.spec
         time = spec.retention or ("" if spec.retention_size else DEFAULT_RETENTION)
         section = observed.retention or {"time": time, "size": spec.retention_size}
     else:

@@ -163,6 +163,11 @@ nav:
       - Connect a client: cli/connect.md
       - Check and report: cli/doctor.md
       - Use a kubeconfig: kubeconfig.md
+  - Write an operator:
+      - Overview: sdk/README.md
+      - "Tutorial: PostgreSQL": sdk/tutorial.md
+      - Run the example: repository/deploy/examples/postgres/README.md
+      - Test an operator: sdk/testing.md
   - Reference:
       - etcd API: reference/etcd-api.md
       - Elasticsearch API: reference/elasticsearch-api.md
@@ -171,6 +176,7 @@ nav:
       - Metrics: reference/metrics.md
       - The triad command: reference/triad.md
       - Operator commands: reference/cli.md
+      - SDK: reference/sdk.md
       - Python API: reference/python.md
       - Continuous backup format: etcd/stream-format.md
       - Glossary: glossary.md

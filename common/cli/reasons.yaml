@@ -202,6 +202,23 @@
       message names the pods, the error and the remedy.
     SecretTaken: A Secret that the operator needs to manage already exists and belongs to something else. | Delete or
       rename that Secret.
+- title: Replicated applications
+  text: These are the reasons of an operator that is [written with the SDK](../sdk/README.md).
+  entries:
+    Serving: The leader is healthy, or any member if there is no leader.
+    NotServing: No healthy member is behind the Service.
+    Healthy: All members are healthy.
+    MembersUnhealthy: The members in the message are not healthy. | Check their pods.
+    WaitingForMembers: The member in the message is not healthy yet. | If it lasts, check its pod.
+    Creating: The cluster is being created.
+    ScalingUp: Members are being added.
+    ScalingDown: A member or its PVC is being removed.
+    Restarting: The members restart one at a time. | If it lasts, fix the member that the message names.
+    ReplacingPod: A pod whose PVC is gone is recreated.
+    RestartWouldLoseData: The PVC of a member is being deleted, so the member is not restarted. | Take a snapshot.
+    LeaderMustChange: The leader's volume would be deleted. | Make another member the leader.
+    RestoreFailed: The restore Job failed. | Correct the cause, and delete the Job.
+    RecordState: The step that stores a decision in the state ConfigMap.
 - title: Findings of the triad command
   text: "[`triad status` and `triad why`](../cli/status.md) conclude these themselves. They are in no condition."
   entries:

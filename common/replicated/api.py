@@ -151,7 +151,7 @@ def run_kinds(cluster: Kind[ClusterSpec]) -> tuple[Kind[SnapshotSpec], Kind[Rest
     """Return the snapshot and restore kinds of a cluster kind: FooSnapshot and FooRestore for FooCluster."""
     template = ("template", Annotated[cluster.spec, doc("Spec of the cluster to create.")])
     restore = defstruct(
-        "RestoreSpec", [template], bases=(RestoreSpec,), kw_only=True, namespace={"__doc__": RestoreSpec.__doc__}
+        RestoreSpec.__name__, [template], bases=(RestoreSpec,), kw_only=True, namespace={"__doc__": RestoreSpec.__doc__}
     )
 
     def kind(family: str, spec: type, one_shot: OneShot) -> Kind:

@@ -8,7 +8,6 @@ from posixpath import dirname
 from common.certificates.secret_keys import certificate_volume
 from common.certificates.spec import DesiredCertificates, Subject
 from common.control.key import Key
-from common.control.owned import owned_object
 from common.control.plan import Manifest
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.kube.json_types import JsonDict
@@ -22,6 +21,7 @@ from common.snapshot.job_pods import with_container_user
 from common.snapshot.jobs import JobTemplate, SecretMount
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import manifests, names
+from common.workload.owned import owned_object
 from common.workload.pod_template import merge_pod_template
 from common.workload.templates import Templates
 

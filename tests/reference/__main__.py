@@ -1,10 +1,12 @@
-"""Write the reference pages and the picture of `triad plan`."""
+"""Write the reference pages, the code blocks of docs/sdk and the picture of `triad plan`."""
 
-from tests.reference import plan_picture
+from tests.reference import plan_picture, snippets
 from tests.reference.operators import ROOT
 from tests.reference.pages import PAGES, render
 
 if __name__ == "__main__":
     for name in PAGES:
         (ROOT / "docs/reference" / name).write_text(render(name), encoding="utf-8")
+    for page in snippets.PAGES:
+        page.write_text(snippets.render(page), encoding="utf-8")
     plan_picture.PICTURE.write_text(plan_picture.render(), encoding="utf-8")

@@ -126,6 +126,8 @@ RELEASE = (
         ("tests/integration/prom_rollouts",),
     ),
     Stage("stack-install", ".venv/bin/python -m pytest tests/integration/stack", ("tests/integration/stack",)),
+    _e2e("sdk-example", "examples", "postgres"),
+    _e2e("sdk-installed", "examples", "installed"),
     _e2e("cli-installed", "cli", "installed"),
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus"),
     _e2e("cli-commands", "cli", "backups connect doctor ready status"),

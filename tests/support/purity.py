@@ -7,6 +7,8 @@ Imports are compared with an allowlist, so a new client library fails the check 
 import ast
 from functools import cache
 
+from common import sdk
+
 PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")
 EFFECTFUL = {
     *("__main__", "crd_diff", "operator", "watches", "flags", "scope", "cli"),
@@ -17,7 +19,7 @@ PURE_LIBRARIES = {
     *("dataclasses", "datetime", "decimal", "difflib", "enum", "fnmatch", "fractions", "functools", "graphlib"),
     *("hmac", "ipaddress", "itertools", "json", "math", "operator", "posixpath", "re", "shlex", "string", "struct"),
     *("textwrap", "types", "typing", "unicodedata", "urllib.parse", "zlib", "zoneinfo", "ast", "gzip", "hashlib"),
-    *("jinja2", "msgspec", "yaml"),
+    *("jinja2", "msgspec", "typing_extensions", "yaml"),
 }
 CLOCKS = {"now", "utcnow", "today"}
 IMPURE_BUILTINS = {"open", "print", "input", "__import__", "eval", "exec"}
@@ -31,6 +33,8 @@ def read_modules(root):
 
 def must_be_pure(module):
     package, *parts = module.split(".")
+    if module.startswith("common.replicated."):
+        return parts[1] not in {*EFFECTFUL, "runs"}
     if parts[:1] == ["server"]:
         parts = parts[1:]
     elif parts[:1] == ["controllers"] and len(parts) > 2:  # a controller that is a package has phases of its own
@@ -75,6 +79,8 @@ def _imported(node, module, modules):
     if isinstance(node, ast.Import):
         names = [alias.name for alias in node.names]
     elif isinstance(node, ast.ImportFrom):
+        if node.module == "common.sdk":  # it imports each name on first use
+            return [name for alias in node.names for name in _imported(_from_home(alias), module, modules)]
         base = "." * node.level + (node.module or "")
         names = [base, *(name for alias in node.names if (name := f"{base}.{alias.name}") in modules)]
     else:
@@ -82,6 +88,10 @@ def _imported(node, module, modules):
     # Importing a module also runs the __init__.py of each package above it.
     parents = [name.rsplit(".", n)[0] for name in names if name in modules for n in range(1, name.count(".") + 1)]
     return [name for name in dict.fromkeys(names + parents) if name != module]
+
+
+def _from_home(alias):
+    return ast.ImportFrom(sdk._MODULES[alias.name], [alias], 0)
 
 
 def _impurity(node):

@@ -10,6 +10,7 @@ MODULES = read_modules(Path(__file__).parents[3])
 ALLOWED = {
     ("common.kube.objects", "sys"),  # interns strings
     ("common.workload.templates", "importlib.resources"),  # loads the templates that ship with the code
+    ("common.replicated.application", "pathlib"),  # only as a type
     ("prom_operator.config.strict.decode", "importlib.resources"),  # and the lists of fields
     ("prom_operator.config.errors", "traceback"),  # names the source line of an unexpected error
     ("prom_operator.config.errors", "pathlib"),
@@ -27,12 +28,14 @@ RULES = (
     "prom_operator.controllers.snapshot.analyze",
     "prom_operator.config.alertmanager.routes",
     "common.control.plan",
+    "common.replicated.volumes",
 )
 IMPURITIES = {
     "from etcd_operator.client.cluster import Session": "imports aetcd",
     "from datetime import datetime\ndef rule(): return datetime.now()": "reads the clock",
     "def rule():\n    import time": "imports time",
     "from common.kube import client": "awaits",
+    "from common.sdk import Client": "awaits",
     "import httpx": "imports httpx",
     "import random": "imports random",
     "def rule(): return open('/etc/hostname').read()": "calls open()",

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.reference import plan_picture, reasons
+from tests.reference import plan_picture, reasons, snippets
 from tests.reference.operators import OPERATORS, ROOT, all_resources, element, fields, resources
 from tests.reference.pages import PAGES, render
 
@@ -17,6 +17,13 @@ NOT_REASONS = Path(reasons.__file__).parent / "conditions/not_reasons.yaml"
 def test_page_is_up_to_date(name: str) -> None:
     if (ROOT / "docs/reference" / name).read_text(encoding="utf-8") != render(name):
         pytest.fail(f"docs/reference/{name} differs from the generator's output. Run `make docs`.")
+
+
+@pytest.mark.parametrize("page", snippets.PAGES, ids=lambda page: page.name)
+def test_code_blocks_of_the_sdk_come_from_tested_files(page: Path) -> None:
+    text = page.read_text(encoding="utf-8")
+    assert text == snippets.render(page), "Run `make docs`."
+    assert "```python" not in snippets.BLOCK.sub("", text)
 
 
 def test_picture_of_the_plan_is_up_to_date() -> None:

@@ -56,7 +56,7 @@ class _Timers:
     denied_at: float | None = None
     reported_at: float | None = None
     probe: str = ""
-    probe_seen_at: float | None = None
+    probe_observed_at: float | None = None
 
 
 class Installation:
@@ -175,11 +175,11 @@ class Installation:
         oldest = held[0]
         probe, timers = oldest.metadata.annotations.get(PROBE, ""), self._timers[oldest.metadata.uid]
         if probe and probe != timers.probe:
-            timers.probe, timers.probe_seen_at = probe, self._clock()
-        if probe and self._elapsed(timers.probe_seen_at, TAKEOVER_SECONDS):
+            timers.probe, timers.probe_observed_at = probe, self._clock()
+        if probe and self._elapsed(timers.probe_observed_at, TAKEOVER_SECONDS):
             self._start(oldest, self._as_holder(oldest), then_acquire=held[1:])
-        elif not probe and self._elapsed(timers.probe_seen_at, PROBE_SECONDS):
-            timers.probe, timers.probe_seen_at = "", self._clock()
+        elif not probe and self._elapsed(timers.probe_observed_at, PROBE_SECONDS):
+            timers.probe, timers.probe_observed_at = "", self._clock()
             self._start(oldest, {PROBE: f"{self._namespace} {timestamp(self._world.now)}"})
 
     def _report(self, resource: CustomResource, holder: str, timers: _Timers) -> None:

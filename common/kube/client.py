@@ -243,9 +243,9 @@ def _selector_query(label_selector: str) -> dict[str, str]:
     return {"labelSelector": label_selector} if label_selector else {}
 
 
-async def annotate_pod(client: Client, namespace: str, name: str, uid: str, notes: Mapping[str, str]) -> None:
+async def annotate_pod(client: Client, namespace: str, name: str, uid: str, annotations: Mapping[str, str]) -> None:
     """Annotate a pod unless it was deleted or replaced. A replacement already starts with the current files."""
-    patch = {"metadata": {"uid": uid, "annotations": dict(notes)}}
+    patch = {"metadata": {"uid": uid, "annotations": dict(annotations)}}
     try:
         await client.merge_patch(POD, namespace, name, patch)
     except (NotFound, Conflict):

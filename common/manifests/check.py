@@ -55,23 +55,23 @@ def check_documents(documents: Iterable[Document], kinds: Iterable[Kind], *, com
     served = {(kind.resource.api_version, kind.resource.kind): kind for kind in kinds}
     resources = [kind.resource for kind in served.values()]
     findings: list[Finding] = []
-    seen: dict[tuple[str, str, str], Document] = {}
+    defined: dict[tuple[str, str, str], Document] = {}
     foreign: list[Finding] = []
     for document in documents:
         if kind := served.get((document.api_version, document.kind)):
             findings += check(document, kind)
             identity = (kind.key, document.namespace, document.name)
-            if document.name and (earlier := seen.get(identity)):
+            if document.name and (earlier := defined.get(identity)):
                 message = f"Replaces the {document.kind} of the same name at {earlier.file}:{earlier.line()}"
                 findings.append(_finding(document, ("metadata", "name"), message, error=False))
-            seen[identity] = document
+            defined[identity] = document
         elif (position := document.at("kind")).replaces:
             findings.append(_finding(document, ("kind",), _duplicate(("kind",), position), error=position.conflicts))
         elif finding := predecessor(document):
             foreign.append(finding)
         elif finding := near_miss(document, resources, complete=complete):
             findings.append(finding)
-    return findings if seen else [*findings, *foreign]  # beside triad's own resources, they are no mistake
+    return findings if defined else [*findings, *foreign]  # beside triad's own resources, they are no mistake
 
 
 def check(document: Document, kind: Kind) -> list[Finding]:

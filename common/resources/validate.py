@@ -143,10 +143,10 @@ def _contradiction(value: dict[str, Any], struct: type, path: FieldPath) -> Iter
 
 def _repeated_items(items: Sequence[Any], declared: types.Type, path: FieldPath) -> Iterator[Fault]:
     keys = _annotations(declared).get("x-kubernetes-list-map-keys", ())
-    seen: dict[str, int] = {}
+    first_indexes: dict[str, int] = {}
     for index, item in enumerate(items if keys else ()):
         identity = [item.get(key) if isinstance(item, dict) else None for key in keys]
-        if None not in identity and (first := seen.setdefault(repr(identity), index)) != index:
+        if None not in identity and (first := first_indexes.setdefault(repr(identity), index)) != index:
             message = f"Has the same {' and '.join(keys)} as {format_path((*path, first))}. Rename one of them"
             yield Fault((*path, index), message)
 

@@ -73,8 +73,8 @@ def run_backups_program(parser: argparse.ArgumentParser, arguments: Sequence[str
         else:
             report = _download(backups, storage, select(snapshots, request.select or LATEST), snapshots, options)
         if not report.checks:
-            wanted = f"snapshot {request.select}" if request.select not in ("", LATEST) else "snapshots"
-            raise Failure(SNAPSHOT_MISSING, f"Found no {wanted} in {storage.name}/{request.prefix}")
+            requested = f"snapshot {request.select}" if request.select not in ("", LATEST) else "snapshots"
+            raise Failure(SNAPSHOT_MISSING, f"Found no {requested} in {storage.name}/{request.prefix}")
         sys.stdout.buffer.write(to_log(report))
         sys.stdout.flush()
         return BaseResult()

@@ -198,9 +198,9 @@ def judge_installation(
     if not available:
         return OPERATORS.failed(f"{installation} has no available pod{detail}", remedy if desired else "Scale it up.")
     if installation.elects_leader:
-        held = (lease or {}).get("spec", {})
-        expires = epoch(held["renewTime"]) + held.get("leaseDurationSeconds", 0) if held.get("renewTime") else 0
-        if not held.get("holderIdentity") or expires < now:
+        record = (lease or {}).get("spec", {})
+        expires = epoch(record["renewTime"]) + record.get("leaseDurationSeconds", 0) if record.get("renewTime") else 0
+        if not record.get("holderIdentity") or expires < now:
             return OPERATORS.failed(f"No pod of {installation} holds the leader Lease", logs)
     message = f"{installation} runs {installation.container['image']}"
     if available < desired:
@@ -236,7 +236,7 @@ def judge_statuses(clusters: Sequence[Cluster], now: float) -> Iterator[Finding]
 
 def _observed(cluster: Cluster) -> int:
     parts = (cluster.status, *as_mappings(cluster.status.get("conditions")))
-    return max((seen for part in parts if isinstance(seen := part.get("observedGeneration"), int)), default=0)
+    return max((found for part in parts if isinstance(found := part.get("observedGeneration"), int)), default=0)
 
 
 def _last_edit(metadata: Object) -> float:

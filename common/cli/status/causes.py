@@ -119,14 +119,16 @@ def connection_causes(name: str, reason: str, members: Sequence[Object]) -> Iter
 def claim_causes(claim: Object, events: Events) -> Iterator[Cause]:
     """Yield why a PVC is not bound, or does not grow."""
     name, phase = f"pvc/{claim['metadata']['name']}", value(claim, str, "status", "phase")
-    told = events.about(claim)
+    recent = events.about(claim)
     if phase == "Lost":
         yield Cause(name, "ClaimLost", "Its PersistentVolume no longer exists")
     elif phase == "Pending":
-        if warning := next((event for event in told if event.get("type") == "Warning"), None):
+        if warning := next((event for event in recent if event.get("type") == "Warning"), None):
             yield _cause(name, warning)
-        elif not told or told[0].get("reason") not in ("WaitForFirstConsumer", "WaitForPodScheduled"):
-            yield _cause(name, {"reason": "ClaimPending", "message": told[0].get("message") if told else "Not bound"})
+        elif not recent or recent[0].get("reason") not in ("WaitForFirstConsumer", "WaitForPodScheduled"):
+            yield _cause(
+                name, {"reason": "ClaimPending", "message": recent[0].get("message") if recent else "Not bound"}
+            )
     yield from (
         _cause(name, {**c, "reason": c["type"]})
         for c in mappings(claim, "status", "conditions")
@@ -178,13 +180,13 @@ def _container_causes(pod: Object, container: Object) -> Iterator[Cause]:
         return
     reason = "OOMKilled" if ended.get("reason") == "OOMKilled" else "CrashLoopBackOff" if waiting else "Error"
     message = f"Container {container['name']} exited with code {ended.get('exitCode', 0)}"
-    if line := _telling_line(ended.get("message", "")):
+    if line := _error_line(ended.get("message", "")):
         message += f": {line}"
     logs = f"kubectl -n {pod['metadata']['namespace']} logs {name} -c {container['name']}{'' if current else ' -p'}"
     yield Cause(f"pod/{name}", reason, message, _REMEDIES.get(reason, f"Read `{logs}`."))
 
 
-def _telling_line(message: str) -> str:
+def _error_line(message: str) -> str:
     """Return one line of a termination message, which is often the end of a log with a stack trace or usage text."""
     lines = [line.strip() for line in message.splitlines() if line.strip()]
     errors = [line for line in lines if _ERROR_LINE.search(line) and not line.startswith("at ")]

@@ -95,10 +95,10 @@ def why_lines(data: Data, now: float) -> list[Line]:
 
 def omissions(data: Data) -> list[str]:
     """Return what could not be read."""
-    notes = [f"You may not list {', '.join(data['forbidden'])}, so this is incomplete."] if data["forbidden"] else []
+    messages = [f"You may not list {', '.join(data['forbidden'])}, so this is incomplete."] if data["forbidden"] else []
     if problem := data.get("liveDataProblem"):
-        notes.append(f"Data that only the pods know, such as disk use, is missing: {problem}")
-    return notes
+        messages.append(f"Data that only the pods know, such as disk use, is missing: {problem}")
+    return messages
 
 
 def _state(data: Data) -> Styled:

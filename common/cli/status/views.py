@@ -48,7 +48,7 @@ class ListView:
         items = data["items"]
         return render.overview_lines(items, now, namespaces=self.namespace is None, width=width) if items else []
 
-    def notes(self, data: Data) -> list[str]:
+    def remarks(self, data: Data) -> list[str]:
         """Return the remarks for stderr."""
         where = f"namespace {self.namespace}" if self.namespace else "any namespace"
         return [*([] if data["items"] else [f"No clusters found in {where}."]), *render.omissions(data)]
@@ -93,7 +93,7 @@ class DetailView:
         """Return the text."""
         return render.detail_lines(data, now)
 
-    def notes(self, data: Data) -> list[str]:
+    def remarks(self, data: Data) -> list[str]:
         """Return the remarks for stderr."""
         return render.omissions(data)
 
@@ -118,14 +118,14 @@ def print_once(view: View, api: Api, output: str | None) -> None:
         terminal.write_data(data, output)
     else:
         terminal.show(view.lines(data, api.now()))
-    for text in view.notes(data):
+    for text in view.remarks(data):
         terminal.note(text)
 
 
 def print_changes(view: View, api: Api, output: str | None) -> None:
     """Print the current state, and then each change until the user interrupts."""
-    before, told = None, list[str]()
-    for data, now, notes in _updates(view, api):
+    before, printed = None, list[str]()
+    for data, now, remarks in _updates(view, api):
         if output:
             for item in view.changes(before, data):
                 if output == "yaml":
@@ -133,12 +133,12 @@ def print_changes(view: View, api: Api, output: str | None) -> None:
                 terminal.write_data(item, output)
         else:
             terminal.show(view.lines(data, now) if before is None else view.changed_lines(before, data, now))
-        for text in notes:
-            if text not in told:
+        for text in remarks:
+            if text not in printed:
                 terminal.note(text)
-        if _DISCONNECTED in told and _DISCONNECTED not in notes:
+        if _DISCONNECTED in printed and _DISCONNECTED not in remarks:
             terminal.note("Reconnected.")
-        before, told = data, notes
+        before, printed = data, remarks
 
 
 def redraw(view: View, api: Api) -> None:
@@ -147,12 +147,12 @@ def redraw(view: View, api: Api) -> None:
 
     console = terminal.console()
     with Display(console=console, auto_refresh=False, redirect_stdout=False, redirect_stderr=False) as display:
-        for data, now, notes in _updates(view, api):
-            lines, remarks = view.lines(data, now), [[Styled(text, "yellow")] for text in notes]
-            room = max(1, console.height - len(remarks) - 2)
+        for data, now, remarks in _updates(view, api):
+            lines, banner = view.lines(data, now), [[Styled(text, "yellow")] for text in remarks]
+            room = max(1, console.height - len(banner) - 2)
             if len(lines) > room + 1:
                 lines = [*lines[:room], [f"... and {len(lines) - room} more lines"]]
-            text = terminal.rich_text([*remarks, *lines])  # first, so that they are never cut off
+            text = terminal.rich_text([*banner, *lines])  # first, so that they are never cut off
             text.no_wrap, text.overflow = isinstance(view, ListView), "fold"
             display.update(text, refresh=True)
 
@@ -163,6 +163,6 @@ def _updates(view: View, api: Api) -> Iterator[tuple[Data, float, list[str]]]:
             watching.changed.clear()
             data = view.read(watching)
             lost = [_DISCONNECTED] if watching.failing else []
-            yield data, watching.now(), [*lost, *view.notes(data)]
+            yield data, watching.now(), [*lost, *view.remarks(data)]
             watching.changed.wait(REFRESH_SECONDS)
             time.sleep(COALESCE_SECONDS)

@@ -141,8 +141,8 @@ class CloudStorage(Storage):
         """Return the folders that contain objects. A hierarchical namespace also lists empty ones."""
         with self._translate_errors("list"):
             listed = self._store.list_with_delimiter(prefix.rpartition("/")[0] or None)["common_prefixes"]
-            wanted = [name for name in listed if name.startswith(prefix)]
-            return sorted(f"{name}/" for name in wanted if next(self._store.list(name, chunk_size=1), None))
+            matching = [name for name in listed if name.startswith(prefix)]
+            return sorted(f"{name}/" for name in matching if next(self._store.list(name, chunk_size=1), None))
 
     def size(self, key: str) -> int | None:
         """Return an object's size in bytes, or None if it does not exist."""

@@ -48,7 +48,7 @@ class Team:
     def stateful_set_generation(self):
         return official.AppsV1Api(self.api).read_namespaced_stateful_set("db", self.namespace).metadata.generation
 
-    def notes(self, reason):
+    def event_messages(self, reason):
         events = official.CoreV1Api(self.api).list_namespaced_event(self.namespace).items
         return [event.message for event in events if event.reason == reason]
 
@@ -109,9 +109,9 @@ def test_the_second_installation_says_why_it_does_not_act_and_manages_its_other_
     other.create()
     assert eventually(other.cron_job) == ("triad:second", 1)
     assert team.cron_job() == ("triad:first", 1)
-    [note] = eventually(lambda: team.notes("ManagedByOtherInstallation"))
+    [note] = eventually(lambda: team.event_messages("ManagedByOtherInstallation"))
     assert f"in namespace {second} does not act on this resource, because the one in namespace {first}" in note
-    assert other.notes("ManagedByOtherInstallation") == []
+    assert other.event_messages("ManagedByOtherInstallation") == []
 
 
 def test_an_upgrade_keeps_the_resources_and_an_uninstall_hands_them_over(team, new_namespace, install):
@@ -122,7 +122,7 @@ def test_an_upgrade_keeps_the_resources_and_an_uninstall_hands_them_over(team, n
     generation = team.stateful_set_generation()
 
     waiting = install(second, "triad:second", team.namespace)
-    eventually(lambda: team.notes("ManagedByOtherInstallation"))
+    eventually(lambda: team.event_messages("ManagedByOtherInstallation"))
     stop(acting)
     acting = install(first, "triad:upgraded", team.namespace)
     eventually(lambda: team.cron_job() == ("triad:upgraded", 2), team.cron_job)
@@ -132,5 +132,5 @@ def test_an_upgrade_keeps_the_resources_and_an_uninstall_hands_them_over(team, n
     stop(acting)
     install(second, "triad:second", team.namespace, ("-c", IMPATIENT))
     eventually(lambda: team.cron_job() == ("triad:second", 3), team.cron_job)
-    assert eventually(lambda: team.notes("InstallationChanged"))
+    assert eventually(lambda: team.event_messages("InstallationChanged"))
     assert team.stateful_set_generation() == generation

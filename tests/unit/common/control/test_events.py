@@ -93,10 +93,10 @@ async def test_a_backlog_of_events_is_written_in_order_by_a_few_tasks():
     box = CustomResource(kind=BOX, metadata=ObjectMeta(name="b"), spec=None, status={})
     tasks = len(asyncio.all_tasks())
     for batch in ("first", "second"):
-        notes = [f"{batch} {number}" for number in range(100)]
-        for note in (*notes, notes[0]):
+        messages = [f"{batch} {number}" for number in range(100)]
+        for note in (*messages, messages[0]):
             recorder.record(box, "Normal", "Applied", "Applied", note)
         assert len(asyncio.all_tasks()) == tasks + MAX_CONCURRENT_WRITES
         await recorder.close()
-        assert written == notes
+        assert written == messages
         written.clear()

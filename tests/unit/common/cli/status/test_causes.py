@@ -50,8 +50,10 @@ UNSCHEDULABLE = {"type": "PodScheduled", "status": "False", "reason": "Unschedul
     ],
 )
 def test_cause_of_a_pod(broken, cause):
-    told = events((2, {"reason": "FailedMount", "message": "newer"}), (1, {"reason": "FailedMount", "message": "old"}))
-    assert found(pod_causes(broken, told, NOW)) == [cause]
+    recorded = events(
+        (2, {"reason": "FailedMount", "message": "newer"}), (1, {"reason": "FailedMount", "message": "old"})
+    )
+    assert found(pod_causes(broken, recorded, NOW)) == [cause]
 
 
 def test_events_do_not_count_for_a_ready_pod_or_for_its_successor():
@@ -82,11 +84,11 @@ def test_a_claim_that_waits_for_its_pod_is_no_cause():
 @pytest.mark.parametrize(("pods", "expected"), [(2, ["FailedCreate: quota"]), (3, [])])
 def test_a_denied_pod_is_a_cause_until_it_exists(pods, expected):
     owner = {"metadata": METADATA, "spec": {"replicas": 3}, "status": {"replicas": pods}}
-    told = events((1, {"reason": "FailedCreate", "message": "quota"}))
-    assert found(creation_causes("statefulset", owner, told)) == expected
+    recorded = events((1, {"reason": "FailedCreate", "message": "quota"}))
+    assert found(creation_causes("statefulset", owner, recorded)) == expected
 
 
 @pytest.mark.parametrize(("minute", "expected"), [(50, ["Forbidden: quota"]), (40, [])])
 def test_a_denied_request_is_a_cause_while_the_operator_repeats_it(minute, expected):
-    told = events((minute, {"action": "Act", "reason": "Forbidden", "message": "quota"}))
-    assert found(denials("etcd/db", {"metadata": METADATA}, told, NOW)) == expected
+    recorded = events((minute, {"action": "Act", "reason": "Forbidden", "message": "quota"}))
+    assert found(denials("etcd/db", {"metadata": METADATA}, recorded, NOW)) == expected

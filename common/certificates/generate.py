@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 from ipaddress import ip_address
 from typing import TYPE_CHECKING
@@ -10,101 +11,62 @@ from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject, is_ip_a
 
 if TYPE_CHECKING:
     from cryptography import x509
-    from cryptography.hazmat.primitives.asymmetric.ec import EllipticCurvePrivateKey
 
 CA_LIFETIME_SECONDS = 10 * 365 * 86400.0
 
 
 def generate_ca(name: str, now: float, lifetime: float = CA_LIFETIME_SECONDS) -> KeyPair:
     """Generate a self-signed CA that can issue only leaf certificates. `now` is a Unix timestamp."""
-    from cryptography import x509
-
-    key = _new_key()
-    subject = _name(name)
-    builder = _builder(subject, subject, key, now, now + lifetime)
-    builder = builder.add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
-    builder = builder.add_extension(_key_usage(is_ca=True), critical=True)
-    return _sign(builder, key, key)
+    return _generate(name, now, now + lifetime)
 
 
 def issue_certificate(ca: KeyPair, subject: Subject, now: float, lifetime: float) -> KeyPair:
     """Generate a key and a certificate that expires no later than its CA."""
     from cryptography import x509
-    from cryptography.hazmat.primitives.serialization import load_pem_private_key
     from cryptography.x509.oid import ExtendedKeyUsageOID
 
     issuer = x509.load_pem_x509_certificate(ca.certificate)
-    signer = load_pem_private_key(ca.key, None)
-    key = _new_key()
-    until = min(now + lifetime, issuer.not_valid_after_utc.timestamp())
-    builder = _builder(_name(subject.common_name), issuer.subject, key, now, until)
-    builder = builder.add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
-    builder = builder.add_extension(_key_usage(is_ca=False), critical=True)
     uses = [ExtendedKeyUsageOID.CLIENT_AUTH] * subject.client + [ExtendedKeyUsageOID.SERVER_AUTH] * subject.server
-    builder = builder.add_extension(x509.ExtendedKeyUsage(uses), critical=False)
-    if subject.names:
-        builder = builder.add_extension(
-            x509.SubjectAlternativeName([_subject_alt_name(name) for name in subject.names]), critical=False
-        )
+    extensions: list[x509.ExtensionType] = [x509.ExtendedKeyUsage(uses)]
+    if names := [x509.IPAddress(ip_address(n)) if is_ip_address(n) else x509.DNSName(n) for n in subject.names]:
+        extensions.append(x509.SubjectAlternativeName(names))
     issuer_key_id = issuer.extensions.get_extension_for_class(x509.SubjectKeyIdentifier).value
-    builder = builder.add_extension(
-        x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(issuer_key_id), critical=False
-    )
-    return _sign(builder, key, signer)  # type: ignore[arg-type]
+    extensions.append(x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(issuer_key_id))
+    until = min(now + lifetime, issuer.not_valid_after_utc.timestamp())
+    return _generate(subject.common_name, now, until, ca, extensions)
 
 
-def _subject_alt_name(name: str) -> x509.GeneralName:
+def _generate(
+    common_name: str, now: float, until: float, ca: KeyPair | None = None, extensions: Iterable[x509.ExtensionType] = ()
+) -> KeyPair:
+    """Generate a leaf certificate that `ca` signs, or without one a self-signed CA."""
     from cryptography import x509
-
-    return x509.IPAddress(ip_address(name)) if is_ip_address(name) else x509.DNSName(name)
-
-
-def _new_key() -> EllipticCurvePrivateKey:
-    """Generate a P-256 key, which every TLS library supports and which is about 1,000 times faster than RSA."""
     from cryptography.hazmat.primitives.asymmetric import ec
+    from cryptography.hazmat.primitives.hashes import SHA256
+    from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, load_pem_private_key
 
-    return ec.generate_private_key(ec.SECP256R1())
-
-
-def _name(common_name: str) -> x509.Name:
-    from cryptography import x509
-    from cryptography.x509.oid import NameOID
-
-    return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, common_name)])
-
-
-def _builder(
-    subject: x509.Name, issuer: x509.Name, key: EllipticCurvePrivateKey, now: float, until: float
-) -> x509.CertificateBuilder:
-    from cryptography import x509
-
-    return (
+    # Every TLS library supports P-256, and generating such a key is about 1,000 times faster than with RSA.
+    key, is_ca = ec.generate_private_key(ec.SECP256R1()), ca is None
+    subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, common_name)])
+    usage = x509.KeyUsage(
+        digital_signature=True, key_cert_sign=is_ca, crl_sign=is_ca, content_commitment=False,
+        key_encipherment=False, data_encipherment=False, key_agreement=False, encipher_only=False, decipher_only=False,
+    )  # fmt: skip
+    builder = (
         x509.CertificateBuilder()
         .subject_name(subject)
-        .issuer_name(issuer)
+        .issuer_name(subject if ca is None else x509.load_pem_x509_certificate(ca.certificate).subject)
         .public_key(key.public_key())
         .serial_number(x509.random_serial_number())
         .not_valid_before(datetime.fromtimestamp(now, UTC) - timedelta(seconds=BACKDATE_SECONDS))
         .not_valid_after(datetime.fromtimestamp(until, UTC))
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
+        .add_extension(x509.BasicConstraints(ca=is_ca, path_length=0 if is_ca else None), critical=True)
+        .add_extension(usage, critical=True)
     )
-
-
-def _key_usage(*, is_ca: bool) -> x509.KeyUsage:
-    from cryptography import x509
-
-    return x509.KeyUsage(
-        digital_signature=True, key_cert_sign=is_ca, crl_sign=is_ca, content_commitment=False,
-        key_encipherment=False, data_encipherment=False, key_agreement=False, encipher_only=False, decipher_only=False,
-    )  # fmt: skip
-
-
-def _sign(builder: x509.CertificateBuilder, key: EllipticCurvePrivateKey, signer: EllipticCurvePrivateKey) -> KeyPair:
-    from cryptography.hazmat.primitives.hashes import SHA256
-    from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
-
-    certificate = builder.sign(signer, SHA256())
-    return KeyPair(
-        certificate.public_bytes(Encoding.PEM),
-        key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()),
-    )
+    for extension in extensions:
+        builder = builder.add_extension(extension, critical=False)
+    signer = key if ca is None else load_pem_private_key(ca.key, None)
+    certificate = builder.sign(signer, SHA256())  # type: ignore[arg-type]
+    private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+    return KeyPair(certificate.public_bytes(Encoding.PEM), private)

@@ -121,12 +121,8 @@ class Issuer:
         ids = tuple(info.key_id for info in parse_chain(ca_bundle))
         if before is None:
             request = request or self._resource.metadata.annotations.get(secret_annotations.ROTATE_CA, "")
-        await self._write(
-            name,
-            before,
-            data,
-            secret_annotations.ca_annotations(parse_certificate(pair.certificate), ids, trust, request),
-        )
+        annotations = secret_annotations.ca_annotations(parse_certificate(pair.certificate), ids, trust, request)
+        await self._write(name, before, data, annotations)
 
     async def _issue(self, ca: Secret, by_newest: bool, name: str, part: str, replaces: str) -> None:
         subject = self._desired.subjects[part]
@@ -181,9 +177,7 @@ class Issuer:
         else:
             manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
             response = await write_owned(self._client, manifest, self._operator, before.metadata)
-        store = self._world.store(SECRET)
-        if store.decode is not None:
-            store.put(store.decode(response))
+        self._world.remember(SECRET, response)
 
 
 def _key_pair(ca: Secret) -> KeyPair:

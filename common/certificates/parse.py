@@ -51,9 +51,8 @@ def check_key_pair(certificate: bytes, key: bytes) -> None:
     from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
     form = (Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
-    if _load_key(key).public_key().public_bytes(*form) != load_certificates(certificate)[0].public_key().public_bytes(
-        *form
-    ):
+    public_key = _load_key(key).public_key().public_bytes(*form)
+    if public_key != load_certificates(certificate)[0].public_key().public_bytes(*form):
         raise InvalidCertificate("the key does not match the certificate")
 
 
@@ -87,15 +86,16 @@ def load_certificates(pem: bytes) -> list[x509.Certificate]:
 
 def _info(certificate: x509.Certificate) -> CertificateInfo:
     from cryptography import x509
-    from cryptography.x509.oid import NameOID
 
-    common = certificate.subject.get_attributes_for_oid(NameOID.COMMON_NAME)
+    common = certificate.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
     constraints = find_extension(certificate, x509.BasicConstraints)
     own = find_extension(certificate, x509.SubjectKeyIdentifier)
     issuer = find_extension(certificate, x509.AuthorityKeyIdentifier)
+    alternatives = find_extension(certificate, x509.SubjectAlternativeName) or x509.SubjectAlternativeName([])
+    addresses = map(str, alternatives.get_values_for_type(x509.IPAddress))
     return CertificateInfo(
         common_name=str(common[0].value) if common else "",
-        names=_subject_alt_names(find_extension(certificate, x509.SubjectAlternativeName)),
+        names=(*alternatives.get_values_for_type(x509.DNSName), *addresses),
         not_before=certificate.not_valid_before_utc.timestamp(),
         not_after=certificate.not_valid_after_utc.timestamp(),
         fingerprint=_fingerprint(certificate),
@@ -103,15 +103,6 @@ def _info(certificate: x509.Certificate) -> CertificateInfo:
         issuer_key_id=(issuer.key_identifier or b"").hex() if issuer is not None else "",
         certifies=constraints is not None and constraints.ca,
     )
-
-
-def _subject_alt_names(alternatives: x509.SubjectAlternativeName | None) -> tuple[str, ...]:
-    from cryptography import x509
-
-    if alternatives is None:
-        return ()
-    addresses = (str(a) for a in alternatives.get_values_for_type(x509.IPAddress))
-    return (*alternatives.get_values_for_type(x509.DNSName), *addresses)
 
 
 def find_extension(certificate: x509.Certificate, type_: type[E]) -> E | None:

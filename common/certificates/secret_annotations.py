@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Mapping
-from datetime import UTC, datetime
+from datetime import datetime
 
 from common.certificates.observation import CertificateInfo, ObservedCA, ObservedCertificate
+from common.control.condition import timestamp
 
 PREFIX = "triad.dev/"
 NOT_BEFORE, NOT_AFTER = f"{PREFIX}not-before", f"{PREFIX}not-after"
@@ -64,11 +65,7 @@ def parse_leaf(annotations: Mapping[str, str]) -> ObservedCertificate:
 
 
 def _validity(info: CertificateInfo) -> dict[str, str]:
-    return {NOT_BEFORE: _format_time(info.not_before), NOT_AFTER: _format_time(info.not_after)}
-
-
-def _format_time(seconds: float) -> str:
-    return datetime.fromtimestamp(seconds, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+    return {NOT_BEFORE: timestamp(info.not_before), NOT_AFTER: timestamp(info.not_after)}
 
 
 def _parse_time(annotations: Mapping[str, str], name: str) -> float:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
-from ipaddress import ip_address
 
 import msgspec
 from msgspec import Struct
+
+from common.kube.address import is_ip_address as is_ip_address
 
 MAX_COMMON_NAME_LENGTH = 64
 """The limit ub-common-name of RFC 5280."""
@@ -59,15 +60,6 @@ class DesiredCertificates(Struct, frozen=True, kw_only=True):
 
 
 BACKDATE_SECONDS = 300.0  # tolerates clock skew, since peers reject a certificate that is not yet valid
-
-
-def is_ip_address(name: str) -> bool:
-    """Whether the name is an IP address, which needs a different SAN type than a DNS name."""
-    try:
-        ip_address(name)
-    except ValueError:
-        return False
-    return True
 
 
 def matches_hostname(name: str, names: tuple[str, ...]) -> bool:

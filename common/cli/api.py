@@ -8,7 +8,7 @@ import threading
 import time
 from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from email.utils import parsedate_to_datetime
 from typing import Any
 from urllib.parse import quote, urlencode, urlsplit
@@ -91,10 +91,15 @@ class Api:
     def delete(self, resource: Resource, namespace: str, name: str, uid: str) -> None:
         """Delete the object with this UID and its dependents, unless it is already gone."""
         options = {"preconditions": {"uid": uid}, "propagationPolicy": "Background"}
-        try:
+        with suppress(NotFound):
             self.request("DELETE", resource.path(namespace, name), options)
-        except NotFound:
-            return
+
+    def served(self, resource: Resource) -> set[str]:
+        """Return the plurals that API discovery lists for the resource's group and version. Every user may ask."""
+        with suppress(NotFound):
+            listed = self.json("GET", msgspec.structs.replace(resource, plural="").path())["resources"]
+            return {entry["name"] for entry in listed}
+        return set()
 
     def may(self, verb: str, resource: Resource, namespace: str | None, subresource: str = "") -> bool:
         """Whether RBAC allows the user a request."""

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from common.cli.clusters import Cluster, is_ready, member_pods
 from common.cli.errors import CommandError
@@ -18,7 +18,7 @@ from common.kube.errors import Conflict
 from common.operations.api import HIBERNATED_ANNOTATION, WINDOWS_ANNOTATION
 
 if TYPE_CHECKING:
-    from common.cli.api import Api
+    from common.cli.api import Api, Object
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 """The pod annotation that `kubectl rollout restart` sets."""
@@ -30,23 +30,22 @@ _APPLYING_MANAGERS = ("kubectl-client-side-apply", "argocd", "helm")
 class Restart(Protocol):
     """The module `cli.restart` of an application."""
 
-    def restart_patch(self, cluster: Cluster, time: str) -> dict[str, Any]:
+    def restart_patch(self, cluster: Cluster, time: str) -> Object:
         """Return a merge patch of the spec that changes all pod templates, and that a later apply leaves in place."""
 
 
-def edit(api: Api, cluster: Cluster, changes: Mapping[str, Any], *, dry_run: bool = False) -> Cluster:
+def edit(api: Api, cluster: Cluster, changes: Object, *, dry_run: bool = False) -> Cluster:
     """Merge-patch the resource, unless another one has replaced it, and return the result."""
-    patch = _with_metadata(changes, uid=cluster.object["metadata"]["uid"])
-    return replace(
-        cluster, object=api.patch(cluster.kind.resource, cluster.namespace, cluster.name, patch, dry_run=dry_run)
-    )
+    return _patch(api, cluster, changes, {"uid": cluster.object["metadata"]["uid"]}, dry_run=dry_run)
 
 
-def _with_metadata(changes: Mapping[str, Any], **precondition: str) -> dict[str, Any]:
-    return {**changes, "metadata": {**changes.get("metadata", {}), **precondition}}
+def _patch(api: Api, cluster: Cluster, changes: Object, precondition: dict[str, str], *, dry_run: bool) -> Cluster:
+    patch = {**changes, "metadata": {**changes.get("metadata", {}), **precondition}}
+    patched = api.patch(cluster.kind.resource, cluster.namespace, cluster.name, patch, dry_run=dry_run)
+    return replace(cluster, object=patched)
 
 
-def edit_previewed(api: Api, cluster: Cluster, changes: Mapping[str, Any]) -> Cluster:
+def edit_previewed(api: Api, cluster: Cluster, changes: Object) -> Cluster:
     """Merge-patch the resource if its spec is still the one that was previewed. Raises CommandError.
 
     A precondition can name only the resource version, which a status update changes too.
@@ -56,13 +55,12 @@ def edit_previewed(api: Api, cluster: Cluster, changes: Mapping[str, Any]) -> Cl
         live = _reread(api, cluster)["metadata"]
         if live["generation"] != previewed["generation"]:
             raise CommandError(f"{cluster} was edited after the preview. Nothing was changed; run the command again.")
-        patch = _with_metadata(changes, resourceVersion=live["resourceVersion"])
         with suppress(Conflict):
-            return replace(cluster, object=api.patch(cluster.kind.resource, cluster.namespace, cluster.name, patch))
+            return _patch(api, cluster, changes, {"resourceVersion": live["resourceVersion"]}, dry_run=False)
     raise CommandError(f"{cluster} keeps being updated. Nothing was changed; run the command again.")
 
 
-def _reread(api: Api, cluster: Cluster) -> dict[str, Any]:
+def _reread(api: Api, cluster: Cluster) -> Object:
     live = api.get(cluster.kind.resource, cluster.namespace, cluster.name)
     if live is None or live["metadata"]["uid"] != cluster.object["metadata"]["uid"]:
         raise CommandError(f"{cluster} was deleted.")
@@ -74,7 +72,7 @@ def is_paused(cluster: Cluster) -> bool:
     return cluster.spec.get("paused") is True
 
 
-def pause_patch(cluster: Cluster, *, paused: bool) -> dict[str, Any]:
+def pause_patch(cluster: Cluster, *, paused: bool) -> Object:
     """Resuming removes the field, so that no ownership is left to conflict with a later server-side apply."""
     if not cluster.kind.pausable:
         raise CommandError(f"{cluster} cannot be paused, because {cluster.kind.key} has no spec.paused.")
@@ -95,7 +93,7 @@ def is_hibernated(cluster: Cluster) -> bool:
     )
 
 
-def hibernation_patch(cluster: Cluster, *, hibernated: bool) -> dict[str, Any]:
+def hibernation_patch(cluster: Cluster, *, hibernated: bool) -> Object:
     """Return the merge patch that sets or removes the field, or the annotation that stands in for it."""
     if _operations(cluster) is None:
         raise CommandError(f"{cluster} cannot hibernate, because {cluster.kind.key} is a legacy kind.")
@@ -170,7 +168,7 @@ def wait_for_state(api: Api, cluster: Cluster, reached: Callable[[State], bool],
             raise CommandError(f"The operator does not carry out the edit. {state}")
 
 
-def _poll(api: Api, cluster: Cluster, timeout: float) -> Iterator[tuple[Cluster, Sequence[Any], State]]:
+def _poll(api: Api, cluster: Cluster, timeout: float) -> Iterator[tuple[Cluster, Sequence[Object], State]]:
     """Yield the live resource with its pods and state, until the timeout raises CommandError."""
     deadline = time.monotonic() + timeout
     while True:

@@ -109,13 +109,7 @@ def with_session(command: F) -> Callable[..., Any]:
     return connection_flags(click.make_pass_decorator(Session, ensure=True)(command))
 
 
-def all_namespaces_flag(command: F) -> F:
-    """Add -A, which `Session.scope` reflects."""
-    return _flag("-A", "--all-namespaces", is_flag=True, help="Use all namespaces.")(command)
-
-
-def output_flag(command: F) -> F:
-    """Add -o, passed as `output`. It is None for text."""
-    return click.option("-o", "--output", type=click.Choice(("json", "yaml")), help="Print data instead of text.")(
-        command
-    )
+all_namespaces_flag = _flag("-A", "--all-namespaces", is_flag=True, help="Use all namespaces.")
+"""Adds -A, which `Session.scope` reflects."""
+output_flag = click.option("-o", "--output", type=click.Choice(("json", "yaml")), help="Print data instead of text.")
+"""Adds -o, passed as `output`. It is None for text."""

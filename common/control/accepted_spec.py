@@ -21,6 +21,7 @@ from common.control.plan import Condition, Reason
 from common.resources.decode import decode_spec
 from common.resources.fields import doc
 from common.resources.kind import CustomResource, Kind
+from common.workload.manifests import decode_or_none
 
 FIELD = "lastAcceptedSpec"
 ANNOTATION = "triad.dev/last-accepted-spec"
@@ -167,8 +168,5 @@ def _decompressed(encoded: str) -> bytes:
 
 @lru_cache(maxsize=64)
 def _spec(kind: Kind, encoded: str, paused: bool) -> Any:
-    try:
-        raw = msgspec.json.decode(_decompressed(encoded), type=dict[str, Any])
-    except msgspec.MsgspecError:
-        return None
-    return decode_spec(kind, {**raw, "paused": True} if paused else raw)[0]
+    raw = decode_or_none(_decompressed(encoded), dict)
+    return None if raw is None else decode_spec(kind, {**raw, "paused": True} if paused else raw)[0]

@@ -101,7 +101,7 @@ class Bookkeeper:
         if resource.spec is not None and one_shot.is_final(resource.kind, status):
             resource = await self._record_result(resource, status)
         if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):
-            listed = inventory.encode(resource, self._operator.state(_key(resource), self._world))
+            listed = inventory.encode(resource, self._operator.state(resource_key(resource), self._world))
             resource = await self._annotate(resource, inventory.ANNOTATION, listed or None)
         return resource, status
 
@@ -167,7 +167,7 @@ class Bookkeeper:
             else:
                 raise NameTaken(f"ConfigMap {name}", "")
         except (Forbidden, Invalid, NameTaken) as error:  # this must not keep the restore from reporting its result
-            self._denied(_key(resource), error)
+            self._denied(resource_key(resource), error)
             return
         self._world.store(CONFIG_MAP).put(msgspec.json.decode(response, type=RawObject))
 
@@ -181,7 +181,7 @@ class Bookkeeper:
         try:
             return await self._patch(resource, {"metadata": {"annotations": changed}})
         except (Forbidden, Invalid) as error:  # the RBAC of 0.1.0, or an admission policy
-            self._denied(_key(resource), error)
+            self._denied(resource_key(resource), error)
             return resource
 
     async def _patch(
@@ -199,7 +199,7 @@ class Bookkeeper:
         if written.metadata.generation != meta.generation:
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
         if not same_input(resource, written, patch["metadata"].get("annotations", ())):
-            self._requeue(_key(resource))  # the watch event of that edit will be ignored as already cached
+            self._requeue(resource_key(resource))  # the watch event of that edit will be ignored as already cached
         return written
 
 
@@ -228,5 +228,6 @@ def _replaces_accepted_spec(resource: CustomResource, plan: Plan) -> bool:
     )
 
 
-def _key(resource: CustomResource) -> Key:
+def resource_key(resource: CustomResource) -> Key:
+    """Return the key of a resource."""
     return Key(resource.kind.key, resource.metadata.namespace, resource.metadata.name)

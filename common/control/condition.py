@@ -32,16 +32,8 @@ def merge_conditions(
         old = before.get(condition.type, {})
         kept = old.get("status") == condition.status
         since = (old.get("lastTransitionTime") if kept else None) or timestamp(now)
-        result.append(
-            {
-                "type": condition.type,
-                "status": condition.status,
-                "reason": condition.reason,
-                "message": condition.message,
-                "lastTransitionTime": since,
-                "observedGeneration": generation,
-            }
-        )
+        stored = {name: getattr(condition, name) for name in ("type", "status", "reason", "message")}
+        result.append({**stored, "lastTransitionTime": since, "observedGeneration": generation})
     return result
 
 

@@ -64,8 +64,7 @@ class FailureLog:
 
     def resolve(self, key: Key, subject: Subject) -> None:
         """Drop the failure of a subject that has succeeded."""
-        if key in self:
-            self._keep(key, lambda other: other != subject)
+        self._keep(key, lambda other: other != subject)
 
     def retain(self, key: Key, source: str, pending: Iterable[Subject] = ()) -> None:
         """Drop the failures of a source, except those that are still `pending`."""

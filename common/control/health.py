@@ -33,8 +33,7 @@ class HealthServer:
         try:
             await web.TCPSite(self._runner, self._host, self._port).start()
         except OSError as error:
-            site = web.TCPSite(self._runner, self._host, 0)
-            await site.start()
+            await web.TCPSite(self._runner, self._host, 0).start()
             log.warning(
                 "The metrics address is in use; listening on another port",
                 extra={"wanted": self._port, "addresses": str(self._runner.addresses), "error": str(error)},

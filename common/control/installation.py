@@ -14,6 +14,7 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
+from common.control.bookkeeping import resource_key
 from common.control.condition import timestamp
 from common.control.events import EventRecorder
 from common.control.failure_log import FailureLog, Subject
@@ -150,7 +151,7 @@ class Installation:
         holder, timers, now = holder_of(resource), self._timers[resource.metadata.uid], self._clock()
         if holder:
             timers.unheld_since = timers.denied_at = None
-            self._failures.resolve(_key(resource), _SUBJECT)
+            self._failures.resolve(resource_key(resource), _SUBJECT)
         if self._operator.why_unmanaged(resource, self._world):
             # Only once, since a process with other flags may run in the same namespace.
             if holder == self._namespace and not timers.out_of_scope:
@@ -191,7 +192,7 @@ class Installation:
             f"in namespace {holder} manages it. It takes over if that one stops. Uninstall one of them, or make them "
             "watch different namespaces."
         )
-        log.warning(message, extra={"key": str(_key(resource))})
+        log.warning(message, extra={"key": str(resource_key(resource))})
         self._recorder.record(resource, "Warning", "ManagedByOtherInstallation", "Acquire", message)
 
     def _elapsed(self, since: float | None, seconds: float) -> bool:
@@ -215,7 +216,7 @@ class Installation:
                 for other in then_acquire:
                     self._start(other, self._as_holder(other))
             else:
-                self._failed.add(_key(resource))
+                self._failed.add(resource_key(resource))
             cached = self._world.custom[resource.kind.key].get(meta.namespace, meta.name)
             if cached is not None and cached is not resource:
                 self._examine(cached)
@@ -226,7 +227,7 @@ class Installation:
 
     async def _annotate(self, resource: CustomResource, annotations: Mapping[str, str | None]) -> bool:
         """Write annotations unless the resource has changed, and return whether they were stored."""
-        meta, kind, key = resource.metadata, resource.kind, _key(resource)
+        meta, kind, key = resource.metadata, resource.kind, resource_key(resource)
         patch = {"metadata": {"resourceVersion": meta.resource_version, "annotations": annotations}}
         denial: ApiError | None = None
         try:
@@ -253,7 +254,3 @@ class Installation:
         if HOLDER in annotations:
             self._world.requeue(key)
         return denial is None
-
-
-def _key(resource: CustomResource) -> Key:
-    return Key(resource.kind.key, resource.metadata.namespace, resource.metadata.name)

@@ -16,6 +16,7 @@ from common.control.plan import Condition, Plan, Reason
 from common.kube.objects import Object
 from common.kube.resource import CONFIG_MAP, PVC, SECRET, Resource
 from common.resources.kind import CustomResource
+from common.workload.manifests import decode_or_none
 
 if TYPE_CHECKING:
     from common.control.operator import World
@@ -46,13 +47,8 @@ def encode(resource: CustomResource, state: Iterable[tuple[Resource, Object]]) -
 
 def _exported(resource: CustomResource) -> Inventory | None:
     meta = resource.metadata
-    if ANNOTATION not in meta.annotations:
-        return None
-    try:
-        inventory = msgspec.json.decode(meta.annotations[ANNOTATION], type=Inventory)
-    except msgspec.MsgspecError:
-        return None
-    return inventory if inventory.uid != meta.uid and inventory.name == meta.name else None
+    inventory = decode_or_none(meta.annotations[ANNOTATION], Inventory) if ANNOTATION in meta.annotations else None
+    return inventory if inventory is not None and inventory.uid != meta.uid and inventory.name == meta.name else None
 
 
 def was_imported(resource: CustomResource) -> bool:

@@ -18,6 +18,7 @@ from common.control.readiness import DERIVED_CONDITIONS
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
+from common.workload.manifests import decode_or_none
 from common.workload.names import INSTANCE
 
 ANNOTATION = "triad.dev/run-record"
@@ -133,11 +134,8 @@ def history(resource: CustomResource, world: World) -> dict[str, str]:
 
 def _record(resource: CustomResource) -> RunRecord | None:
     """Return the run record, ignoring one that was copied from a resource with another name."""
-    try:
-        record = msgspec.json.decode(resource.metadata.annotations.get(ANNOTATION, ""), type=RunRecord)
-    except msgspec.MsgspecError:
-        return None
-    return record if record.name == resource.metadata.name else None
+    record = decode_or_none(resource.metadata.annotations.get(ANNOTATION, ""), RunRecord)
+    return record if record is not None and record.name == resource.metadata.name else None
 
 
 def _result(status: Mapping[str, Any]) -> Plan:

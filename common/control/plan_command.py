@@ -126,20 +126,12 @@ def _describe_step(step: Step) -> dict[str, Any]:
         case Apply(object=manifest):
             return {"action": "apply", "object": msgspec.to_builtins(with_applied_hash(manifest)), "why": step.why}
         case Delete() as delete:
-            return {"action": "delete", "object": _describe_delete(delete), "why": step.why}
+            metadata = {"namespace": delete.namespace, "name": delete.name, "uid": delete.uid}
+            target = {"apiVersion": delete.api_version, "kind": delete.kind, "metadata": metadata}
+            return {"action": "delete", "object": {**target, "propagationPolicy": delete.propagation}, "why": step.why}
         case Call() as call:
             arguments = {"call": type(call).__name__, **msgspec.to_builtins(call)}
             return {"action": "call", "object": arguments, "why": step.why}
-
-
-def _describe_delete(delete: Delete) -> dict[str, Any]:
-    metadata = {"namespace": delete.namespace, "name": delete.name, "uid": delete.uid}
-    return {
-        "apiVersion": delete.api_version,
-        "kind": delete.kind,
-        "metadata": metadata,
-        "propagationPolicy": delete.propagation,
-    }
 
 
 def print_error(operator: Operator, code: str, message: str) -> None:

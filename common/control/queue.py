@@ -77,8 +77,7 @@ class WorkQueue(Generic[K]):
         self._queued.discard(key)
         self._active.add(key)
         self._depth.set(len(self._ready))
-        timer = self._due.pop(key, None)
-        if timer is not None:
+        if (timer := self._due.pop(key, None)) is not None:
             timer.cancel()
         return key
 

@@ -11,10 +11,10 @@ import importlib
 import logging
 import os
 import sys
-from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from signal import SIGINT, SIGTERM
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from common.control import metrics
 from common.control.key import Key
@@ -32,9 +32,6 @@ from common.kube.transport import open_session
 from common.resources.decode import Malformed, decode
 from common.resources.kind import Kind
 from common.workload.registry import Registry
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 log = logging.getLogger(__name__)
 

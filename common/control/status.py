@@ -123,8 +123,7 @@ def merge_patch(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str
     for name, value in after.items():
         old = before.get(name)
         if isinstance(value, Mapping) and isinstance(old, Mapping):
-            inner = merge_patch(old, value)
-            if inner:
+            if inner := merge_patch(old, value):
                 patch[name] = inner
         elif value is not None and (name not in before or old != value):
             patch[name] = value

@@ -13,7 +13,7 @@ import msgspec
 from common.control.events import step_object, step_reason
 from common.control.executor import needed_steps
 from common.control.key import Key
-from common.control.operator import Operator, World
+from common.control.operator import Operator, World, resource_keys
 from common.control.plan import Apply, Plan
 from common.control.plan_command import describe_plans, plan_for, print_error, write_output
 from common.control.platform import platform_assigns_uids
@@ -30,13 +30,14 @@ NO_STEPS = "Nothing to do"
 
 async def show_why(operator: Operator, options: argparse.Namespace) -> int:
     """Print the plans of the named resources, or of all. Return exit code 1 if one is missing or unreadable."""
+    names = options.names
     try:
         access = load_client_config(options.kubeconfig, getattr(options, "context", None))
         namespace = None if options.all_namespaces else options.namespace or operator_namespace(access.namespace)
         async with Client(access) as client, _synced_world(operator, client, namespace) as world:
             world.settings = getattr(options, "settings", None)
             applier = Applier(client, operator.name, world.stores)
-            keys = _keys(world, options.names)
+            keys = [k for k in sorted(resource_keys(world, operator.kinds)) if not names or k.name in names]
             plans = {key: await _with_needed_steps(await plan_for(operator, key, world), applier) for key in keys}
     except (ConfigError, ApiError, OSError, TimeoutError) as error:
         print_error(operator, "Unreadable", str(error) or type(error).__name__)
@@ -46,19 +47,13 @@ async def show_why(operator: Operator, options: argparse.Namespace) -> int:
             sys.stdout.writelines(f"{_escaped(line)}\n" for line in _summary(key, plan))
     else:
         write_output(describe_plans(operator, plans, world), options.output)
-    missing = sorted(set(options.names) - {key.name for key in plans})
+    missing = sorted(set(names) - {key.name for key in plans})
     if missing or not plans:
         what = ", ".join(missing) or "resources of this operator"
         where = f"namespace {namespace}" if namespace else "any namespace"
         print_error(operator, "NotFound", f"Cannot find {what} in {where}")
         return 1
     return 0
-
-
-def _keys(world: World, names: Sequence[str]) -> list[Key]:
-    found = [resource for store in world.custom.values() for resource in store.all()]
-    keys = (Key(r.kind.key, r.metadata.namespace, r.metadata.name) for r in found)
-    return sorted(key for key in keys if not names or key.name in names)
 
 
 async def _with_needed_steps(plan: Plan, applier: Applier) -> Plan:

@@ -95,10 +95,9 @@ class Applier:
     def needed(self, manifest: Manifest) -> bool:
         """Whether `apply` would send a request. This check uses only the caches."""
         object_key, desired = _object_key(manifest), with_applied_hash(manifest)
-        store = self._stores.get(object_key[0])
-        if store is None:
+        if object_key[0] not in self._stores:
             return not self._was_recently_applied(object_key, desired)
-        return not self._is_in_sync(object_key, desired, store.get(object_key[1], object_key[2]))
+        return not self._is_in_sync(object_key, desired, self._cached(*object_key))
 
     async def refresh(self, manifest: Manifest) -> None:
         """Read an unwatched object, so that `needed` knows whether it is up to date. Writes nothing."""
@@ -109,23 +108,21 @@ class Applier:
 
     def creates(self, manifest: Manifest) -> bool:
         """Whether the object's kind is watched and the object is not in the cache."""
-        resource, namespace, name = _object_key(manifest)
-        store = self._stores.get(resource)
-        return store is not None and store.get(namespace, name) is None
+        object_key = _object_key(manifest)
+        return object_key[0] in self._stores and self._cached(*object_key) is None
 
     def adopts(self, manifest: Manifest) -> bool:
         """Whether applying the manifest would add an owner to an existing object."""
-        resource, namespace, name = _object_key(manifest)
-        store = self._stores.get(resource)
-        live = None if store is None else store.get(namespace, name)
+        live = self._cached(*_object_key(manifest))
         owners = {owner["uid"] for owner in manifest["metadata"].get("ownerReferences", ())}
         return live is not None and not owners <= {owner.uid for owner in live.metadata.owner_references}
 
     def may_delete(self, resource: Resource, namespace: str, name: str) -> bool:
         """Whether the cache gives no reason to keep an object that a plan would delete."""
-        store = self._stores.get(resource)
-        live = None if store is None else store.get(namespace, name)
-        return live is None or may_delete(live.metadata)
+        return (live := self._cached(resource, namespace, name)) is None or may_delete(live.metadata)
+
+    def _cached(self, resource: Resource, namespace: str, name: str) -> RawObject | None:
+        return self._stores[resource].get(namespace, name) if resource in self._stores else None
 
     async def apply(self, manifest: Manifest) -> bool:
         """Apply the manifest unless the object is in sync. Return whether anything was written. Raises NameTaken."""
@@ -185,14 +182,9 @@ class Applier:
         fields = frozenset(difference_digests(desired, live))
         if fields:
             self._drift[object_key] = _ToleratedDrift(live.metadata.uid, digest, fields)
-            log.warning(
-                "Another field manager or a webhook overrides applied fields",
-                extra={
-                    "kind": object_key[0].kind,
-                    "object": f"{object_key[1]}/{object_key[2]}",
-                    "fields": sorted(path for path, _ in fields)[:20],
-                },
-            )
+            paths = sorted(path for path, _ in fields)[:20]
+            extra = {"kind": object_key[0].kind, "object": "/".join(object_key[1:]), "fields": paths}
+            log.warning("Another field manager or a webhook overrides applied fields", extra=extra)
         else:
             self._drift.pop(object_key, None)
         self._mark_in_sync(object_key, digest, live)
@@ -201,8 +193,7 @@ class Applier:
 
 
 def _digest(desired: Manifest) -> str:
-    digest: str = desired["metadata"]["annotations"][APPLIED_HASH]
-    return digest
+    return str(desired["metadata"]["annotations"][APPLIED_HASH])
 
 
 def _object_key(manifest: Manifest) -> ObjectKey:

@@ -10,13 +10,13 @@ import random
 import re
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Mapping
-from contextlib import aclosing
-from types import TracebackType
+from contextlib import aclosing, suppress
 from typing import Any, Literal, Self, TypeVar
 
 import msgspec
 
 from common.kube.codec import Bookmark, Codec, WatchEvent, codec_for
+from common.kube.compare import Manifest
 from common.kube.config import ClientConfig
 from common.kube.errors import Conflict, Gone, NotFound
 from common.kube.resource import POD, Resource, resource_of
@@ -34,7 +34,6 @@ PARTIAL_METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8
 T = TypeVar("T", bound=HasMeta)
 X = TypeVar("X")
 Propagation = Literal["Background", "Foreground", "Orphan"]
-Manifest = Mapping[str, Any]
 
 
 class Listing(msgspec.Struct):
@@ -59,9 +58,7 @@ class Client:
         await self._transport.open()
         return self
 
-    async def __aexit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    async def __aexit__(self, *_: object) -> None:
         await self._transport.close()
 
     def now(self) -> float:
@@ -246,7 +243,5 @@ def _selector_query(label_selector: str) -> dict[str, str]:
 async def annotate_pod(client: Client, namespace: str, name: str, uid: str, annotations: Mapping[str, str]) -> None:
     """Annotate a pod unless it was deleted or replaced. A replacement already starts with the current files."""
     patch = {"metadata": {"uid": uid, "annotations": dict(annotations)}}
-    try:
+    with suppress(NotFound, Conflict):
         await client.merge_patch(POD, namespace, name, patch)
-    except (NotFound, Conflict):
-        return

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import functools
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
+from contextlib import suppress
 from typing import Any, Generic, TypeVar
 
 import msgspec
@@ -101,27 +102,13 @@ class Codec(Generic[T]):
     def page(self, body: bytes) -> tuple[list[T], ListMeta, set[tuple[str, str]]]:
         """Decode a list page into its objects, its metadata, and the names of the objects that do not fit."""
         if self._page is not None:
-            try:
+            with suppress(msgspec.ValidationError):  # decoded one by one below
                 page: Page[T] = self._page.decode(body)
-            except msgspec.ValidationError:
-                pass  # decoded one by one below
-            else:
                 return page.items or [], page.metadata, set()
         raw = _RAW_PAGE.decode(body)
-        observed, unread = self._each(raw.items or ())
-        return observed, raw.metadata, unread
-
-    def _each(self, items: Iterable[Raw]) -> tuple[list[T], set[tuple[str, str]]]:
-        observed: list[T] = []
-        unread: set[tuple[str, str]] = set()
-        for item in items:
-            decoded = self._try(item)
-            if decoded is not None:
-                observed.append(decoded)
-            else:
-                named = _NAMED.decode(item).metadata
-                unread.add((named.namespace, named.name))
-        return observed, unread
+        items = [(item, self._try(item)) for item in raw.items or ()]
+        unread = (_NAMED.decode(item).metadata for item, found in items if found is None)
+        return [found for _, found in items if found is not None], raw.metadata, {(m.namespace, m.name) for m in unread}
 
     def _try(self, raw: Raw) -> T | None:
         try:

@@ -129,17 +129,14 @@ def in_cluster_config(host: str, port: str, account: Path = SERVICE_ACCOUNT) -> 
 
 def _from_files(paths: list[Path], context: str | None) -> ClientConfig:
     config = load(paths, context or "")
-    chosen = config.contexts.get(context or config.current_context)
-    if chosen is None:
-        name = context or config.current_context
+    name, files = context or config.current_context, ", ".join(map(str, paths))
+    if (chosen := config.contexts.get(name)) is None:
         problem = f"Found no context {name!r}" if name else "Found no current-context"
         available = ", ".join(sorted(config.contexts)) or "none"
-        raise ConfigError(
-            f"{problem} in {', '.join(map(str, paths))}; select one with --context (available: {available})"
-        )
+        raise ConfigError(f"{problem} in {files}; select one with --context (available: {available})")
     cluster = config.clusters.get(chosen.cluster)
     if cluster is None or not cluster.server:
-        raise ConfigError(f"Cluster {chosen.cluster!r} is missing or has no server in {', '.join(map(str, paths))}")
+        raise ConfigError(f"Cluster {chosen.cluster!r} is missing or has no server in {files}")
     user = config.users.get(chosen.user, User())
     return client_config_for(cluster, user, chosen.namespace or "default")
 
@@ -184,11 +181,9 @@ def _load_pair(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
             ) from None
 
 
-_NAMESPACE_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
-
-
 def operator_namespace(default: str) -> str:
     """Return the namespace of the operator's pod, or `default` outside a cluster."""
     if name := os.environ.get("POD_NAMESPACE"):
         return name
-    return _NAMESPACE_FILE.read_text(encoding="utf-8").strip() if _NAMESPACE_FILE.exists() else default
+    file = SERVICE_ACCOUNT / "namespace"
+    return file.read_text(encoding="utf-8").strip() if file.exists() else default

@@ -15,7 +15,7 @@ from typing import Any, Generic, TypeVar
 import msgspec
 
 from common.kube.client import PAGE_SIZE, Client, Listing
-from common.kube.codec import Bookmark, Codec, WatchEvent, codec_for
+from common.kube.codec import Bookmark, Codec, codec_for
 from common.kube.compact import decode_identity, decode_own_or_identity
 from common.kube.errors import ApiError, Forbidden, Gone, TooManyRequests, Unreachable
 from common.kube.objects import Object, ObjectMeta
@@ -130,7 +130,7 @@ class Informer(Generic[T]):
 
     async def _list_and_watch(self, namespace: str | None) -> None:
         backoff = Backoff(INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS)
-        clock = asyncio.get_running_loop().time
+        clock, fields = asyncio.get_running_loop().time, self._log_fields(namespace)
         while True:
             since = clock()
             try:
@@ -145,19 +145,16 @@ class Informer(Generic[T]):
                     continue
             except Gone:
                 self._position[namespace] = ""
-                log.info("The watch expired; listing again", extra=self._log_fields(namespace))
+                log.info("The watch expired; listing again", extra=fields)
             except (Unreachable, TooManyRequests) as lost:
-                log.info(
-                    "The watch was interrupted; reconnecting", extra=self._log_fields(namespace) | {"error": str(lost)}
-                )
+                log.info("The watch was interrupted; reconnecting", extra=fields | {"error": str(lost)})
             except ApiError as error:
                 self._position[namespace] = ""  # events may have been missed
                 if namespace not in self.denied:
-                    fields = self._log_fields(namespace) | {"error": str(error)}
-                    log.warning("The watch failed; listing again", extra=fields)
+                    log.warning("The watch failed; listing again", extra=fields | {"error": str(error)})
             except Exception:
                 self._position[namespace] = ""
-                log.exception("The watch failed; listing again", extra=self._log_fields(namespace))
+                log.exception("The watch failed; listing again", extra=fields)
             if clock() - since >= BACKOFF_RESET_SECONDS:
                 backoff.reset()
             await backoff.next()
@@ -273,16 +270,13 @@ class Informer(Generic[T]):
                 if isinstance(event, Bookmark):
                     position = event.resource_version
                 else:
-                    self._handle_event(event)
-                    position = event.object.metadata.resource_version
+                    meta = event.object.metadata
+                    position = meta.resource_version
+                    if event.type == "DELETED":
+                        self.store.discard(meta.namespace, meta.name, position)
+                    else:
+                        self.store.put(event.object)
                 self._position[namespace] = position or self._position[namespace]
-
-    def _handle_event(self, event: WatchEvent[T]) -> None:
-        if event.type == "DELETED":
-            meta = event.object.metadata
-            self.store.discard(meta.namespace, meta.name, meta.resource_version)
-        else:
-            self.store.put(event.object)
 
     def _log_fields(self, namespace: str | None) -> dict[str, str]:
         return {"resource": self.watch.resource.plural, "namespace": namespace or "*"}

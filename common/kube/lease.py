@@ -11,6 +11,7 @@ import logging
 import math
 import random
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import UTC, datetime
 
 import msgspec
@@ -130,11 +131,8 @@ class LeaderElection:
 
     async def _take_or_renew(self) -> bool:
         if self._observed is not None and self.holder == self._identity:
-            try:
+            with suppress(Conflict, NotFound):  # it was modified or deleted, so read it again
                 await self._write(self._observed, taken=False)
-            except (Conflict, NotFound):
-                pass  # it was modified or deleted, so read it again
-            else:
                 return True
         live = await self._client.get_as(LEASE, self._namespace, self._name, Lease)
         if live is None:
@@ -163,14 +161,9 @@ class LeaderElection:
     async def _create(self) -> None:
         now = _micro_time()
         spec = LeaseSpec(self._identity, self._lease_seconds, now, now, 0)
-        response = await self._client.create(
-            {
-                "apiVersion": LEASE.api_version,
-                "kind": LEASE.kind,
-                "metadata": {"namespace": self._namespace, "name": self._name},
-                "spec": msgspec.to_builtins(spec),
-            }
-        )
+        metadata = {"namespace": self._namespace, "name": self._name}
+        manifest = {"apiVersion": LEASE.api_version, "kind": LEASE.kind, "metadata": metadata}
+        response = await self._client.create({**manifest, "spec": msgspec.to_builtins(spec)})
         self._observe(msgspec.json.decode(response, type=Lease))
 
     async def _write(self, live: Lease, *, taken: bool) -> None:

@@ -47,8 +47,7 @@ class Lookup:
             found, _ = await self._client.list_(resource, namespace, Object, label_selector, only_metadata=True)
             return tuple(item.metadata.name for item in found)
 
-        response: tuple[str, ...] = await self._cached((resource, namespace, label_selector), fetch)
-        return response
+        return await self._cached((resource, namespace, label_selector), fetch)
 
     async def all(self, resource: Resource, type_: type[T]) -> list[T]:
         """Return all objects of a cluster-scoped resource, cached for LIST_TTL_SECONDS. Raises LookupForbidden."""
@@ -56,15 +55,12 @@ class Lookup:
         async def fetch() -> list[T]:
             return (await self._client.list_(resource, None, type_))[0]
 
-        response: list[T] = await self._cached((resource, None, "*"), fetch, LIST_TTL_SECONDS)
-        return response
+        return await self._cached((resource, None, "*"), fetch, LIST_TTL_SECONDS)
 
     async def get(self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
         """Return the object, or None if it does not exist. Raises LookupForbidden."""
-        response: X | None = await self._cached(
-            (resource, namespace, name), lambda: self._client.get_as(resource, namespace, name, type_)
-        )
-        return response
+        key = resource, namespace, name
+        return await self._cached(key, lambda: self._client.get_as(*key, type_))
 
     async def live(self, resource: Resource, namespace: str, name: str, type_: type[X]) -> X | None:
         """Return the object without the cache, for a short operation that changes it. Raises Forbidden."""
@@ -74,7 +70,7 @@ class Lookup:
         """Return the objects without the cache. Raises Forbidden."""
         return (await self._client.list_(resource, namespace, type_, label_selector))[0]
 
-    async def _cached(self, key: _CacheKey, fetch: Callable[[], Awaitable[Any]], ttl: float = CACHE_TTL_SECONDS) -> Any:
+    async def _cached(self, key: _CacheKey, fetch: Callable[[], Awaitable[X]], ttl: float = CACHE_TTL_SECONDS) -> X:
         since, found = self._known.get(key, (float("-inf"), None))
         if self._clock() - since > ttl:
             try:
@@ -87,4 +83,5 @@ class Lookup:
                 self._known.popitem(last=False)
         if found is _FORBIDDEN:
             raise LookupForbidden(f"{key[0].plural} {key[2]}")
-        return found
+        result: X = found
+        return result

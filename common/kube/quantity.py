@@ -11,21 +11,9 @@ _PATTERN: Final = re.compile(
     r"(?P<number>[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+))(?:(?P<suffix>[KMGTPE]i|[numkMGTPE])|[eE](?P<exponent>[+-]?[0-9]{1,3}))?"
 )
 _BINARY: Final = {f"{letter}i": Decimal(1024) ** power for power, letter in enumerate("KMGTPE", start=1)}
-_DECIMAL: Final = {
-    suffix: Decimal(10) ** power
-    for suffix, power in (
-        ("n", -9),
-        ("u", -6),
-        ("m", -3),
-        ("k", 3),
-        ("M", 6),
-        ("G", 9),
-        ("T", 12),
-        ("P", 15),
-        ("E", 18),
-    )
-}
-_SUFFIX: Final = {**_BINARY, **_DECIMAL}
+_DECIMAL: Final = {letter: Decimal(10) ** (3 * power) for power, letter in enumerate("kMGTPE", start=1)}
+_FRACTIONS: Final = {letter: Decimal(10) ** (-3 * power) for power, letter in enumerate("mun", start=1)}
+_SUFFIX: Final = {**_BINARY, **_DECIMAL, **_FRACTIONS}
 _NANO: Final = Decimal("1e-9")
 _MAX_LENGTH: Final = 64
 _HIGH_PRECISION: Final = Context(prec=100)  # the default 28 digits cannot hold 8.7Ei with nano precision
@@ -52,11 +40,8 @@ def _value(text: str) -> Decimal | None:
         value *= _SUFFIX[found["suffix"]]
     elif found["exponent"]:
         value = value.scaleb(int(found["exponent"]))
-    return (
-        value
-        if value == value.to_integral_value()
-        else value.quantize(_NANO, rounding=ROUND_CEILING, context=_HIGH_PRECISION)
-    )
+    is_whole = value == value.to_integral_value()
+    return value if is_whole else value.quantize(_NANO, rounding=ROUND_CEILING, context=_HIGH_PRECISION)
 
 
 def to_bytes(quantity: int | str) -> int:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import binascii
 from collections import OrderedDict
+from contextlib import suppress
 
 import msgspec
 from msgspec import field
@@ -35,10 +36,8 @@ def decode_secret(body: bytes) -> Secret:
     response = _DECODER.decode(body)
     data = {}
     for key, text in response.data.items():
-        try:
+        with suppress(binascii.Error):
             data[key] = base64.b64decode(text, validate=True)
-        except binascii.Error:
-            continue
     return Secret(response.metadata, data)
 
 

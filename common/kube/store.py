@@ -76,12 +76,8 @@ class Store(Generic[T]):
 
     def of(self, key: Hashable) -> list[T]:
         """Return the objects that have this key in an index, sorted by name."""
-        found = self._index.get(key)
-        if not found:
-            return []
-        return [
-            found[object_key] for object_key in sorted(found, key=lambda object_key: (object_key[1], object_key[0]))
-        ]
+        found = self._index.get(key, {})
+        return [found[object_key] for object_key in sorted(found, key=lambda object_key: object_key[::-1])]
 
     def unsorted(self, key: Hashable) -> Iterable[T]:
         """Return the same objects as `of`, in no order and without a copy. Do not iterate across an await."""
@@ -107,12 +103,8 @@ class Store(Generic[T]):
         version = parse_resource_version(new.metadata.resource_version)
         old = self._objects.get(object_key)
         if version:
-            known = (
-                self._tombstones.get(object_key, 0)
-                if old is None
-                else parse_resource_version(old.metadata.resource_version)
-            )
-            if version <= known:
+            deleted_at = self._tombstones.get(object_key, 0)
+            if version <= (deleted_at if old is None else parse_resource_version(old.metadata.resource_version)):
                 return False
         if isinstance(new, RawObject) and isinstance(old, RawObject):
             new.share_payload(old)

@@ -104,7 +104,8 @@ class Transport:
             self._count(method, "<error>")
             raise Unreachable(f"{method} {url.path}: {str(error) or type(error).__name__}") from error
         self._count(method, str(response.status))
-        return response.status, _seconds(response.headers.get("Retry-After")), answer
+        retry_after = response.headers.get("Retry-After", "")
+        return response.status, float(retry_after) if retry_after.isdecimal() else None, answer
 
     async def lines(
         self, resource: Resource, namespace: str | None, *, query: Mapping[str, str], accept: str | None, seconds: float
@@ -148,12 +149,13 @@ class Transport:
 
 def open_session(access: ClientConfig, on_retry: Callable[[str], None] = lambda method: None) -> Session:
     """Create an authenticating session. The caller closes it."""
+    groups = [("Impersonate-Group", group) for group in access.groups]
 
     def connect() -> aiohttp.ClientSession:
         # Compression is disabled: on a cluster network it costs more than it saves.
         return aiohttp.ClientSession(
             connector=aiohttp.TCPConnector(limit=0, keepalive_timeout=60, socket_factory=_socket),
-            headers=_default_headers(access),
+            headers=[("Accept", JSON), ("Accept-Encoding", "identity"), ("User-Agent", "triad"), *groups],
             proxy=access.proxy,
             read_bufsize=1 << 18,
             timeout=aiohttp.ClientTimeout(total=REQUEST_TIMEOUT_SECONDS, sock_connect=CONNECT_TIMEOUT_SECONDS),
@@ -183,10 +185,6 @@ def _segment(name: str | None) -> str | None:
     return quote(name, safe="")
 
 
-def _seconds(retry_after: str | None) -> float | None:
-    return float(retry_after) if retry_after is not None and retry_after.isdecimal() else None
-
-
 def _clock_skew(date: str | None, sent_at: float, received_at: float) -> float:
     """Return the smallest skew that is consistent with the Date header, which has a resolution of one second."""
     try:
@@ -199,15 +197,6 @@ def _clock_skew(date: str | None, sent_at: float, received_at: float) -> float:
 @lru_cache(maxsize=2)  # all responses of one second have the same header
 def _parse_date(date: str) -> float:
     return parsedate_to_datetime(date).timestamp()
-
-
-def _default_headers(access: ClientConfig) -> list[tuple[str, str]]:
-    return [
-        ("Accept", JSON),
-        ("Accept-Encoding", "identity"),
-        ("User-Agent", "triad"),
-        *(("Impersonate-Group", group) for group in access.groups),
-    ]
 
 
 def _socket(address: aiohttp.AddrInfoType) -> socket.socket:

@@ -77,12 +77,12 @@ class Document:
     @property
     def name(self) -> str:
         """The name, or "" if there is none."""
-        return _text(self.object.get("metadata"), "name")
+        return _text(self.object, "metadata", "name")
 
     @property
     def namespace(self) -> str:
         """The namespace, or "" if there is none."""
-        return _text(self.object.get("metadata"), "namespace")
+        return _text(self.object, "metadata", "namespace")
 
     def at(self, path: FieldPath | str) -> Position:
         """Return the position of a field such as `spec.nodes[0].size`, or of its nearest parent if it is absent."""
@@ -130,9 +130,15 @@ class Document:
         return self.finding(field, field if shown else "", message, error=error, reason=reason)
 
 
-def _text(mapping: Any, key: str) -> str:
-    value = mapping.get(key) if isinstance(mapping, dict) else None
-    return value if isinstance(value, str) else ""
+def value_at(node: object, *path: str) -> object:
+    """Return the value at a path of keys, or None if one is missing or its parent is no mapping."""
+    for key in path:
+        node = node.get(key) if isinstance(node, dict) else None
+    return node
+
+
+def _text(node: object, *path: str) -> str:
+    return value if isinstance(value := value_at(node, *path), str) else ""
 
 
 def _parse_path(path: str) -> FieldPath:

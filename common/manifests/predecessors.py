@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
-from common.manifests.document import Document, Finding
+from common.manifests.document import Document, Finding, value_at
 
 MIGRATION_PAGE = "docs/migrating.md"
 _GROUPS = {
@@ -21,16 +20,10 @@ _BITNAMI_IMAGE = re.compile(r"(?:^|/)bitnami\w*/(?:etcd|elasticsearch|opensearch
 def predecessor(document: Document) -> Finding | None:
     """Return a warning that points to the migration page, if the document is one of those."""
     owner = _GROUPS.get(document.api_version.partition("/")[0])
-    containers = _at(document.object, "spec", "template", "spec", "containers")
-    images = [_at(container, "image") for container in containers] if isinstance(containers, list) else []
-    images.append(_at(document.object, "image", "repository"))  # the values of a chart
+    containers = value_at(document.object, "spec", "template", "spec", "containers")
+    images = [value_at(container, "image") for container in containers] if isinstance(containers, list) else []
+    images.append(value_at(document.object, "image", "repository"))  # the values of a chart
     if owner is None and any(_BITNAMI_IMAGE.search(str(image)) for image in images):
         owner = "Bitnami's chart"
     message = f"This manifest is for {owner}, and triad does not read it. To move the cluster, see {MIGRATION_PAGE}"
     return None if owner is None else document.finding("kind", "", message, error=False)
-
-
-def _at(node: Any, *path: str) -> Any:
-    for key in path:
-        node = node.get(key) if isinstance(node, dict) else None
-    return node

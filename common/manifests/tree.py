@@ -5,6 +5,7 @@ PyYAML's own composer overflows the C stack on deep nesting, and expands merge k
 
 from __future__ import annotations
 
+from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -67,7 +68,7 @@ class TreeBuilder:
         check_depth(self.depth + node.depth)
         self.usage.add_alias(node.values, node.characters)
         position = Position(line, node.position.children)
-        self._add(_Node(_copy(node.value), position, node.values, node.characters, node.depth))
+        self._add(_Node(deepcopy(node.value), position, node.values, node.characters, node.depth))
 
     def _anchored(self, node: _Node, anchor: str | None) -> _Node:
         if anchor is not None:
@@ -127,9 +128,3 @@ def _merge(mapping: _Node, node: _Node, line: int) -> None:
 def _children(position: Position) -> dict[str | int, Position]:
     assert position.children is not None  # noqa: S101 - only called for lists and mappings
     return position.children
-
-
-def _copy(value: Any) -> Any:
-    if isinstance(value, dict):
-        return {key: _copy(item) for key, item in value.items()}
-    return [_copy(item) for item in value] if isinstance(value, list) else value

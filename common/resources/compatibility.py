@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import operator
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any, Final
 
 from common.resources.patterns import exactly_one_rule, with_pattern
@@ -25,11 +25,7 @@ def breaking_changes(old_crd: Node, new_crd: Node) -> list[str]:
     old, new = old_crd["spec"], new_crd["spec"]
     changes = [f"{part} changed" for part in ("group", "scope") if old[part] != new[part]]
     changes += [f"names.{n} changed" for n in ("kind", "plural") if old["names"][n] != new["names"][n]]
-    changes += [
-        f"short name {name} removed"
-        for name in old["names"].get("shortNames", ())
-        if name not in new["names"].get("shortNames", ())
-    ]
+    changes += [f"short name {name} removed" for name in _only_in(old["names"], new["names"], "shortNames")]
     versions = {v["name"]: v for v in new["versions"]}
     for before in old["versions"]:
         after = versions.get(before["name"])
@@ -37,20 +33,20 @@ def breaking_changes(old_crd: Node, new_crd: Node) -> list[str]:
     return changes
 
 
+def _only_in(one: Node, other: Node, field: str) -> list[object]:
+    return [item for item in one.get(field, ()) if item not in other.get(field, ())]
+
+
 def _version(old: Node, new: Node) -> list[str]:
     name = old["name"]
     changes = [f"{name}: no longer served"] if old["served"] and not new["served"] else []
-    changes += [
-        f"{name}: subresource {sub} removed"
-        for sub in old.get("subresources", {})
-        if sub not in new.get("subresources", {})
-    ]
+    changes += [f"{name}: subresource {sub} removed" for sub in _only_in(old, new, "subresources")]
     before, after = (version.get("schema", {}).get("openAPIV3Schema", {}) for version in (old, new))
     return changes + _schema(before, after, name)
 
 
 def _schema(old: Node, new: Node, path: str) -> list[str]:
-    changes = [message for check in _CHECKS for message in check(old, new, path)]
+    changes = [text for check in (_type, _permissiveness, _enum, _limits, _changed) for text in check(old, new, path)]
     fields = new.get("properties", {})
     for name, before in old.get("properties", {}).items():
         place = f"{path}.{name}"
@@ -58,9 +54,7 @@ def _schema(old: Node, new: Node, path: str) -> list[str]:
             changes += _schema(before, fields[name], place)
         elif not new.get(PRESERVE_UNKNOWN_FIELDS):
             changes.append(f"{place} removed")
-    changes += [
-        f"{path}.{name} is required now" for name in new.get("required", ()) if name not in old.get("required", ())
-    ]
+    changes += [f"{path}.{name} is required now" for name in _only_in(new, old, "required")]
     for inner, mark in (("items", "[]"), ("additionalProperties", "{}")):
         before, after = old.get(inner), new.get(inner)
         if isinstance(before, Mapping) and isinstance(after, Mapping):
@@ -103,7 +97,7 @@ def _enum(old: Node, new: Node, path: str) -> list[str]:
         return []
     if "enum" not in old:
         return [f"{path}: only {', '.join(map(str, new['enum']))} allowed now"]
-    return [f"{path}: value {value} removed" for value in old["enum"] if value not in new["enum"]]
+    return [f"{path}: value {value} removed" for value in _only_in(old, new, "enum")]
 
 
 def _limits(old: Node, new: Node, path: str) -> list[str]:
@@ -144,6 +138,3 @@ def _adds_alternatives(old: Node, rule: str) -> bool:
     if not names or exactly_one_rule(names)["rule"] != rule:
         return False
     return names[0] in old.get("required", ()) and not old.get("properties", {}).keys() & names[1:]
-
-
-_CHECKS: Sequence[Callable[[Node, Node, str], list[str]]] = (_type, _permissiveness, _enum, _limits, _changed)

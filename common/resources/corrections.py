@@ -41,11 +41,8 @@ def _candidates(text: str, pattern: str, name: object) -> Iterator[list[str]]:
             return  # 1,500 is a fraction in some countries, and not in others
         number, unit = amount[1].replace(",", "."), amount[2]
         if name == "cpu":
-            yield (
-                [f"{number}m" if unit.startswith("m") else f"{Decimal(number) * 1000:.0f}m"]
-                if unit in _CPU_UNITS
-                else []
-            )
+            millicores = number if unit.startswith("m") else f"{Decimal(number) * 1000:.0f}"
+            yield [f"{millicores}m"] if unit in _CPU_UNITS else []
         else:
             yield from _amounts(number, unit, quantity=pattern == QUANTITY_PATTERN)
     elif pattern != QUANTITY_PATTERN and "@" not in text:  # an @ may follow a password

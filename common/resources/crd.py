@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from common.kube.resource import CRD
-from common.resources.kind import DEFAULT_STATUS, Column, Kind, Scale, ValidationRule
+from common.resources.kind import DEFAULT_STATUS, Column, Kind
 from common.resources.patterns import explain_patterns
 from common.resources.schema import ANYTHING, Schema, structural_schema
 
@@ -50,8 +50,7 @@ def build_crd(versions: Sequence[Kind]) -> dict[str, Any]:
                 "listKind": f"{resource.kind}List",
                 "plural": resource.plural,
                 "singular": first.singular,
-                **({"shortNames": list(first.short_names)} if first.short_names else {}),
-                **({"categories": list(first.categories)} if first.categories else {}),
+                **_if_set(shortNames=list(first.short_names), categories=list(first.categories)),
             },
             "conversion": {"strategy": "None"},
             "versions": [_version(kind) for kind in versions],
@@ -60,27 +59,29 @@ def build_crd(versions: Sequence[Kind]) -> dict[str, Any]:
 
 
 def _version(kind: Kind) -> dict[str, Any]:
-    subresources: dict[str, Any] = {"status": {}}
-    if kind.scale:
-        subresources["scale"] = _scale(kind.scale)
+    subresources: dict[str, object] = {"status": {}}
+    if scale := kind.scale:
+        paths = {"specReplicasPath": scale.spec_path, "statusReplicasPath": scale.status_path}
+        subresources["scale"] = {**paths, **_if_set(labelSelectorPath=scale.selector_path)}
     return {
         "name": kind.resource.version,
         "served": kind.served,
         "storage": kind.storage,
-        "schema": {"openAPIV3Schema": _object_schema(kind)},
+        "schema": {"openAPIV3Schema": object_schema(kind)},
         "subresources": subresources,
-        **({"additionalPrinterColumns": [_column(c) for c in kind.columns]} if kind.columns else {}),
+        **_if_set(additionalPrinterColumns=[_column(column) for column in kind.columns]),
     }
 
 
-def _object_schema(kind: Kind) -> Schema:
+def object_schema(kind: Kind) -> Schema:
+    """Return the OpenAPI schema of a whole resource."""
     spec = structural_schema(kind.spec, preserve_unknown=kind.preserve_unknown)
     for name in kind.descriptions.keys() & spec.get("properties", {}).keys():
         spec["properties"][name] = {"description": kind.descriptions[name], **spec["properties"][name]}
     if not kind.preserve_unknown:
         spec = explain_patterns(spec)
     if kind.spec_rules:
-        spec["x-kubernetes-validations"] = [_rule(rule) for rule in kind.spec_rules]
+        spec["x-kubernetes-validations"] = [{"rule": r.rule, "message": r.message} for r in kind.spec_rules]
     # A newer operator may have written the status, so its unknown fields are preserved.
     status = structural_schema(kind.status, preserve_unknown=True) if kind.status else {"type": "object", **ANYTHING}
     return {
@@ -109,24 +110,10 @@ def _lenient(schema: Schema) -> Schema:
     return lenient
 
 
-def _rule(rule: ValidationRule) -> dict[str, str]:
-    return {"rule": rule.rule, "message": rule.message}
+def _column(column: Column) -> dict[str, object]:
+    optional = _if_set(description=column.description, format=column.format, priority=column.priority)
+    return {"name": column.name, "jsonPath": column.path, "type": column.type, **optional}
 
 
-def _scale(scale: Scale) -> dict[str, str]:
-    return {
-        "specReplicasPath": scale.spec_path,
-        "statusReplicasPath": scale.status_path,
-        **({"labelSelectorPath": scale.selector_path} if scale.selector_path else {}),
-    }
-
-
-def _column(column: Column) -> dict[str, Any]:
-    return {
-        "name": column.name,
-        "jsonPath": column.path,
-        "type": column.type,
-        **({"description": column.description} if column.description else {}),
-        **({"format": column.format} if column.format else {}),
-        **({"priority": column.priority} if column.priority else {}),
-    }
+def _if_set(**fields: object) -> dict[str, object]:
+    return {name: value for name, value in fields.items() if value}

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Any
 
-from common.resources.crd import build_crd
+from common.resources.crd import object_schema
 from common.resources.kind import Kind
 from common.resources.patterns import with_pattern
 from common.resources.schema import Schema
@@ -20,7 +19,7 @@ def file_name(kind: Kind) -> str:
 
 def json_schema(kind: Kind) -> Schema:
     """Return the schema of a whole manifest."""
-    schema = _converted(build_crd([replace(kind, storage=True)])["spec"]["versions"][0]["schema"]["openAPIV3Schema"])
+    schema = _converted(object_schema(kind))
     identity = {"apiVersion": {"const": kind.resource.api_version}, "kind": {"const": kind.resource.kind}}
     return {
         "$schema": DRAFT,

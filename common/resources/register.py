@@ -9,6 +9,7 @@ import asyncio
 import logging
 import os
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 import msgspec
@@ -159,7 +160,7 @@ async def _wait_established(client: Client, names: set[str]) -> None:
 
 async def _watch(client: Client, names: set[str], version: str) -> None:
     """Remove CRDs from `names` as they become established, until none is left or the watch ends."""
-    try:
+    with suppress(Gone):
         async for event in client.watch(CRD, None, LiveCrd, version, f"{MANAGED_BY}={MANAGED_BY_TRIAD}"):
             if isinstance(event, Bookmark) or event.object.metadata.name not in names:
                 continue
@@ -169,5 +170,3 @@ async def _watch(client: Client, names: set[str], version: str) -> None:
                 names.discard(event.object.metadata.name)
             if not names:
                 return
-    except Gone:
-        return

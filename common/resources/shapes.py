@@ -11,12 +11,6 @@ from msgspec import inspect as types
 MAX_NAME_LENGTH = 60
 MAX_PATH_LENGTH = 200
 MAX_PATHS = 20
-_JSON_TYPES = {
-    types.BoolType: ("boolean",),
-    types.IntType: ("integer",),
-    types.FloatType: ("integer", "number"),
-    types.StrType: ("string",),
-}
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -85,7 +79,12 @@ class Shapes:
 
 
 _ANYTHING = Shape()
-_SCALARS: Mapping[type, Shape] = {type_: Shape(frozenset(names)) for type_, names in _JSON_TYPES.items()}
+_SCALARS: Mapping[type, Shape] = {
+    types.BoolType: Shape(frozenset({"boolean"})),
+    types.IntType: Shape(frozenset({"integer"})),
+    types.FloatType: Shape(frozenset({"integer", "number"})),
+    types.StrType: Shape(frozenset({"string"})),
+}
 
 
 def _without(shape: Shape, path: Sequence[str]) -> Shape:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 
 from common.kube.client import Client
 from common.kube.errors import Conflict
@@ -12,7 +13,5 @@ from common.snapshot.restore import CreateCluster
 
 async def create_restored_cluster(call: CreateCluster, resource: Resource, client: Client) -> None:
     """Create the cluster, unless it already exists."""
-    try:
+    with suppress(Conflict):
         await client.create(json.loads(call.manifest), resource)
-    except Conflict:
-        return

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from ipaddress import ip_address
 from urllib.parse import urlsplit
+
+from common.kube.address import is_ip_address
 
 
 def virtual_host_error(bucket: str, endpoint: str) -> str:
@@ -16,16 +17,8 @@ def virtual_host_error(bucket: str, endpoint: str) -> str:
     except ValueError:
         return ""  # the client reports the malformed endpoint
     remedy = "set pathStyle to true, or remove it"
-    if _is_ip_address(url.hostname or ""):
+    if is_ip_address(url.hostname or ""):
         return f"pathStyle: false needs an endpoint with a DNS name, but {endpoint} is an IP address; {remedy}"
     if url.scheme == "https" and "." in bucket:
         return f"pathStyle: false needs a bucket name without dots, to match the certificate of {endpoint}; {remedy}"
     return ""
-
-
-def _is_ip_address(host: str) -> bool:
-    try:
-        ip_address(host)
-    except ValueError:
-        return False
-    return True

@@ -167,6 +167,22 @@ class StorageLocation(Struct, rename="camel", frozen=True, kw_only=True):
         """Return a value that is equal for two locations with the same objects below this path."""
         return (self.endpoint or "").rstrip("/").lower(), self.url(path)
 
+    def options(self, credentials: str, encryption_keys: str | None = None) -> dict[str, str | bool | None]:
+        """Return a Job's options for reaching it, given the directories in which its Secrets would be mounted."""
+        return {
+            "provider": None if self.provider == "s3" else self.provider,
+            "account": self.azure.account if self.azure else None,
+            "directory": self.volume.directory if self.volume else None,
+            "encryption-keys": encryption_keys if self.client_encryption else None,
+            "s3-endpoint": self.endpoint,
+            "region": self.region,
+            "credentials": credentials if self.secret_name else None,
+            "virtual-host": self.virtual_host,
+            "web-identity": self.web_identity is not None,
+            "encryption": self.encryption.algorithm if self.encryption else None,
+            "kms-key-id": self.encryption.kms_key_id if self.encryption else None,
+        }
+
     @property
     def virtual_host(self) -> bool:
         """Whether the bucket must be addressed in the host name. Only a user's own `pathStyle: false` asks for it."""

@@ -47,20 +47,7 @@ def without_empty(values: Mapping[str, V]) -> dict[str, V]:
 
 def connection_options(location: StorageLocation) -> dict[str, str | bool | None]:
     """Return the options that say how to reach the storage and how to write to it."""
-    encryption = location.encryption
-    return {
-        "provider": None if location.provider == "s3" else location.provider,
-        "account": location.azure.account if location.azure else None,
-        "directory": location.volume.directory if location.volume else None,
-        "encryption-keys": KEYS_DIRECTORY if location.client_encryption else None,
-        "s3-endpoint": location.endpoint,
-        "region": location.region,
-        "credentials": S3_CREDENTIALS_DIRECTORY if location.secret_name else None,
-        "virtual-host": location.virtual_host,
-        "web-identity": location.web_identity is not None,
-        "encryption": encryption.algorithm if encryption else None,
-        "kms-key-id": encryption.kms_key_id if encryption else None,
-    }
+    return location.options(S3_CREDENTIALS_DIRECTORY, KEYS_DIRECTORY)
 
 
 def bucket_options(location: StorageLocation) -> dict[str, str | bool | None]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable, Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from itertools import islice
 
 import msgspec
@@ -105,14 +105,9 @@ def encode_manifest(manifest: Manifest) -> bytes:
 
 def read_manifest_at(bucket: Storage, key: str) -> Manifest | None:
     """Return the manifest with this key; None if the object is missing or is not a manifest."""
-    try:
+    with suppress(msgspec.MsgspecError), failure.Ignoring(failure.OBJECT_MISSING):
         return _DECODER.decode(bucket.read(key))
-    except msgspec.MsgspecError:
-        return None
-    except Failure as error:
-        if error.reason != failure.OBJECT_MISSING:
-            raise
-        return None
+    return None
 
 
 def verify_size(bucket: Storage, key: str, size: int) -> None:
@@ -263,20 +258,13 @@ _DECODER = msgspec.json.Decoder(Manifest)
 
 def read_manifests(bucket: Storage, stored: Sequence[StoredObject]) -> Iterator[tuple[str, Manifest]]:
     """Lazily yield the key and content of each readable manifest, in the given order."""
+    keys = [one.key for one in stored if one.size <= 1 << 16]
     with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
-        for group in _batches(stored):
-            for one, manifest in zip(group, readers.map(lambda s: _read_manifest(bucket, s), group), strict=True):
+        for first in range(0, len(keys), MAX_CONCURRENT_READS):
+            batch = keys[first : first + MAX_CONCURRENT_READS]
+            for key, manifest in zip(batch, readers.map(lambda key: read_manifest_at(bucket, key), batch), strict=True):
                 if manifest is not None:
-                    yield one.key, manifest
-
-
-def _batches(stored: Sequence[StoredObject]) -> Iterator[Sequence[StoredObject]]:
-    for first in range(0, len(stored), MAX_CONCURRENT_READS):
-        yield stored[first : first + MAX_CONCURRENT_READS]
-
-
-def _read_manifest(bucket: Storage, stored: StoredObject) -> Manifest | None:
-    return None if stored.size > 1 << 16 else read_manifest_at(bucket, stored.key)
+                    yield key, manifest
 
 
 HOLD_SUFFIX = ".held"

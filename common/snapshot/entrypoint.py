@@ -18,7 +18,7 @@ from common.snapshot.api import Provider
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.result import BaseResult, encode_with_newest, shorten
-from common.snapshot.storage import BucketConfig
+from common.snapshot.storage import BucketConfig, bucket_config
 from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
 
 log = logging.getLogger(__name__)
@@ -161,18 +161,4 @@ def add_bucket_options(command: argparse.ArgumentParser) -> None:
 
 def bucket_config_from(options: argparse.Namespace) -> BucketConfig:
     """Return the bucket configuration from parsed options."""
-    return BucketConfig(
-        bucket=options.bucket,
-        endpoint=options.s3_endpoint,
-        region=options.region,
-        path_style=options.path_style,
-        credentials=options.credentials,
-        virtual_host=options.virtual_host,
-        web_identity=options.web_identity,
-        encryption=options.encryption,
-        kms_key_id=options.kms_key_id,
-        provider=options.provider,
-        account=options.account,
-        directory=options.directory,
-        encryption_keys=options.encryption_keys,
-    )
+    return bucket_config(vars(options))

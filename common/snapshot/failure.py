@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextlib import AbstractContextManager
+
 BUCKET_MISSING = "BucketMissing"
 ACCESS_DENIED = "AccessDenied"
 CREDENTIALS_MISSING = "CredentialsMissing"
@@ -47,3 +49,13 @@ class Failure(Exception):
         super().__init__(f"{reason}: {message}")
         self.reason = reason
         self.message = message
+
+
+class Ignoring(AbstractContextManager[None]):
+    """Suppresses a Failure with this reason."""
+
+    def __init__(self, reason: str) -> None:
+        self._reason = reason
+
+    def __exit__(self, kind: object, error: BaseException | None, trace: object) -> bool:
+        return isinstance(error, Failure) and error.reason == self._reason

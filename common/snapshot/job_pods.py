@@ -6,11 +6,12 @@ import hashlib
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from common.kube.json_types import JsonDict
 from common.snapshot.api import BackupVolume, StorageLocation
 from common.snapshot.job_settings import JOB_CONTAINER, JobSettings
 from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
 
-Manifest = dict[str, Any]
+Manifest = JsonDict
 
 TOKEN_DIRECTORY = "/var/run/triad/web-identity"  # noqa: S105 - a path
 TOKEN_SECONDS = 3600  # the kubelet renews the file before then

@@ -10,6 +10,7 @@ from msgspec import Struct
 
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import StorageLocation
+from common.snapshot.job_pods import Manifest as Manifest
 from common.snapshot.job_pods import fit_job_pod
 from common.snapshot.job_settings import JobSettings
 from common.workload.manifests import container_security, pod_security
@@ -23,7 +24,6 @@ MAX_CRON_JOB_NAME_LENGTH = 52
 MAX_JOB_NAME_LENGTH = 63
 _SNAPSHOT, _STREAM, _DRILL = "-snapshot-", "-stream-", "-drill"
 _TEMPLATES = Templates("common.snapshot")
-Manifest = dict[str, Any]
 
 
 class SecretMount(Struct, frozen=True):

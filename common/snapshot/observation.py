@@ -190,17 +190,10 @@ class ObservedDrills(Struct, frozen=True, kw_only=True):
         if not self.ended:
             return reported
         last = max(self.ended, key=lambda drill: (drill.ended, drill.name))
-        return reported if timestamp(last.ended) < str(reported.get("time", "")) else _drill_status(last)
-
-
-def _drill_status(drill: ObservedDrill) -> dict[str, Any]:
-    message = drill.note if drill.succeeded else f"{drill.reason or 'Failed'}: {drill.message}"
-    return {
-        "time": timestamp(drill.ended),
-        "key": drill.key,
-        "succeeded": drill.succeeded,
-        "message": message,
-    }
+        if timestamp(last.ended) < str(reported.get("time", "")):
+            return reported
+        message = last.note if last.succeeded else f"{last.reason or 'Failed'}: {last.message}"
+        return {"time": timestamp(last.ended), "key": last.key, "succeeded": last.succeeded, "message": message}
 
 
 class OnDemandObservation(Struct, frozen=True, kw_only=True):

@@ -150,9 +150,9 @@ async def observe_volumes(
     """Read the destinations' PVCs. They are not in the cache, which has only the operator's own."""
     found: dict[str, ClaimState] = {}
     lookup = lookup or world.lookup
+    if lookup is None:
+        return found
     for name in {to.name for to in destinations if to.volume is not None}:
-        if lookup is None:
-            break
         with suppress(LookupForbidden):
             claim = await lookup.get(PVC, namespace, name, _Claim)
             if claim is None or claim.metadata.deletion_timestamp:

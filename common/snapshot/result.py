@@ -9,6 +9,8 @@ from typing import TypeVar
 import msgspec
 from msgspec import Struct
 
+from common.workload.manifests import decode_or_none
+
 MAX_MESSAGE_BYTES = 4096
 MAX_LISTED_SNAPSHOTS = 20
 T = TypeVar("T")
@@ -27,10 +29,7 @@ E = TypeVar("E", bound=BaseResult)
 
 def decode_result(message: str, kind: type[T]) -> T | None:
     """Decode a termination message. Return None if it holds no result, as when the container was killed."""
-    try:
-        return msgspec.json.decode(message, type=kind)
-    except msgspec.MsgspecError:
-        return None
+    return decode_or_none(message, kind)
 
 
 def shorten(text: str, max_bytes: int) -> str:

@@ -9,12 +9,13 @@ import base64
 import hashlib
 from collections.abc import Iterable, Iterator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from io import BytesIO
 from typing import Any
 from urllib.parse import urlsplit
 
+from common.kube.json_types import JsonDict
 from common.snapshot import failure
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.failure import Failure
@@ -32,6 +33,8 @@ from common.snapshot.storage import (
     StoredObject,
 )
 from common.snapshot.termination import defer_sigterm
+
+_LIST = "list_objects_v2"
 
 
 class Bucket(Storage):
@@ -112,34 +115,25 @@ class Bucket(Storage):
         """Lazily yield the objects whose keys start with the prefix and sort after `after`, in that order."""
         options = ({"StartAfter": after} if after else {}) | ({} if recursive else {"Delimiter": "/"})
         with self.translate_errors():
-            pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix, **options)
-            for page in pages:
-                for o in page.get("Contents", ()):
-                    yield StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp())
+            for o in self._entries(_LIST, "Contents", Prefix=prefix, **options):
+                yield StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp())
 
     def folders(self, prefix: str) -> list[str]:
         """Return the common prefixes under a prefix that contain objects, each with its trailing slash."""
         with self.translate_errors():
-            pages = self._client.get_paginator("list_objects_v2").paginate(
-                Bucket=self.name, Prefix=prefix, Delimiter="/"
-            )
-            listed = [str(f["Prefix"]) for page in pages for f in page.get("CommonPrefixes", ())]
+            listed = [f["Prefix"] for f in self._entries(_LIST, "CommonPrefixes", Prefix=prefix, Delimiter="/")]
             # MinIO also lists a prefix whose objects all have delete markers.
-            return [folder for folder in listed if self._has_objects(folder)]
+            return [folder for folder in listed if any(self._entries(_LIST, "Contents", Prefix=folder))]
 
-    def _has_objects(self, prefix: str) -> bool:
-        pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix)
-        return any(page.get("Contents") for page in pages)
+    def _entries(self, operation: str, field: str, **options: str) -> Iterator[JsonDict]:
+        for page in self._client.get_paginator(operation).paginate(Bucket=self.name, **options):
+            yield from page.get(field, ())
 
     def size(self, key: str) -> int | None:
         """Return an object's size in bytes, or None if it does not exist."""
-        try:
-            with self.translate_errors(key):
-                return int(self._client.head_object(Bucket=self.name, Key=key)["ContentLength"])
-        except Failure as missing:
-            if missing.reason != failure.OBJECT_MISSING:
-                raise
-            return None
+        with failure.Ignoring(failure.OBJECT_MISSING), self.translate_errors(key):
+            return int(self._client.head_object(Bucket=self.name, Key=key)["ContentLength"])
+        return None
 
     def read(self, key: str, first: int | None = None, length: int = 0) -> bytes:
         """Return an object, or `length` bytes of it from offset `first`."""
@@ -227,8 +221,7 @@ class Bucket(Storage):
         """Return the key and ID of each incomplete upload under the prefix that started before a time."""
         moment = datetime.fromtimestamp(before, UTC)
         with self.translate_errors():
-            pages = self._client.get_paginator("list_multipart_uploads").paginate(Bucket=self.name, Prefix=prefix)
-            found = [u for page in pages for u in page.get("Uploads", ())]
+            found = list(self._entries("list_multipart_uploads", "Uploads", Prefix=prefix))
         return [(u["Key"], u["UploadId"]) for u in found if u["Initiated"] < moment]
 
 
@@ -290,7 +283,8 @@ def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = 
         with defer_sigterm():
             sender.shutdown()  # S3 may keep a part that arrives during the abort
             if number is not None:
-                _abort_upload(bucket, key, number)
+                with suppress(Failure):  # a later run finds the upload by its age
+                    bucket.abort(key, number)
         raise
     return size
 
@@ -316,11 +310,3 @@ def _split_parts(chunks: Iterable[bytes], part_bytes: int) -> Iterator[tuple[Byt
 def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: BytesIO) -> dict[str, Any]:
     body.seek(0)
     return bucket.put_part(key, number, count, body, _md5(body.getvalue()))
-
-
-def _abort_upload(bucket: Bucket, key: str, number: str) -> None:
-    """Abort if possible. Otherwise a later run finds the upload by its age."""
-    try:
-        bucket.abort(key, number)
-    except Failure:
-        return

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import hashlib
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 
+import msgspec
 from msgspec import Struct
 
 from common.snapshot import failure
@@ -51,23 +52,16 @@ class BucketConfig(Struct, frozen=True, kw_only=True):
     """The directory of the Secret with the keys for client-side encryption."""
 
 
+def bucket_config(options: Mapping[str, object]) -> BucketConfig:
+    """Return the configuration in a Job's options. Each has the name of its field, except for `--s3-endpoint`."""
+    values = {name.replace("-", "_"): value for name, value in options.items()}
+    values["endpoint"] = values["s3_endpoint"]
+    return msgspec.convert({name: value for name, value in values.items() if value is not None}, BucketConfig)
+
+
 def bucket_config_of(location: StorageLocation, credentials: str) -> BucketConfig:
     """Return the configuration of a location whose Secret, if it has one, is mounted at `credentials`."""
-    encryption = location.encryption
-    return BucketConfig(
-        bucket=location.name,
-        endpoint=location.endpoint or "",
-        region=location.region or "",
-        path_style=bool(location.path_style),
-        credentials=credentials if location.secret_name else "",
-        virtual_host=location.virtual_host,
-        web_identity=location.web_identity is not None,
-        encryption=encryption.algorithm if encryption else "",
-        kms_key_id=(encryption and encryption.kms_key_id) or "",
-        provider=location.provider,
-        account=location.azure.account if location.azure else "",
-        directory=location.volume.directory if location.volume else "",
-    )
+    return bucket_config({"bucket": location.name, "path-style": location.path_style, **location.options(credentials)})
 
 
 class StoredObject(Struct, frozen=True):

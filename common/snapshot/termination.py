@@ -5,29 +5,25 @@ from __future__ import annotations
 import signal
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 
 
 class Terminated(KeyboardInterrupt):
     """The pod received SIGTERM. It is a KeyboardInterrupt, because asyncio only logs other errors of a callback."""
 
 
-@contextmanager
-def raise_on_sigterm() -> Iterator[None]:
+def raise_on_sigterm() -> AbstractContextManager[None]:
     """Raise Terminated in the main thread when SIGTERM arrives."""
 
     def terminate() -> None:
         raise Terminated
 
-    with _handle_sigterm(terminate):
-        yield
+    return _handle_sigterm(terminate)
 
 
-@contextmanager
-def ignore_sigterm() -> Iterator[None]:
+def ignore_sigterm() -> AbstractContextManager[None]:
     """Discard SIGTERM."""
-    with _handle_sigterm(lambda: None):
-        yield
+    return _handle_sigterm(lambda: None)
 
 
 @contextmanager

@@ -12,6 +12,7 @@ from typing import Any
 import msgspec
 from msgspec import Struct
 
+from common.workload.manifests import decode_or_none
 from common.workload.registry import IMAGE_VARIABLE, Registry
 
 _HEADING = "\n\nThe operator's settings for Jobs: "
@@ -51,7 +52,4 @@ def publish(crds: list[dict[str, Any]], environment: Mapping[str, str], *, assig
 
 def published(description: str) -> JobDefaults | None:
     """Return the settings in the description of a snapshot kind, if it has them."""
-    try:
-        return msgspec.json.decode(description.partition(_HEADING)[2], type=JobDefaults)
-    except msgspec.MsgspecError:
-        return None
+    return decode_or_none(description.partition(_HEADING)[2], JobDefaults)

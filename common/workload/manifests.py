@@ -90,9 +90,14 @@ def json_digest(value: Any) -> str:
     return hashlib.sha256(msgspec.json.encode(value, order="sorted")).hexdigest()[:DIGEST_LENGTH]
 
 
+def decode_or_none(text: str | bytes, type_: type[T]) -> T | None:
+    """Decode JSON, or return None if the text is empty or invalid."""
+    try:
+        return msgspec.json.decode(text, type=type_)
+    except msgspec.MsgspecError:
+        return None
+
+
 def decode_or(text: str | bytes, default: T) -> T:
     """Decode stored JSON as the type of `default`, or return `default` if the text is empty or invalid."""
-    try:
-        return msgspec.json.decode(text, type=type(default))
-    except msgspec.MsgspecError:
-        return default
+    return default if (decoded := decode_or_none(text, type(default))) is None else decoded

@@ -30,10 +30,8 @@ def merge_pod_template(generated: Mapping[str, Any], user: Mapping[str, Any] | N
     _allow_requested_root(merged, patch)
     base = generated.get("metadata", {}).get("labels")
     if base:
-        metadata = merged.get("metadata")
-        metadata = metadata if isinstance(metadata, dict) else {}
-        override = metadata.get("labels")
-        merged["metadata"] = {**metadata, "labels": {**(override if isinstance(override, dict) else {}), **base}}
+        metadata = as_mapping(merged.get("metadata"))
+        merged["metadata"] = {**metadata, "labels": {**as_mapping(metadata.get("labels")), **base}}
     return merged
 
 
@@ -124,7 +122,7 @@ def _merge_maps(base: Mapping[str, Any], override: dict[str, Any], path: tuple[s
 
 def _merge(base: Any, override: Any, path: tuple[str, ...]) -> Any:
     if isinstance(override, dict):
-        return _merge_maps(base if isinstance(base, Mapping) else {}, override, path)
+        return _merge_maps(as_mapping(base), override, path)
     if isinstance(override, list) and path in _MERGE_KEYS:
         return _merge_lists(base if isinstance(base, list) else [], override, path, _MERGE_KEYS[path])
     return override

@@ -20,7 +20,6 @@ from common.resources.spelling import nearest
 DEFAULT_TIME_ZONE = "Etc/UTC"
 _MAX_INT64 = 2**63 - 1
 _MAX_PERIOD_SECONDS = _MAX_INT64 / 1e9  # Go counts durations in nanoseconds
-_NAMED = frozenset({"@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly"})
 _MONTHS = {
     "jan": 1, "feb": 2, "mar": 3, "apr": 4, "may": 5, "jun": 6,
     "jul": 7, "aug": 8, "sep": 9, "oct": 10, "nov": 11, "dec": 12,
@@ -127,7 +126,7 @@ def every_seconds(schedule: str) -> float | None:
 
 
 def _descriptor_error(schedule: str) -> str:
-    if schedule in _NAMED:
+    if schedule in _DESCRIPTORS:
         return ""
     period = every_seconds(schedule)
     if schedule.startswith("@every "):
@@ -136,9 +135,9 @@ def _descriptor_error(schedule: str) -> str:
         if period > _MAX_PERIOD_SECONDS:
             return "the period is longer than 292 years"
         return "" if period >= 1 else "the period is less than a second"
-    if (meant := nearest(schedule, _NAMED)) is not None:
+    if (meant := nearest(schedule, _DESCRIPTORS)) is not None:
         return f"{schedule!r} is not a macro. Did you mean {meant}?"
-    return f"{schedule.split()[0]} is not one of {', '.join(sorted(_NAMED))} or @every <duration>"
+    return f"{schedule.split()[0]} is not one of {', '.join(sorted(_DESCRIPTORS))} or @every <duration>"
 
 
 def _range_error(part: str, field: CronField) -> str:

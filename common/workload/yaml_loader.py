@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from typing import Any
 
 import yaml
 
@@ -22,12 +20,7 @@ class Loader(yaml.CSafeLoader):
     """Keeps dates, times such as 17:30, and a plain `=` as strings."""
 
 
-def _go_resolvers(resolvers: list[tuple[str, Any]]) -> Iterator[tuple[str, Any]]:
-    for tag, pattern in resolvers:
-        if tag not in _IGNORED_TAGS:
-            yield tag, _NUMBERS.get(tag, pattern)
-
-
 Loader.yaml_implicit_resolvers = {
-    first: list(_go_resolvers(resolvers)) for first, resolvers in yaml.CSafeLoader.yaml_implicit_resolvers.items()
+    first: [(tag, _NUMBERS.get(tag, pattern)) for tag, pattern in resolvers if tag not in _IGNORED_TAGS]
+    for first, resolvers in yaml.CSafeLoader.yaml_implicit_resolvers.items()
 }

@@ -1,1 +1,1 @@
-"""One module for each command. They are imported on demand."""
+"""One module for each group of related commands. They are imported on demand."""

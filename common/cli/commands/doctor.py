@@ -1,13 +1,17 @@
-"""`triad doctor`."""
+"""`triad doctor` and `triad report`."""
 
 from __future__ import annotations
+
+import time
+from pathlib import Path
 
 import click
 
 from common.cli.errors import FAILED
 from common.cli.session import Session, all_namespaces_flag, output_flag, with_session
 from common.cli.suggestions import CLUSTER_NAME
-from common.cli.terminal import show, write_data
+from common.cli.terminal import note, say, show, warn, write_data
+from common.cli.units import size
 
 
 @click.command()
@@ -37,3 +41,36 @@ def doctor(session: Session, name: str, no_jobs: bool, output: str | None) -> in
     else:
         show(as_text(findings, namespaces=session.scope is None))
     return FAILED if any(finding.result == "failed" for finding in findings) else 0
+
+
+@click.command()
+@click.argument("name", required=False, default="", type=CLUSTER_NAME)
+@click.option("--file", type=click.Path(), help="Archive to create. Default: triad-report-<time>.tar.gz.")
+@click.option("--no-logs", is_flag=True, help="Omit logs and termination messages.")
+@all_namespaces_flag
+@with_session
+def report(session: Session, name: str, file: str | None, no_logs: bool) -> None:
+    """Write a support archive for a namespace or one cluster: resources, events, logs and doctor's findings.
+
+    Secrets and inline credentials are removed. Logs can still contain application data, such as keys and queries, so
+    read them before you share the archive, or use --no-logs. Nothing is created in the cluster, and an existing file is
+    never overwritten.
+
+    \b
+      triad report etcd/db
+      triad report -A --no-logs --file support.tar.gz
+    """
+    if file in ("", "-"):
+        raise click.BadParameter("must be the path of a new file, such as support.tar.gz", param_hint="--file")
+    from common.cli.doctor.findings import some
+    from common.cli.doctor.survey import Survey
+    from common.cli.report.collect import Report
+
+    path = Path(file or time.strftime("triad-report-%Y%m%d-%H%M%S.tar.gz", time.gmtime()))
+    contents = Report(Survey(session.api, session.scope, name), with_logs=not no_logs)
+    files = contents.write(path)
+    for reason, items in contents.omitted.items():
+        warn(f"Omitted {some(items, 3)}. {reason}.")
+    say(f"Wrote {path} ({files} files, {size(path.stat().st_size)})")
+    if contents.has_logs:
+        note("Logs can contain application data. Read them before you share the archive, or use --no-logs.")

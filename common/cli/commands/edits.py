@@ -1,4 +1,4 @@
-"""`triad restart`, `triad pause` and `triad resume`."""
+"""The commands that edit a cluster: `restart`, `pause`, `resume`, `hibernate` and `maintain`."""
 
 from __future__ import annotations
 
@@ -48,10 +48,10 @@ def restart(
     module: editing.Restart = cluster.application.feature("restart")
     patch = {"spec": module.restart_patch(cluster, timestamp(api.now()))}
     old_pods = {pod["metadata"]["uid"] for pod in member_pods(api, cluster)}
-    edited = preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=yes)
+    edited = _preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=yes)
     if wait and not dry_run:
         editing.wait_for_rollout(api, edited, old_pods, timeout)
-    report_edit(edited, "restarted" if wait and not dry_run else "restarting", dry_run, output)
+    _report_edit(edited, "restarted" if wait and not dry_run else "restarting", dry_run, output)
 
 
 @click.command()
@@ -67,10 +67,10 @@ def pause(session: Session, name: str, dry_run: bool, output: str | None) -> Non
     cluster = find_cluster(session.api, session.namespace, name)
     patch = editing.pause_patch(cluster, paused=True)
     if editing.is_paused(cluster):
-        report_edit(cluster, "is already paused", False, output)
+        _report_edit(cluster, "is already paused", False, output)
         return
-    warn_if_reapplied(cluster, "paused")
-    report_edit(editing.edit(session.api, cluster, patch, dry_run=dry_run), "paused", dry_run, output)
+    _warn_if_reapplied(cluster, "paused")
+    _report_edit(editing.edit(session.api, cluster, patch, dry_run=dry_run), "paused", dry_run, output)
 
 
 @click.command()
@@ -91,19 +91,21 @@ def resume(
     cluster = find_cluster(session.api, session.namespace, name)
     unpause, patch = editing.pause_patch(cluster, paused=False), dict[str, Any]()
     if editing.is_hibernated(cluster):
-        warn_if_reapplied(cluster, "hibernated")
+        _warn_if_reapplied(cluster, "hibernated")
         patch = editing.hibernation_patch(cluster, hibernated=False)
     if editing.is_paused(cluster):
-        warn_if_reapplied(cluster, "paused")
+        _warn_if_reapplied(cluster, "paused")
         patch["spec"] = {**patch.get("spec", {}), **unpause["spec"]}
     if patch:
-        cluster = preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=yes)
+        cluster = _preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=yes)
     if wait and not dry_run:
         editing.wait_for_state(session.api, cluster, lambda state: state.settled, timeout)
-    report_edit(cluster, "resumed" if patch else "is not paused", dry_run and bool(patch), output)
+    _report_edit(cluster, "resumed" if patch else "is not paused", dry_run and bool(patch), output)
 
 
-def preview_and_edit(session: Session, cluster: Cluster, patch: dict[str, Any], *, dry_run: bool, yes: bool) -> Cluster:
+def _preview_and_edit(
+    session: Session, cluster: Cluster, patch: dict[str, Any], *, dry_run: bool, yes: bool
+) -> Cluster:
     """Show the effects of an edit, then make it. Raises CommandError if it is rejected, or the user declines it."""
     from common.cli import editing
     from common.cli.preview.live import preview_edit
@@ -126,7 +128,7 @@ def preview_and_edit(session: Session, cluster: Cluster, patch: dict[str, Any], 
     return editing.edit_previewed(session.api, cluster, patch)
 
 
-def warn_if_reapplied(cluster: Cluster, field: str) -> None:
+def _warn_if_reapplied(cluster: Cluster, field: str) -> None:
     """Warn if a tool's next apply resets `paused` or `hibernated`."""
     from common.cli import editing
 
@@ -135,7 +137,7 @@ def warn_if_reapplied(cluster: Cluster, field: str) -> None:
         warn(f"The manifest that {tool} applies sets {name}, so its next apply undoes this.")
 
 
-def report_edit(cluster: Cluster, result: str, dry_run: bool, output: str | None) -> None:
+def _report_edit(cluster: Cluster, result: str, dry_run: bool, output: str | None) -> None:
     """Print the result of an edit."""
     if output:
         generation = cluster.object["metadata"]["generation"]
@@ -143,3 +145,72 @@ def report_edit(cluster: Cluster, result: str, dry_run: bool, output: str | None
         write_data({**identity, "generation": generation, "result": result, "dryRun": dry_run}, output)
     else:
         say(f"{cluster} {result}", " (dry run)" if dry_run else "")
+
+
+@click.command()
+@cluster_name
+@click.option("--wait", is_flag=True, help="Wait until all pods have stopped.")
+@timeout_flag
+@dry_run_flag
+@output_flag
+@with_session
+def hibernate(session: Session, name: str, wait: bool, timeout: float, dry_run: bool, output: str | None) -> None:
+    """Stop all pods of a cluster, and suspend its schedules and alerts. The volumes are kept for `triad resume`.
+
+    It sets spec.hibernated, or the annotation triad.dev/hibernated of a Prometheus, Alertmanager or ThanosRuler.
+
+    \b
+      triad hibernate etcd/db --wait
+    """
+    from common.cli import editing
+    from common.cli.clusters import find_cluster
+
+    cluster = find_cluster(session.api, session.namespace, name)
+    patch = editing.hibernation_patch(cluster, hibernated=True)
+    editing.require_active(cluster, may_be_hibernated=True)
+    result = "is already hibernated"
+    if not editing.is_hibernated(cluster):
+        _warn_if_reapplied(cluster, "hibernated")
+        cluster, result = _preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=False), "hibernating"
+    if wait and not dry_run:
+        editing.wait_for_state(session.api, cluster, lambda state: state.name == "Hibernated", timeout)
+        result = "hibernated"
+    _report_edit(cluster, result, dry_run, output)
+
+
+@click.command()
+@cluster_name
+@click.option(
+    "--for", "seconds", type=Duration(), default="1h", help="How long steps may start; 0 ends that. Default: 1h."
+)
+@dry_run_flag
+@yes_flag
+@output_flag
+@with_session
+def maintain(session: Session, name: str, seconds: float, dry_run: bool, yes: bool, output: str | None) -> None:
+    """Open a maintenance window now, so that pending restarts, upgrades and volume moves start.
+
+    It shows them first. Whatever has not started when the time is up waits for the next window.
+
+    \b
+      triad maintain etcd/db --for 2h
+    """
+    from common.cli import editing
+    from common.cli.clusters import find_cluster
+    from common.control.condition import timestamp
+    from common.operations.api import MAX_WINDOW_SECONDS, OPEN_UNTIL_ANNOTATION
+
+    if seconds > MAX_WINDOW_SECONDS:
+        raise click.BadParameter("a window lasts at most 744h", param_hint="--for")
+    cluster = find_cluster(session.api, session.namespace, name)
+    if not editing.has_windows(cluster):
+        raise CommandError(f"{cluster} has no maintenance windows, so nothing waits for one.")
+    until = timestamp(session.api.now() + seconds) if seconds else None
+    patch = {"metadata": {"annotations": {OPEN_UNTIL_ANNOTATION: until}}}
+    if until is None:
+        edited, result = editing.edit(session.api, cluster, patch, dry_run=dry_run), "follows its windows again"
+    else:
+        editing.require_active(cluster)
+        edited = _preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=yes)
+        result = f"may be maintained until {until}"
+    _report_edit(edited, result, dry_run, output)

@@ -13,7 +13,7 @@ from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Check, Finding, count, some
 from common.cli.doctor.permissions import Account
 from common.cli.doctor.survey import Survey, Unreadable, clusters_of, name_of, qualified
-from common.cli.status.causes import Cause, Events, pod_causes
+from common.cli.status.causes import Cause, Events, edit_time, pod_causes
 from common.cli.units import duration
 from common.control.condition import epoch
 from common.kube.resource import CORE_EVENT, DEPLOYMENT, LEASE, POD
@@ -223,7 +223,7 @@ def judge_statuses(clusters: Sequence[Cluster], now: float) -> Iterator[Finding]
     """Report the clusters whose last edit no operator has acknowledged."""
     behind = [cluster for cluster in clusters if _observed(cluster) < cluster.object["metadata"].get("generation", 1)]
     for cluster in behind:
-        waited = now - _last_edit(cluster.object["metadata"])
+        waited = now - epoch(edit_time(cluster.object))
         message = f"{cluster} in namespace {cluster.namespace} has not been reconciled for {duration(waited)}"
         if waited < RECONCILE_SECONDS:
             yield OPERATORS.warning(message, f"Run triad doctor -n {cluster.namespace} again in a minute.")
@@ -237,8 +237,3 @@ def judge_statuses(clusters: Sequence[Cluster], now: float) -> Iterator[Finding]
 def _observed(cluster: Cluster) -> int:
     parts = (cluster.status, *as_mappings(cluster.status.get("conditions")))
     return max((found for part in parts if isinstance(found := part.get("observedGeneration"), int)), default=0)
-
-
-def _last_edit(metadata: Object) -> float:
-    edits = (m["time"] for m in metadata.get("managedFields", ()) if "time" in m and "f:spec" in m.get("fieldsV1", {}))
-    return max(map(epoch, (metadata["creationTimestamp"], *edits)))

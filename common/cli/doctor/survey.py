@@ -14,7 +14,7 @@ from common.cli.applications import Application, applications
 from common.cli.backup.image import published_defaults
 from common.cli.clusters import Cluster, ClusterNotFound, find_cluster, list_clusters
 from common.cli.errors import CommandError
-from common.kube.errors import ApiError, Forbidden, NotFound, Unauthorized, Unreachable
+from common.kube.errors import ApiError, Forbidden, Unauthorized, Unreachable
 from common.kube.resource import CORE_EVENT, CRON_JOB, DEPLOYMENT, JOB, NAMESPACE, POD, SECRET, STATEFUL_SET, Resource
 from common.workload.job_defaults import JobDefaults
 from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
@@ -78,11 +78,7 @@ class Survey:
     def serves(self, resource: Resource) -> bool:
         """Whether API discovery lists a kind. Every user may ask."""
         if resource.api_version not in self._discovery:
-            try:
-                served = self.api.json("GET", f"/apis/{resource.api_version}")["resources"]
-            except NotFound:
-                served = []
-            self._discovery[resource.api_version] = {entry["name"] for entry in served}
+            self._discovery[resource.api_version] = self.api.served(resource)
         return resource.plural in self._discovery[resource.api_version]
 
     def by_namespace(self, resource: Resource, scope: str | None, labels: str = "") -> dict[str, list[Object]]:

@@ -16,7 +16,7 @@ from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.manifests.document import Document
-from common.resources.crd import build_crd
+from common.resources.crd import object_schema
 from common.resources.decode import format_validation_error
 from common.resources.kind import Kind
 
@@ -49,7 +49,7 @@ def dry_run(api: Api, resource: Resource, namespace: str, document: Document, ki
     try:
         live = api.get(resource, namespace, document.name)
     except Forbidden:
-        if _is_served(api, resource):
+        if resource.plural in api.served(resource):  # without its CRD, users have no rights to a kind either
             where = f" in namespace {namespace}" if namespace else ""
             return replace(outcome, unknown=f"You may not get {resource.plural}{where}, so the effects are not known.")
         live = None
@@ -61,7 +61,7 @@ def dry_run(api: Api, resource: Resource, namespace: str, document: Document, ki
         return replace(outcome, rejection=error.message)
     except (Forbidden, NotFound) as error:
         verb = "create" if live is None else "patch"
-        if not _is_served(api, resource):
+        if resource.plural not in api.served(resource):
             cause = f"The CRD of {resource.kind} is not installed"
         elif isinstance(error, NotFound):
             cause = f"Namespace {namespace} does not exist"
@@ -70,29 +70,12 @@ def dry_run(api: Api, resource: Resource, namespace: str, document: Document, ki
         else:  # a quota or an admission policy
             return replace(outcome, rejection=error.message)
     stored = live or {"metadata": {"uid": str(uuid.uuid4()), "creationTimestamp": timestamp(api.now())}}
-    after = merge_locally(stored, manifest if update is None else update.patch, _schema(kind))
+    after = merge_locally(stored, manifest if update is None else update.patch, object_schema(kind) if kind else {})
     try:
         msgspec.convert(after["metadata"], ObjectMeta)
     except msgspec.ValidationError as invalid:
         return replace(outcome, rejection=format_validation_error(str(invalid), "metadata"))
     return replace(outcome, after=after, messages=(f"{cause}, so the API server has not validated the manifest.",))
-
-
-def _schema(kind: Kind | None) -> Object:
-    return (
-        {}
-        if kind is None
-        else build_crd([replace(kind, storage=True)])["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
-    )
-
-
-def _is_served(api: Api, resource: Resource) -> bool:
-    """Ask API discovery. The users of a cluster without a CRD have no rights to its kind either, and get a 403."""
-    try:
-        served = api.json("GET", msgspec.structs.replace(resource, plural="").path())["resources"]
-    except NotFound:
-        return False
-    return any(item["name"] == resource.plural for item in served)
 
 
 def _create(api: Api, outcome: Outcome, manifest: Object) -> Outcome:

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-Object = dict[str, Any]
+from common.kube.json_types import JsonDict
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 HELM_MANAGERS = ("helm", "helm-controller")
@@ -35,14 +35,14 @@ _NOT_CONTENT = ("apiVersion", "kind", "metadata", "status")
 class Update:
     """The request that applies a manifest to an existing object."""
 
-    manifest: Object
-    patch: Object
+    manifest: JsonDict
+    patch: JsonDict
     """A JSON merge patch with the same effect, apart from defaults."""
     manager: str = ""
     """The field manager if the tool uses server-side apply, for which the API server needs the manifest itself."""
 
 
-def plan_update(live: Object, manifest: Object) -> Update:
+def plan_update(live: JsonDict, manifest: JsonDict) -> Update:
     """Return the update by the tool that owns most of the object, which removes the fields that it no longer sets."""
     entries = [e for e in live["metadata"].get("managedFields") or () if e.get("subresource") != "status"]
     last_applied = _last_applied(live)
@@ -70,7 +70,7 @@ def merge_patch(target: Any, patch: Any) -> Any:
     return merged
 
 
-def merge_locally(live: Object, patch: Object, schema: Object) -> Object:
+def merge_locally(live: JsonDict, patch: JsonDict, schema: JsonDict) -> JsonDict:
     """Return what the API server would store without admission, given the OpenAPI schema of the kind."""
     merged = _with_defaults(merge_patch(live, {k: v for k, v in patch.items() if k != "status"}), schema)
     if merged["kind"] == "Secret" and isinstance(texts := merged.pop("stringData", None), dict):
@@ -81,14 +81,14 @@ def merge_locally(live: Object, patch: Object, schema: Object) -> Object:
     return {**merged, "metadata": {**merged["metadata"], **kept, "generation": generation}}
 
 
-def visible(stored: Object) -> Object:
+def visible(stored: JsonDict) -> JsonDict:
     """Return the parts of an object that a user sets and an operator reads."""
     metadata = stored["metadata"]
     annotations = {name: text for name, text in (metadata.get("annotations") or {}).items() if name != LAST_APPLIED}
     return {"metadata": {"labels": metadata.get("labels") or {}, "annotations": annotations}, **_content(stored)}
 
 
-def _with_defaults(value: Any, schema: Object) -> Any:
+def _with_defaults(value: Any, schema: JsonDict) -> Any:
     if isinstance(value, list):
         return [_with_defaults(item, schema.get("items", {})) for item in value]
     if not isinstance(value, dict):
@@ -101,11 +101,11 @@ def _with_defaults(value: Any, schema: Object) -> Any:
     }
 
 
-def _content(fields: Object) -> Object:
+def _content(fields: JsonDict) -> JsonDict:
     return {name: value for name, value in fields.items() if name not in _NOT_CONTENT}
 
 
-def _applies(entry: Object, has_last_applied: bool) -> bool:
+def _applies(entry: JsonDict, has_last_applied: bool) -> bool:
     """Whether a field manager applies whole manifests, unlike `kubectl scale`, `kubectl edit` or an operator."""
     if entry.get("subresource"):
         return False
@@ -114,11 +114,11 @@ def _applies(entry: Object, has_last_applied: bool) -> bool:
     return has_last_applied and LAST_APPLIED in _owned([entry]).get("metadata", {}).get("annotations", {})
 
 
-def _is_reverted_by_flux(entry: Object) -> bool:
+def _is_reverted_by_flux(entry: JsonDict) -> bool:
     return entry["manager"].startswith(REVERTED_BY_FLUX) and not entry.get("subresource")
 
 
-def _last_applied(live: Object) -> Object | None:
+def _last_applied(live: JsonDict) -> JsonDict | None:
     try:
         found = json.loads(live["metadata"]["annotations"][LAST_APPLIED])
     except (KeyError, ValueError, RecursionError):
@@ -126,29 +126,29 @@ def _last_applied(live: Object) -> Object | None:
     return found if isinstance(found, dict) else None
 
 
-def _owned(entries: Iterable[Object]) -> Object:
+def _owned(entries: Iterable[JsonDict]) -> JsonDict:
     """Return the fields of the managedFields entries as one tree. A list is a leaf, as it is for a merge patch."""
 
-    def names(fields: Mapping[str, Any]) -> Object:
+    def names(fields: Mapping[str, Any]) -> JsonDict:
         return {name.removeprefix("f:"): names(inner) for name, inner in fields.items() if name.startswith("f:")}
 
-    tree: Object = {}
+    tree: JsonDict = {}
     for entry in entries:
         tree = merge_patch(tree, names(entry.get("fieldsV1") or {}))
     return tree
 
 
-def _count(tree: Object) -> int:
+def _count(tree: JsonDict) -> int:
     return sum(1 + _count(inner) for inner in tree.values())
 
 
-def _removable(previous: Object) -> Object:
+def _removable(previous: JsonDict) -> JsonDict:
     metadata = previous.get("metadata")
     kept = {name: metadata.get(name) for name in ("labels", "annotations")} if isinstance(metadata, dict) else {}
     return {**_content(previous), "metadata": {name: value for name, value in kept.items() if value}}
 
 
-def _with_removals(manifest: Object, previous: Object, others: Object) -> Object:
+def _with_removals(manifest: JsonDict, previous: JsonDict, others: JsonDict) -> JsonDict:
     """Add a null for each field of `previous` that the manifest lacks, unless `others` own it or a part of it."""
     patch = dict(manifest)
     for name, inner in previous.items():
@@ -159,7 +159,7 @@ def _with_removals(manifest: Object, previous: Object, others: Object) -> Object
     return patch
 
 
-def _with_markers(manifest: Object, live: Object, *, keep: bool) -> Object:
+def _with_markers(manifest: JsonDict, live: JsonDict, *, keep: bool) -> JsonDict:
     """Return the manifest with the tool's markers if `keep`. kubectl never removes the annotations as a whole."""
     metadata = {name: value for name, value in manifest["metadata"].items() if value is not None}
     metadata.setdefault("annotations", {})

@@ -64,6 +64,13 @@ def event_time(event: Object) -> str:
     return value(event, str, "series", "lastObservedTime") or event.get("lastTimestamp") or event.get("eventTime") or ""
 
 
+def edit_time(resource: Object) -> str:
+    """Return when the spec of a resource was last written."""
+    managers = mappings(resource, "metadata", "managedFields")
+    edits = (entry.get("time", "") for entry in managers if "f:spec" in entry.get("fieldsV1", {}))
+    return str(max((resource["metadata"]["creationTimestamp"], *edits)))
+
+
 def is_member(pod: Object) -> bool:
     """Whether a pod belongs to a StatefulSet, as opposed to a Job."""
     return "statefulset.kubernetes.io/pod-name" in pod["metadata"].get("labels", {})
@@ -126,9 +133,8 @@ def claim_causes(claim: Object, events: Events) -> Iterator[Cause]:
         if warning := next((event for event in recent if event.get("type") == "Warning"), None):
             yield _cause(name, warning)
         elif not recent or recent[0].get("reason") not in ("WaitForFirstConsumer", "WaitForPodScheduled"):
-            yield _cause(
-                name, {"reason": "ClaimPending", "message": recent[0].get("message") if recent else "Not bound"}
-            )
+            message = recent[0].get("message") if recent else "Not bound"
+            yield _cause(name, {"reason": "ClaimPending", "message": message})
     yield from (
         _cause(name, {**c, "reason": c["type"]})
         for c in mappings(claim, "status", "conditions")

@@ -24,12 +24,12 @@ from common.cli.status.state import (
     run_state,
     warnings,
 )
-from common.cli.status.values import mappings, seconds, value
+from common.cli.status.values import seconds, value
 from common.kube.errors import Forbidden
 from common.kube.resource import CORE_EVENT, JOB, POD, PVC, STATEFUL_SET
 
 if TYPE_CHECKING:
-    from common.cli.api import Api, Object
+    from common.cli.api import Api
 
 
 def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
@@ -101,18 +101,12 @@ def blocker_data(resource: Cluster, finding: Finding, events: Events) -> Data:
     )
     times = {"lastTransitionTime": finding.transition_time, "reasonReportedTime": next(reported, "")}
     if finding.reason in (NOT_RECONCILED, EDIT_PENDING):
-        times = {"editTime": _edit_time(resource.object)}
+        times = {"editTime": causes.edit_time(resource.object)}
     return _explained(resource, finding) | known({"condition": finding.type, "status": finding.status, **times})
 
 
 def _is_run(resource: Cluster) -> bool:
     return resource.kind not in resource.application.clusters
-
-
-def _edit_time(resource: Object) -> str:
-    managers = mappings(resource, "metadata", "managedFields")
-    edits = (entry.get("time", "") for entry in managers if "f:spec" in entry.get("fieldsV1", {}))
-    return str(max((resource["metadata"]["creationTimestamp"], *edits)))
 
 
 def _explained(resource: Cluster, finding: Finding) -> Data:

@@ -6,7 +6,7 @@ import base64
 import ssl
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import TYPE_CHECKING, Any
 
@@ -64,10 +64,8 @@ def _samples(body: bytes) -> dict[str, float]:
     for line in body.decode(errors="replace").splitlines():
         name, _, number = line.partition(" ")
         if name.isidentifier() and number[:1].isdigit():
-            try:
+            with suppress(ValueError):
                 samples[name] = float(number)
-            except ValueError:
-                continue
     return samples
 
 

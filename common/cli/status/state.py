@@ -47,11 +47,6 @@ class State(NamedTuple):
         return ": ".join(filter(None, (self.name, first.message or first.reason)))
 
 
-def is_settled(cluster: Cluster, ready_pods: int | None = None) -> bool:
-    """Whether the operator has applied the current generation, and the cluster is available."""
-    return cluster_state(cluster, ready_pods).settled
-
-
 def cluster_state(cluster: Cluster, ready_pods: int | None = None) -> State:
     """Return the state of a cluster, whose `str` is one line. `ready_pods` exposes a status that is out of date."""
     by_type = conditions(cluster)

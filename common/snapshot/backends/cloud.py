@@ -6,7 +6,7 @@ import re
 from abc import abstractmethod
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from functools import partial
 from itertools import chain
@@ -146,11 +146,9 @@ class CloudStorage(Storage):
 
     def size(self, key: str) -> int | None:
         """Return an object's size in bytes, or None if it does not exist."""
-        with self._translate_errors("read", key):
-            try:
-                return self._store.head(key)["size"]
-            except FileNotFoundError:
-                return None
+        with self._translate_errors("read", key), suppress(FileNotFoundError):
+            return self._store.head(key)["size"]
+        return None
 
     def read(self, key: str, first: int | None = None, length: int = 0) -> bytes:
         """Return an object, or up to `length` bytes of it from offset `first`."""
@@ -209,9 +207,5 @@ class CloudStorage(Storage):
 
     def delete(self, key: str) -> None:
         """Delete an object if it exists."""
-        try:
-            with self._translate_errors("delete", key):
-                self._store.delete(key)
-        except Failure as failed:
-            if failed.reason != failure.OBJECT_MISSING:
-                raise
+        with failure.Ignoring(failure.OBJECT_MISSING), self._translate_errors("delete", key):
+            self._store.delete(key)

@@ -19,8 +19,8 @@ text = msgspec.json.encode(Manifest(key="k", time="2026-01-01T00:00:00Z", size=1
 begun = threading.Event()
 
 def pause(frame, event, _):
-    studying = frame.f_code.co_name == "__hash__" and frame.f_back.f_code.co_name == "_read_manifest"
-    done = frame.f_code.co_name == "_read_manifest" and event == "return"
+    studying = frame.f_code.co_name == "__hash__" and frame.f_back.f_code.co_name == "read_manifest_at"
+    done = frame.f_code.co_name == "read_manifest_at" and event == "return"
     if studying or done:
         sys.setprofile(None)
         begun.set()

@@ -1,6 +1,6 @@
 import pytest
 
-from common.cli.status.state import cluster_state, is_settled, run_state, warnings
+from common.cli.status.state import cluster_state, run_state, warnings
 from tests.support.cli.samples import live, manifest, sample
 from tests.support.readiness import cases
 
@@ -46,7 +46,7 @@ def test_state_of_a_snapshot_or_restore(name, state):
 
 @pytest.mark.parametrize("name", [name for name, case in CASES.items() if case.stored.kind.is_cluster])
 def test_a_cluster_has_settled_when_it_is_ready_and_not_paused(name):
-    assert is_settled(reported(name)) == (CASES[name].verdict == "True Settled")
+    assert cluster_state(reported(name)).settled == (CASES[name].verdict == "True Settled")
 
 
 @pytest.mark.parametrize("kind", ["etcd", "es", "prometheus"])
@@ -56,7 +56,7 @@ def test_a_status_without_ready_counts_only_while_generation_and_pods_agree(kind
         "Stale: The status describes generation 1, but the spec is at generation 2"
     )
     assert cluster_state(sample(kind), ready_pods=0).blockers[0].reason == "PodsContradictStatus"
-    assert not is_settled(sample(kind), ready_pods=0)
+    assert not cluster_state(sample(kind), ready_pods=0).settled
     assert cluster_state(live(kind, manifest(kind), deletionTimestamp="2027-01-01T00:00:00Z")).name == "Deleting"
 
 

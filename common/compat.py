@@ -10,7 +10,7 @@ import functools
 import inspect
 import sys
 import tomllib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder
 from pathlib import Path
@@ -18,7 +18,7 @@ from types import ModuleType
 from typing import Any
 
 _FILES = [tomllib.loads(path.read_text()) for path in sorted(Path(__file__).with_name("aliases").glob("*.toml"))]
-ALIASES: Mapping[str, Mapping[str, Any]] = {
+ALIASES = {
     section: {module: entry for file in _FILES for module, entry in file[section].items()} for section in _FILES[0]
 }
 _MODULES, _NAMES, _MEMBERS, _PARAMETERS = (ALIASES[key] for key in ("modules", "names", "members", "parameters"))
@@ -49,7 +49,7 @@ class _Loader:
     def __init__(self, loader: Any) -> None:
         self._loader = loader
 
-    def __getattr__(self, name: str) -> Any:
+    def __getattr__(self, name: str) -> object:
         return getattr(self._loader, name)
 
     def create_module(self, spec: ModuleSpec) -> None:
@@ -70,7 +70,7 @@ class _Loader:
                 setattr(getattr(module, class_name), old, _Member(new))
 
 
-def _resolve(module: ModuleType, name: str) -> Any:
+def _resolve(module: ModuleType, name: str) -> object:
     """An old name of the module: its own entry in the table, or else the same name in the module's successor."""
     names, successor = _NAMES.get(module.__name__, {}), _MODULES.get(module.__name__)
     if name == "__all__":
@@ -89,7 +89,7 @@ class _Member:
     def __init__(self, new: str) -> None:
         self._new = new
 
-    def __get__(self, instance: object, owner: type) -> Any:
+    def __get__(self, instance: object, owner: type) -> object:
         return getattr(owner if instance is None else instance, self._new)
 
     def __set__(self, instance: object, value: object) -> None:
@@ -101,14 +101,13 @@ def _accepting(function: Any, renamed: Mapping[str, str]) -> Any:
     if isinstance(function, classmethod | staticmethod):
         return type(function)(_accepting(function.__func__, renamed))
 
-    def call(*args: Any, **kwargs: Any) -> Any:
+    def call(*args: object, **kwargs: object) -> Any:
         # The old name wins, because dataclasses.replace passes the current value under the new one.
         for old in renamed.keys() & kwargs.keys():
             kwargs[renamed[old]] = kwargs.pop(old)
         return function(*args, **kwargs)
 
-    async def call_async(*args: Any, **kwargs: Any) -> Any:
+    async def call_async(*args: object, **kwargs: object) -> object:
         return await call(*args, **kwargs)
 
-    wrapper: Callable[..., Any] = call_async if inspect.iscoroutinefunction(function) else call
-    return functools.wraps(function)(wrapper)
+    return functools.wraps(function)(call_async if inspect.iscoroutinefunction(function) else call)

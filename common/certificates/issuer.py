@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import base64
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from common.certificates import secret_annotations
 from common.certificates.calls import Certify, DropAuthority, MakeAuthority, RotateAuthority, TlsCall, Trust
@@ -21,6 +20,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.kube.client import Client
 from common.kube.errors import Conflict
+from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
 from common.kube.ownership import create_owned, write_owned
 from common.kube.resource import SECRET
@@ -30,7 +30,7 @@ from common.resources.kind import CustomResource
 PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY = "former.crt", "former.key"
 """Keys that the CA Secret has only during a rotation."""
 
-SecretBuilder = Callable[[str, Mapping[str, str], Mapping[str, str]], dict[str, Any]]
+SecretBuilder = Callable[[str, Mapping[str, str], Mapping[str, str]], JsonDict]
 """Builds a Secret manifest with the operator's labels and owner from a name, annotations and data."""
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from typing import Any
 
 from msgspec import Struct
 
@@ -38,7 +37,7 @@ def missing_keys(accepted: Sequence[SecretKeys], present: Collection[str]) -> st
     return ", ".join(k for k in nearest.all if k not in present)
 
 
-def certificate_volume(name: str, secret: str, keys: SecretKeys = STANDARD_KEYS) -> dict[str, Any]:
+def certificate_volume(name: str, secret: str, keys: SecretKeys = STANDARD_KEYS) -> dict[str, object]:
     """Return the volume for a certificate. Do not mount it with subPath, which never receives renewals."""
     paths = zip(keys.all, STANDARD_KEYS.all, strict=True)
     return {

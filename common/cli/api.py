@@ -21,10 +21,11 @@ from kubernetes.client.rest import RESTClientObject, should_bypass_proxies
 
 from common.kube.config import ClientConfig
 from common.kube.errors import NotFound, Unreachable, error_from_response
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
 from common.version import VERSION
 
-Object = dict[str, Any]
+Object = JsonDict
 
 FIELD_MANAGER = "triad-cli"  # Flux reverts the fields of managers whose names start with kubectl
 JSON = "application/json"
@@ -43,7 +44,7 @@ class Api:
         self.warnings: list[str] = []
         """The Warning headers of all responses."""
         self._lock = threading.Lock()
-        self._clients: dict[bytes | None, Any] = {}
+        self._clients: dict[bytes | None, RESTClientObject] = {}
         self._clock_skew = 0.0
 
     def close(self) -> None:
@@ -76,13 +77,13 @@ class Api:
             if not query["continue"]:
                 return items
 
-    def create(self, resource: Resource, manifest: Mapping[str, Any], *, dry_run: bool = False) -> Object:
+    def create(self, resource: Resource, manifest: JsonMapping, *, dry_run: bool = False) -> Object:
         """Create an object. A field that the server does not know is an error."""
         path = resource.path(manifest["metadata"].get("namespace"))
         return self.json("POST", path, manifest, query=_write_query(dry_run))
 
     def patch(
-        self, resource: Resource, namespace: str, name: str, patch: Mapping[str, Any], *, dry_run: bool = False
+        self, resource: Resource, namespace: str, name: str, patch: Mapping[str, object], *, dry_run: bool = False
     ) -> Object:
         """Send a JSON merge patch. A field that the server does not know is an error."""
         path = resource.path(namespace, name)
@@ -108,7 +109,7 @@ class Api:
         answer = self.json("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review)
         return bool(answer["status"]["allowed"])
 
-    def json(self, method: str, path: str, body: Any = None, **options: Any) -> Object:
+    def json(self, method: str, path: str, body: object = None, **options: Any) -> Object:
         """Send a request and decode the response."""
         return msgspec.json.decode(self.request(method, path, body, **options), type=Object)
 
@@ -116,7 +117,7 @@ class Api:
         self,
         method: str,
         path: str,
-        body: Any = None,
+        body: object = None,
         *,
         query: Mapping[str, str] | None = None,
         content_type: str = JSON,
@@ -155,15 +156,16 @@ class Api:
         path: str,
         query: Mapping[str, str] | None,
         headers: Mapping[str, str],
-        body: Any,
+        body: object,
         timeout: float | None,
-    ) -> Any:
+    ) -> urllib3.BaseHTTPResponse:
         parameters = urlencode({name: value for name, value in (query or {}).items() if value})
         url = f"{self.access.server}{path}?{parameters}".removesuffix("?")
         for renewed in (False, True):
             sent = urllib3.HTTPHeaderDict([*headers.items(), ("User-Agent", f"triad/{VERSION}"), *self.credentials()])
             limits = (self.timeout or timeout, timeout) if timeout else None
-            response = self._client().request(method, url, headers=sent, body=body, _request_timeout=limits).response
+            answer = self._client().request(method, url, headers=sent, body=body, _request_timeout=limits)
+            response: urllib3.BaseHTTPResponse = answer.response
             if response.status != 401 or renewed:
                 break
             response.drain_conn()
@@ -180,7 +182,7 @@ class Api:
         texts = (value.split(" ", 2)[-1] for value in headers.getlist("Warning"))
         self.warnings += (text[1:-1].replace('\\"', '"') for text in texts)
 
-    def _client(self) -> Any:
+    def _client(self) -> RESTClientObject:
         """Return the client for the current client certificate, which an exec plugin can replace."""
         with self._lock:
             if self.access.certificate not in self._clients:
@@ -213,7 +215,7 @@ def _write_query(dry_run: bool) -> dict[str, str]:
     return {"fieldManager": FIELD_MANAGER, "fieldValidation": "Strict", "dryRun": "All" if dry_run else ""}
 
 
-def _rest_client(access: ClientConfig) -> Any:
+def _rest_client(access: ClientConfig) -> RESTClientObject:
     """Configure the official client with the connection settings as kubectl reads them.
 
     Its own loader ignores impersonation, and writes keys to temporary files that stay until the process exits.

@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from typing import Any
 
 from msgspec import Struct
 
 from common.kube.compare import covers
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.resource import Resource
 
-Template = Mapping[str, Any]
+Template = JsonMapping
 CONTROLLER_REVISION = Resource("apps", "v1", "ControllerRevision", "controllerrevisions")
 
 
 class _Revision(Struct):
-    data: dict[str, Any]
+    data: JsonDict
 
 
 async def read_revisions(lookup: Lookup | None, namespace: str, names: Iterable[str]) -> dict[str, Template]:
@@ -32,14 +32,14 @@ async def read_revisions(lookup: Lookup | None, namespace: str, names: Iterable[
     return found
 
 
-def is_equivalent(one: Any, other: Any) -> bool:
+def is_equivalent(one: object, other: object) -> bool:
     """Whether the API server stores both as the same, as it does with 1Gi and 1024Mi."""
     if one == other:
         return True
     return covers(one, other) and covers(other, one) and set(_empty_strings(one)) == set(_empty_strings(other))
 
 
-def _empty_strings(value: Any, path: str = "") -> Iterator[str]:
+def _empty_strings(value: object, path: str = "") -> Iterator[str]:
     """Yield their paths. In a fragment of a template, `covers` cannot tell an empty label from an omitted field."""
     if isinstance(value, dict | list):
         for name, item in value.items() if isinstance(value, dict) else enumerate(value):
@@ -53,7 +53,7 @@ def is_stored_as(template: Template, stored: Template, *, example: tuple[Templat
     return set(_differences(stored, template)) <= set(_differences(example[1], example[0]))
 
 
-def _differences(stored: Any, desired: Any, path: str = "") -> Iterator[tuple[str, str, str]]:
+def _differences(stored: object, desired: object, path: str = "") -> Iterator[tuple[str, str, str]]:
     if is_equivalent({path.rpartition(".")[2]: stored}, {path.rpartition(".")[2]: desired}):
         return
     if isinstance(stored, dict) and isinstance(desired, dict):

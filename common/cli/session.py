@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from common.cli.api import Api
     from common.kube.config import ClientConfig
 
-F = TypeVar("F", bound=Callable[..., Any])
+F = TypeVar("F", bound=Callable[..., object])
 
 DEFAULT_TIMEOUT_SECONDS = 30.0
 _SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600}
@@ -68,7 +68,7 @@ class Duration(click.ParamType[float]):
 
     name = "duration"
 
-    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> float:
+    def convert(self, value: object, param: click.Parameter | None, ctx: click.Context | None) -> float:
         """Parse a value such as `90s` or `1h30m`. A bare number is seconds."""
         text = f"{value}s" if re.fullmatch(r"[0-9.]+", str(value)) else str(value)
         parts = re.findall(r"([0-9]{1,9}(?:\.[0-9]+)?)(ms|s|m|h)", text)
@@ -77,8 +77,8 @@ class Duration(click.ParamType[float]):
         return sum(float(number) * _SECONDS[unit] for number, unit in parts)
 
 
-def _remember(context: click.Context, parameter: click.Parameter, value: Any) -> None:
-    if parameter.name == "namespace" and value and not _NAMESPACE.fullmatch(value):
+def _remember(context: click.Context, parameter: click.Parameter, value: object) -> None:
+    if parameter.name == "namespace" and value and not _NAMESPACE.fullmatch(str(value)):
         raise click.BadParameter(f"{value!r} is not a namespace name such as team-a")
     if value not in (None, ()) and value is not False:
         context.ensure_object(Session).flags[str(parameter.name)] = value
@@ -104,7 +104,7 @@ def connection_flags(command: F) -> F:
     return command
 
 
-def with_session(command: F) -> Callable[..., Any]:
+def with_session(command: F) -> Callable[..., object]:
     """Add the connection flags to a command, and pass it the Session as its first argument."""
     return connection_flags(click.make_pass_decorator(Session, ensure=True)(command))
 

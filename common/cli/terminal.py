@@ -9,7 +9,7 @@ import shutil
 import sys
 import textwrap
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from common.cli.errors import CommandError
 
@@ -141,7 +141,7 @@ def _wrapped(part: Part, width: int) -> list[Part]:
     return [text if isinstance(part, str) else Styled(text, part.style) for text in texts if text]
 
 
-def write_data(data: Any, form: str) -> None:
+def write_data(data: object, form: str) -> None:
     """Print plain data as `json` or `yaml`. Both escape all control characters."""
     if form == "json":
         sys.stdout.write(json.dumps(data, indent=2).replace("\x7f", "\\u007f") + "\n")

@@ -6,7 +6,7 @@ import socket
 import threading
 from collections.abc import Callable
 from contextlib import closing, suppress
-from typing import Any, Self
+from typing import Self
 from urllib.parse import unquote, urlsplit
 
 import websocket
@@ -33,14 +33,14 @@ class _PortForward(PortForward):  # type: ignore[misc]
         self.websocket.shutdown()
 
 
-def open_stream(api: Api, namespace: str, pod: str, port: int) -> Any:
+def open_stream(api: Api, namespace: str, pod: str, port: int) -> PortForward:
     """Return a PortForward for one connection. Raises ApiError.
 
     The official client's `portforward` would drop impersonation headers, and has no timeout.
     """
     access = api.access
     url = f"ws{access.server.removeprefix('http')}{POD.path(namespace, pod, 'portforward')}?ports={port}"
-    options: dict[str, Any] = {"header": [f"{name}: {value}" for name, value in api.credentials()]}
+    options: dict[str, object] = {"header": [f"{name}: {value}" for name, value in api.credentials()]}
     if access.proxy:
         proxy = urlsplit(access.proxy)
         options |= {"http_proxy_host": proxy.hostname, "http_proxy_port": proxy.port or 80}

@@ -11,16 +11,17 @@ import base64
 import hashlib
 import zlib
 from functools import lru_cache
-from typing import Annotated, Any
+from typing import Annotated
 
 import msgspec
 
 from common.control.condition import merge_conditions
 from common.control.failures import DENIALS
 from common.control.plan import Condition, Reason
+from common.kube.json_types import JsonDict
 from common.resources.decode import decode_spec
 from common.resources.fields import doc
-from common.resources.kind import CustomResource, Kind
+from common.resources.kind import CustomResource, Kind, SpecT
 from common.workload.manifests import decode_or_none
 
 FIELD = "lastAcceptedSpec"
@@ -130,13 +131,13 @@ def spec_to_store(resource: CustomResource) -> str | None:
     return encoded
 
 
-def spec_before_edit(resource: CustomResource) -> Any:
+def spec_before_edit(resource: CustomResource[SpecT]) -> SpecT | None:
     """Return the last accepted spec if the one in effect is about to replace it, or else None."""
     before = fallback(resource) if resource.submitted is None else None
     return None if before is None else before.spec
 
 
-def status_with_spec(resource: CustomResource, status: dict[str, Any], encoded: str, now: float) -> dict[str, Any]:
+def status_with_spec(resource: CustomResource, status: JsonDict, encoded: str, now: float) -> JsonDict:
     """Return the status with the encoded spec, or with the digest of the annotation that stores it."""
     if resource.kind.accepted_spec == "status":
         return {**status, FIELD: encoded}
@@ -145,7 +146,7 @@ def status_with_spec(resource: CustomResource, status: dict[str, Any], encoded: 
     return {**status, "conditions": others + merge_conditions([], [condition], now, resource.metadata.generation)}
 
 
-def carry_over_record(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
+def carry_over_record(resource: CustomResource, status: JsonDict) -> JsonDict:
     """Copy the accepted spec, or its digest, from the previous status into a new one."""
     if FIELD in resource.status:
         return {**status, FIELD: resource.status[FIELD]}
@@ -167,6 +168,6 @@ def _decompressed(encoded: str) -> bytes:
 
 
 @lru_cache(maxsize=64)
-def _spec(kind: Kind, encoded: str, paused: bool) -> Any:
+def _spec(kind: Kind, encoded: str, paused: bool) -> object:
     raw = decode_or_none(_decompressed(encoded), dict)
     return None if raw is None else decode_spec(kind, {**raw, "paused": True} if paused else raw)[0]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Collection, Mapping, Sequence
-from typing import Any
 
 import msgspec
 
@@ -19,6 +18,7 @@ from common.control.status import merge_patch
 from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, PVC, STATEFUL_SET
 from common.resources.decode import decode
@@ -91,8 +91,8 @@ class Bookkeeper:
         return resource
 
     async def before_status(
-        self, resource: CustomResource, plan: Plan, status: dict[str, Any]
-    ) -> tuple[CustomResource, dict[str, Any]]:
+        self, resource: CustomResource, plan: Plan, status: JsonDict
+    ) -> tuple[CustomResource, JsonDict]:
         """Record the outcome first: a user who sees the status may export or delete the resource at once."""
         if resource.kind.accepted_spec and _accepts(plan):
             resource, status = await self._record_spec(resource, plan, status)
@@ -127,8 +127,8 @@ class Bookkeeper:
         self._on_denied(key, error)
 
     async def _record_spec(
-        self, resource: CustomResource, plan: Plan, status: dict[str, Any]
-    ) -> tuple[CustomResource, dict[str, Any]]:
+        self, resource: CustomResource, plan: Plan, status: JsonDict
+    ) -> tuple[CustomResource, JsonDict]:
         encoded = accepted_spec.spec_to_store(resource)
         if encoded is None:
             return resource, status
@@ -138,7 +138,7 @@ class Bookkeeper:
                 return resource, status
         return resource, accepted_spec.status_with_spec(resource, status, encoded, self._world.now)
 
-    async def _record_result(self, resource: CustomResource, status: Mapping[str, Any]) -> CustomResource:
+    async def _record_result(self, resource: CustomResource, status: JsonMapping) -> CustomResource:
         kind = resource.kind.one_shot
         if kind is not None and kind.overwrites is not None and kind.phase(status) == "Succeeded":
             await self._add_to_history(resource, status.get("completionTime") or timestamp(self._world.now))
@@ -184,9 +184,7 @@ class Bookkeeper:
             self._denied(resource_key(resource), error)
             return resource
 
-    async def _patch(
-        self, resource: CustomResource, patch: dict[str, Any], subresource: str | None = None
-    ) -> CustomResource:
+    async def _patch(self, resource: CustomResource, patch: JsonDict, subresource: str | None = None) -> CustomResource:
         """Patch the resource. Raises Conflict if its spec has changed, because the plan is then stale."""
         meta, kind = resource.metadata, resource.kind
         patch = {**patch, "metadata": {**patch.get("metadata", {}), "uid": meta.uid}}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
-from typing import Any
 
 from common.control.plan import Condition
+from common.kube.json_types import JsonDict
 
 
 def timestamp(seconds: float) -> str:
@@ -20,8 +20,8 @@ def epoch(time: str | None) -> float:
 
 
 def merge_conditions(
-    previous: Sequence[Mapping[str, Any]], desired: Sequence[Condition], now: float, generation: int
-) -> list[dict[str, Any]]:
+    previous: Sequence[Mapping[str, object]], desired: Sequence[Condition], now: float, generation: int
+) -> list[JsonDict]:
     """Return the `desired` conditions, in order, with a lastTransitionTime that changes only when the status does.
 
     Source: Kubernetes API conventions, "typical status properties".
@@ -37,7 +37,7 @@ def merge_conditions(
     return result
 
 
-def changed_conditions(previous: Sequence[Mapping[str, Any]], desired: Sequence[Condition]) -> list[Condition]:
+def changed_conditions(previous: Sequence[Mapping[str, object]], desired: Sequence[Condition]) -> list[Condition]:
     """Return the conditions whose status or reason has changed."""
     before = {c.get("type"): (c.get("status"), c.get("reason")) for c in previous}
     return [c for c in desired if before.get(c.type) != (c.status, c.reason)]

@@ -8,7 +8,7 @@ import socket
 import time
 from collections import OrderedDict, deque
 from collections.abc import Sequence
-from typing import Any, Literal
+from typing import Literal
 
 from common.control.condition import changed_conditions, timestamp
 from common.control.failures import DENIALS, REQUEST_FAILED, STEP_FAILED
@@ -31,7 +31,7 @@ MAX_CONCURRENT_WRITES = 2  # events must not starve other API requests
 
 def event_manifest(
     reporter: str, resource: Resource, meta: ObjectMeta, level: str, reason: str, action: str, note: str, at: float
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Return the manifest of an Event about an object. `at` is in seconds since the epoch."""
     return {
         "apiVersion": EVENT.api_version,

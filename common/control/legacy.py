@@ -8,7 +8,6 @@ created keeps its reading until an edit that restarts its pods anyway. An annota
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
 
 import msgspec
 
@@ -51,7 +50,7 @@ def complete(plan: Plan, resource: CustomResource) -> Plan:
     return msgspec.structs.replace(plan, conditions=(*plan.conditions, condition))
 
 
-def _raw_spec(resource: CustomResource) -> Any:
+def _raw_spec(resource: CustomResource) -> object:
     return msgspec.json.decode(accepted_spec.json_in_effect(resource) or b"{}")
 
 

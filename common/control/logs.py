@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import logging
 import sys
-from typing import Any, Literal
+from typing import Literal
 
 from common.control.condition import timestamp
 
@@ -24,7 +24,7 @@ class KeyValueFormatter(logging.Formatter):
         extra = {k: v for k, v in vars(record).items() if k not in _STANDARD and not k.startswith("k8s_")}
         if record.exc_info and record.exc_info[0] is not None:
             extra["traceback"] = self.formatException(record.exc_info)
-        head: dict[str, Any] = {
+        head: dict[str, object] = {
             "ts": f"{timestamp(record.created)[:-1]}.{int(record.msecs):03d}Z",
             "level": record.levelname.lower(),
             "logger": record.name,

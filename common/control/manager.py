@@ -14,7 +14,6 @@ from contextlib import AsyncExitStack
 from dataclasses import replace
 from functools import partial
 from signal import SIGINT, SIGTERM
-from typing import Any
 
 from common.control import metrics
 from common.control.controller import Controller
@@ -34,6 +33,7 @@ from common.kube.errors import ApiError
 from common.kube.informer import INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS, Backoff, Watch
 from common.kube.kubeconfig import ConfigError
 from common.kube.lease import LeaderElection
+from common.kube.store import HasMeta
 from common.kube.tls import shrink_read_buffers
 from common.resources.crd import build_crds
 from common.resources.kind import Kind
@@ -146,7 +146,7 @@ class _Manager:
             await self._shut_down()
         return 1 if self._failed else 0
 
-    def _start(self, work: Coroutine[Any, Any, None], name: str) -> asyncio.Task[None]:
+    def _start(self, work: Coroutine[object, None, None], name: str) -> asyncio.Task[None]:
         task = asyncio.create_task(work, name=name)
         task.add_done_callback(self._on_task_done)
         self._tasks.append(task)
@@ -261,7 +261,7 @@ class _Manager:
         self._failed = True
         self._stop.set()
 
-    def _on_change(self, watch: Watch[Any], old: Any, new: Any) -> None:
+    def _on_change(self, watch: Watch[HasMeta], old: HasMeta | None, new: HasMeta | None) -> None:
         """Enqueue the resources that own a changed object or are affected by it.
 
         A StatefulSet, its pods and its PVCs change many times in quick succession, so their owner is debounced.
@@ -277,7 +277,7 @@ class _Manager:
                 self._controller.queue.add_after(key, DEBOUNCE_SECONDS)
 
 
-async def _first_of(*work: Coroutine[Any, Any, Any]) -> None:
+async def _first_of(*work: Coroutine[object, None, object]) -> None:
     """Run coroutines until one of them ends, and cancel the others."""
     tasks = [asyncio.create_task(coroutine) for coroutine in work]
     try:

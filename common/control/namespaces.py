@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Callable, Sequence
-from typing import Any
 
 from common.control import metrics
 from common.control.key import Key
@@ -18,6 +17,7 @@ from common.control.source import ResourceSource
 from common.kube.client import Client
 from common.kube.errors import ApiError, Forbidden, NotFound
 from common.kube.informer import Informer
+from common.kube.store import HasMeta
 
 log = logging.getLogger(__name__)
 
@@ -29,7 +29,7 @@ class WatchedNamespaces:
 
     def __init__(
         self, names: Sequence[str | None], world: World, client: Client, source: ResourceSource,
-        informers: Sequence[Informer[Any]], enqueue: Callable[[Key], None], on_synced: Callable[[], None],
+        informers: Sequence[Informer[HasMeta]], enqueue: Callable[[Key], None], on_synced: Callable[[], None],
     ) -> None:  # fmt: skip
         """`on_synced` is called once the caches of at least one namespace are filled."""
         self._names, self._world, self._client, self._source = names, world, client, source

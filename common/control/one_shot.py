@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
-from typing import Any
 
 import msgspec
 
 from common.control.operator import World
 from common.control.plan import Condition, Plan, Reason
 from common.control.readiness import DERIVED_CONDITIONS
+from common.kube.json_types import JsonDict
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
@@ -48,7 +48,7 @@ class RunRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     uid: str
     identity: str
     run: str = ""
-    status: dict[str, Any] | None = None
+    status: JsonDict | None = None
     """The final status; None until there is one."""
 
 
@@ -96,12 +96,12 @@ def block(code: str, finding: str) -> Plan:
     )
 
 
-def is_final(kind: Kind, status: Mapping[str, Any]) -> bool:
+def is_final(kind: Kind, status: Mapping[str, object]) -> bool:
     """Whether a status is the result of a one-shot resource."""
     return kind.one_shot is not None and kind.one_shot.phase(status) in FINAL_PHASES
 
 
-def annotation(resource: CustomResource, status: Mapping[str, Any]) -> str | None:
+def annotation(resource: CustomResource, status: Mapping[str, object]) -> str | None:
     """Return the record to write for a resource that is running or has run, or None if it is up to date."""
     meta, before = resource.metadata, _record(resource)
     final = is_final(resource.kind, status)
@@ -138,7 +138,7 @@ def _record(resource: CustomResource) -> RunRecord | None:
     return record if record is not None and record.name == resource.metadata.name else None
 
 
-def _result(status: Mapping[str, Any]) -> Plan:
+def _result(status: Mapping[str, object]) -> Plan:
     try:
         conditions = msgspec.convert(status.get("conditions") or (), tuple[Condition, ...])
     except msgspec.ValidationError:
@@ -156,7 +156,7 @@ def _has_data(cluster: str, namespace: str, world: World) -> bool:
     )
 
 
-def _without_defaults(value: Any) -> Any:
+def _without_defaults(value: object) -> object:
     if isinstance(value, msgspec.Struct):
         former = getattr(value, "former_defaults", {})
         return {

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import sys
 from collections.abc import Mapping, Sequence
-from typing import Any, Literal
+from typing import Literal
 
 import msgspec
 import yaml
@@ -28,7 +28,7 @@ async def show_plan(
     operator: Operator,
     paths: Sequence[str],
     form: Literal["yaml", "json"],
-    settings: Any = None,
+    settings: object = None,
     recursive: bool = False,
 ) -> int:
     """Print the plans for all resources in the files. Return exit code 1 if a file or a spec is rejected, or else 0.
@@ -74,7 +74,7 @@ def _warn(operator: Operator, findings: Sequence[Finding], errors: Sequence[str]
             print_error(operator, "Warning", str(finding))
 
 
-def write_output(output: dict[str, Any], form: Literal["yaml", "json"]) -> None:
+def write_output(output: dict[str, object], form: Literal["yaml", "json"]) -> None:
     """Write YAML or JSON to stdout."""
     if form == "json":
         json.dump(output, sys.stdout, indent=2)
@@ -104,7 +104,7 @@ async def _printable_plan(operator: Operator, key: Key, world: World) -> Plan:
     return msgspec.structs.replace(checked, steps=hidden.steps if hidden.rejects_spec == checked.rejects_spec else ())
 
 
-def describe_plans(operator: Operator, plans: Mapping[Key, Plan], world: World) -> dict[str, Any]:
+def describe_plans(operator: Operator, plans: Mapping[Key, Plan], world: World) -> dict[str, object]:
     """Return the steps, statuses and reasons of the plans as plain data."""
     applier = Applier(None, operator.name, world.stores)
     steps = [_describe_step(s) for plan in plans.values() for s in needed_steps(plan.steps, applier)]
@@ -114,14 +114,14 @@ def describe_plans(operator: Operator, plans: Mapping[Key, Plan], world: World) 
     return {"steps": steps, "status": status, "reasons": reasons}
 
 
-def _status(operator: Operator, key: Key, plan: Plan, world: World) -> dict[str, Any]:
+def _status(operator: Operator, key: Key, plan: Plan, world: World) -> dict[str, object]:
     resource = world.resource(key)
     if resource is None or operator.why_unmanaged(resource, world):
         return {}
     return build_status(operator, resource, plan, world.now)
 
 
-def _describe_step(step: Step) -> dict[str, Any]:
+def _describe_step(step: Step) -> dict[str, object]:
     match step.action:
         case Apply(object=manifest):
             return {"action": "apply", "object": msgspec.to_builtins(with_applied_hash(manifest)), "why": step.why}
@@ -144,11 +144,11 @@ def print_error(operator: Operator, code: str, message: str) -> None:
 class _Dumper(yaml.CSafeDumper):
     """Writes multi-line strings as blocks, and no aliases."""
 
-    def ignore_aliases(self, data: Any) -> bool:
+    def ignore_aliases(self, data: object) -> bool:
         return True
 
 
-def _represent_text(dumper: Any, text: str) -> Any:
+def _represent_text(dumper: yaml.representer.SafeRepresenter, text: str) -> yaml.ScalarNode:
     return dumper.represent_scalar("tag:yaml.org,2002:str", text, style="|" if "\n" in text else None)
 
 

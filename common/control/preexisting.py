@@ -9,7 +9,6 @@ import asyncio
 import logging
 from collections import defaultdict
 from collections.abc import Iterable
-from typing import Any
 
 import msgspec
 
@@ -20,6 +19,7 @@ from common.control.plan import Apply, Step
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, PREEXISTING
 from common.kube.errors import ApiError, Forbidden, NotFound
+from common.kube.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta
 from common.kube.ownership import identifying_labels
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, NETWORK_POLICY, SECRET, SERVICE, Resource, resource_of
@@ -42,7 +42,7 @@ class _Manager(msgspec.Struct, frozen=True, rename="camel"):
 
     operation: str = ""
     time: str = ""
-    fields_v1: dict[str, Any] = {}
+    fields_v1: JsonDict = {}
 
     def owns(self, *path: str) -> bool:
         """Whether the entry has the field at this path."""

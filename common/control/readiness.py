@@ -8,7 +8,6 @@ Source: kubernetes-sigs/cli-utils, pkg/kstatus.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from common.control import accepted_spec
 from common.control.condition import merge_conditions
@@ -16,6 +15,7 @@ from common.control.failures import FAILED
 from common.control.outcome import format_names
 from common.control.plan import Condition, Plan
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING, STANDBY
+from common.kube.json_types import JsonDict
 from common.resources.kind import CustomResource, Readiness
 
 READY, RECONCILING, STALLED = "Ready", "Reconciling", "Stalled"
@@ -23,11 +23,11 @@ DERIVED_CONDITIONS = frozenset({READY, RECONCILING, STALLED})
 _TRANSIENT_REJECTIONS = frozenset({"SecretMissing", "CertManagerMissing"})
 """Another resource of the same release may be about to provide what is missing."""
 
-_Conditions = Mapping[str, Mapping[str, Any]]
+_Conditions = Mapping[str, Mapping[str, str]]
 """Conditions by type."""
 
 
-def with_readiness(resource: CustomResource, plan: Plan, status: dict[str, Any], now: float) -> dict[str, Any]:
+def with_readiness(resource: CustomResource, plan: Plan, status: JsonDict, now: float) -> JsonDict:
     """Return a new status of the resource with the derived conditions, if its kind has them."""
     rules = resource.kind.readiness
     if rules is None:
@@ -44,7 +44,7 @@ def with_readiness(resource: CustomResource, plan: Plan, status: dict[str, Any],
     return {**status, "conditions": others + merge_conditions(before, derived, now, resource.metadata.generation)}
 
 
-def after_failed_step(resource: CustomResource, conditions: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def after_failed_step(resource: CustomResource, conditions: list[JsonDict]) -> list[JsonDict]:
     """Return the new conditions, except that an unfinished edit does not become Ready: the step may be part of it."""
     if not _is_unfinished(resource) or not _find({c["type"]: c for c in conditions}, READY, "True"):
         return conditions
@@ -91,19 +91,19 @@ def _of_cluster(
     return _not_ready(cause, RECONCILING) if applying else _not_ready(cause)
 
 
-def _fault(rules: Readiness, conditions: _Conditions) -> Mapping[str, Any] | None:
+def _fault(rules: Readiness, conditions: _Conditions) -> Mapping[str, str] | None:
     degraded = _find(conditions, "Degraded", "True", "Unknown")
     if degraded is not None and degraded["reason"] not in rules.tolerated:
         return degraded
     return _find(conditions, "Available", "False", "Unknown")
 
 
-def _stalled(rules: Readiness, conditions: _Conditions) -> Mapping[str, Any] | None:
+def _stalled(rules: Readiness, conditions: _Conditions) -> Mapping[str, str] | None:
     candidates = (conditions.get(type_, {}) for type_ in ("Progressing", *rules.conditions))
     return next((c for c in candidates if c.get("reason") in rules.stalled), None)
 
 
-def _of_run(rules: Readiness, status: Mapping[str, Any], conditions: _Conditions) -> list[Condition]:
+def _of_run(rules: Readiness, status: Mapping[str, object], conditions: _Conditions) -> list[Condition]:
     """A schedule is Ready whatever its last run did: otherwise the edit that fixes it could never become Ready."""
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)
@@ -119,12 +119,12 @@ def _of_run(rules: Readiness, status: Mapping[str, Any], conditions: _Conditions
     return _not_ready(next(waiting, {"reason": "Pending", "message": ""}), RECONCILING)
 
 
-def _find(conditions: _Conditions, type_: str, *statuses: str) -> Mapping[str, Any] | None:
+def _find(conditions: _Conditions, type_: str, *statuses: str) -> Mapping[str, str] | None:
     found = conditions.get(type_)
     return found if found is not None and found.get("status") in statuses else None
 
 
-def _not_ready(cause: Mapping[str, Any], *also: str) -> list[Condition]:
+def _not_ready(cause: Mapping[str, str], *also: str) -> list[Condition]:
     """Return Ready=False, and the conditions `also` as True, with the reason and message of `cause`."""
     reason, message = cause["reason"], cause["message"]
     return [Condition(READY, "False", reason, message), *(Condition(t, "True", reason, message) for t in also)]

@@ -11,10 +11,10 @@ import importlib
 import logging
 import os
 import sys
-from collections.abc import Awaitable, Callable, Coroutine, Iterator, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Iterator, Sequence
 from contextlib import contextmanager
 from signal import SIGINT, SIGTERM
-from typing import Any
+from types import ModuleType
 
 from common.control import metrics
 from common.control.key import Key
@@ -23,11 +23,12 @@ from common.kube.client import Client
 from common.kube.config import ClientConfig
 from common.kube.errors import ApiError, Forbidden, NotFound
 from common.kube.informer import Informer
+from common.kube.json_types import JsonMapping
 from common.kube.kubeconfig import ConfigError
 from common.kube.lookup import Lookup
 from common.kube.objects import Object, ObjectMeta
 from common.kube.secrets import SecretCache
-from common.kube.store import parse_resource_version
+from common.kube.store import HasMeta, parse_resource_version
 from common.kube.transport import open_session
 from common.resources.decode import Malformed, decode
 from common.resources.kind import Kind
@@ -55,7 +56,7 @@ class ResourceSource:
         self.denied: set[str] = set()
         """The reported namespaces that have not been listed since."""
 
-    def event(self, kind: Kind, type_: str | None, body: Mapping[str, Any]) -> None:
+    def event(self, kind: Kind, type_: str | None, body: JsonMapping) -> None:
         """Cache a watch event. One that the cache already reflects, such as the operator's own write, is ignored."""
         try:
             resource = decode(kind, body)
@@ -142,7 +143,7 @@ async def run_kopf(
     access: ClientConfig,
     stop: asyncio.Event,
     shut_down: Callable[[], Awaitable[None]],
-    restart: Callable[[], Coroutine[Any, Any, None]] | None = None,
+    restart: Callable[[], Coroutine[object, None, None]] | None = None,
 ) -> None:
     """Run kopf until `stop` is set (signals set it too), kopf fails, or `restart` returns.
 
@@ -160,13 +161,13 @@ async def run_kopf(
     del session.headers["User-Agent"]  # kopf sets its own
 
     @kopf.on.login(registry=registry)  # type: ignore[untyped-decorator,unused-ignore]
-    async def _log_in(**_: Any) -> Any:
+    async def _log_in(**_: object) -> object:
         # The session renews credentials itself. If a 401 persists, kopf refuses to take the same session again and
         # exits, and is restarted with backoff.
         return kopf.AiohttpSession(server=access.server, default_namespace=access.namespace, aiohttp_session=session)
 
     @kopf.on.cleanup(registry=registry)  # type: ignore[untyped-decorator,unused-ignore]
-    async def _shut_down(**_: Any) -> None:
+    async def _shut_down(**_: object) -> None:
         if stop.is_set():
             await shut_down()
 
@@ -195,7 +196,7 @@ async def run_kopf(
         await session.close()
 
 
-def _is_kopf_task(task: asyncio.Task[Any]) -> bool:
+def _is_kopf_task(task: asyncio.Task[object]) -> bool:
     frame = getattr(task.get_coro(), "cr_frame", None)
     return frame is not None and frame.f_globals["__name__"].startswith("kopf.")
 
@@ -203,11 +204,11 @@ def _is_kopf_task(task: asyncio.Task[Any]) -> bool:
 class _TasksOfOthers:
     """The tasks that kopf must leave alone. On exit, it cancels every other task of the process."""
 
-    def __contains__(self, task: asyncio.Task[Any]) -> bool:
+    def __contains__(self, task: asyncio.Task[object]) -> bool:
         return not _is_kopf_task(task)
 
 
-async def _cancel_orphans(roots: Sequence[asyncio.Task[Any]]) -> None:
+async def _cancel_orphans(roots: Sequence[asyncio.Task[object]]) -> None:
     """Cancel what kopf leaves running after its root tasks have ended.
 
     When one watch fails, kopf orphans the others. They swallow the one cancellation that it sends, wait for a login
@@ -220,11 +221,11 @@ async def _cancel_orphans(roots: Sequence[asyncio.Task[Any]]) -> None:
         await asyncio.sleep(CANCEL_INTERVAL_SECONDS)
 
 
-def _subscribe(kopf: Any, registry: Any, kind: Kind, source: ResourceSource) -> None:
+def _subscribe(kopf: ModuleType, registry: object, kind: Kind, source: ResourceSource) -> None:
     resource = kind.resource
 
     @kopf.on.event(resource.group, resource.version, resource.plural, registry=registry, id=kind.key)  # type: ignore[untyped-decorator,unused-ignore]
-    async def _event(type: str | None, body: Mapping[str, Any], **_: Any) -> None:
+    async def _event(type: str | None, body: JsonMapping, **_: object) -> None:
         source.event(kind, type, dict(body))
 
 
@@ -254,6 +255,6 @@ def live_world(operator: Operator, client: Client) -> World:
 
 def create_informers(
     operator: Operator, client: Client, world: World, namespaces: Sequence[str | None]
-) -> list[Informer[Any]]:
+) -> list[Informer[HasMeta]]:
     """Return an informer for each watch. They fill the caches once they are started."""
     return [Informer(client, watch, namespaces, store=world.store(watch.resource)) for watch in operator.watches]

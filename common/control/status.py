@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from common.control import accepted_spec, one_shot
 from common.control.condition import merge_conditions
@@ -12,6 +11,7 @@ from common.control.failures import Failure, failure_conditions
 from common.control.operator import Operator
 from common.control.plan import Condition, Plan
 from common.control.readiness import READY, RECONCILING, STALLED, after_failed_step, with_readiness
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.kind import CustomResource
 
 ACCEPTED = Condition("Accepted", "True", "Valid")
@@ -33,15 +33,15 @@ _RECORDS = {
 
 def build_status(
     operator: Operator, resource: CustomResource, plan: Plan, now: float, failures: Sequence[Failure] = ()
-) -> dict[str, Any]:
+) -> JsonDict:
     """Return the whole status of a resource after a reconcile, in the format of its API version.
 
     A refused plan keeps the rest of the previous status, except for the findings that it did not check.
     """
-    before: list[dict[str, Any]] = resource.status.get("conditions") or []
+    before: list[JsonDict] = resource.status.get("conditions") or []
     generation = resource.metadata.generation
     conditions = merge_conditions(before, plan_conditions(plan), now, generation)
-    kept: Mapping[str, Any] = {}
+    kept: JsonMapping = {}
     if plan.refused:
         rejected = any(c.type == "Accepted" for c in plan.conditions)
         why = "The spec is not accepted; see the Accepted condition." if rejected else _KEEPS_FAILING
@@ -55,8 +55,8 @@ def build_status(
 
 
 def with_failure_conditions(
-    resource: CustomResource, status: Mapping[str, Any], failures: Sequence[Failure], now: float
-) -> dict[str, Any]:
+    resource: CustomResource, status: JsonMapping, failures: Sequence[Failure], now: float
+) -> JsonDict:
     """Return the status with the conditions of these failures, and without those of earlier ones."""
     others = [c for c in status.get("conditions") or () if c.get("type") not in FAILURE_CONDITIONS]
     before, generation = resource.status.get("conditions") or (), resource.metadata.generation
@@ -65,7 +65,7 @@ def with_failure_conditions(
 
 def unplanned_status(
     operator: Operator, resource: CustomResource, failures: Sequence[Failure], now: float, *, stale: bool
-) -> dict[str, Any]:
+) -> JsonDict:
     """Return the previous status with the failures of a reconcile that could not report a plan.
 
     It keeps its observedGeneration. If it is `stale`, the health conditions become Unknown.
@@ -75,25 +75,25 @@ def unplanned_status(
     return reshaped(operator, resource, status if stale else with_readiness(resource, Plan(), status, now))
 
 
-def reshaped(operator: Operator, resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
+def reshaped(operator: Operator, resource: CustomResource, status: JsonDict) -> JsonDict:
     """Return a status in the format of its API version again, after conditions were added."""
     shaped = operator.shape_status(resource, status)
     return {**shaped, **status, "conditions": shaped["conditions"]}
 
 
-def unobserved_status(resource: CustomResource, why: str, now: float) -> dict[str, Any]:
+def unobserved_status(resource: CustomResource, why: str, now: float) -> JsonDict:
     """Return the previous status without the live fields, and with its findings set to Unknown: they may be over."""
     kind = resource.kind
     if not resource.status or not (kind.accepted_spec or kind.one_shot) or one_shot.is_final(kind, resource.status):
         return resource.status
-    before: list[dict[str, Any]] = resource.status.get("conditions") or []
+    before: list[JsonDict] = resource.status.get("conditions") or []
     unknown = [condition for c in before if (condition := _unobserved(c, why)) is not None]
     replaced = {c["type"]: c for c in merge_conditions(before, unknown, now, resource.metadata.generation)}
     status = {name: value for name, value in resource.status.items() if name not in resource.kind.live_status}
     return {**status, "conditions": [replaced.get(c.get("type"), c) for c in before]}
 
 
-def _unobserved(before: Mapping[str, Any], why: str) -> Condition | None:
+def _unobserved(before: JsonMapping, why: str) -> Condition | None:
     """Return the condition as Unknown, or None to keep it. Those of the legacy operators have no observedGeneration."""
     type_, status, reason = before.get("type", ""), before.get("status"), before.get("reason")
     if type_ in HEALTH_CONDITIONS:
@@ -104,7 +104,7 @@ def _unobserved(before: Mapping[str, Any], why: str) -> Condition | None:
     return Condition(type_, "Unknown", NOT_OBSERVED, f"{why} {last}")
 
 
-def with_previous_generation(resource: CustomResource, status: Mapping[str, Any]) -> dict[str, Any]:
+def with_previous_generation(resource: CustomResource, status: JsonMapping) -> JsonDict:
     """Return the status with the previous observedGeneration, so that an edit does not appear to be applied."""
     generation = resource.status.get("observedGeneration", 0)
     conditions = after_failed_step(resource, status.get("conditions", []))
@@ -117,9 +117,9 @@ def plan_conditions(plan: Plan) -> tuple[Condition, ...]:
     return plan.conditions if plan.rejects_spec else (*plan.conditions, ACCEPTED)
 
 
-def merge_patch(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
+def merge_patch(before: Mapping[str, object], after: Mapping[str, object]) -> dict[str, object]:
     """Return the JSON merge patch (RFC 7396) from `before` to `after`, which is empty if they are equal."""
-    patch: dict[str, Any] = {}
+    patch: dict[str, object] = {}
     for name, value in after.items():
         old = before.get(name)
         if isinstance(value, Mapping) and isinstance(old, Mapping):

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import msgspec
 
 from common.control import accepted_spec, one_shot
@@ -24,6 +22,7 @@ from common.control.status import (
 )
 from common.kube.client import Client
 from common.kube.errors import NotFound
+from common.kube.json_types import JsonDict
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from common.workload.manifests import to_unstructured
@@ -73,7 +72,7 @@ class StatusWriter:
             status = unplanned_status(self._operator, resource, failures, self._world.now, stale=stale)
             await self._write(key, resource, status)
 
-    async def _write(self, key: Key, resource: CustomResource, status: dict[str, Any]) -> None:
+    async def _write(self, key: Key, resource: CustomResource, status: JsonDict) -> None:
         patch = merge_patch(resource.status, status)
         if not patch:
             return
@@ -91,7 +90,7 @@ class StatusWriter:
             # The response includes an edit, whose watch event will be ignored as already cached.
             self._world.requeue(key)
 
-    async def _cache(self, resource: CustomResource, status: dict[str, Any]) -> None:
+    async def _cache(self, resource: CustomResource, status: JsonDict) -> None:
         """Handle a 404 on a status write: the resource is gone, or its CRD has no status subresource.
 
         In the second case the status is kept in the cache, so that its events are not repeated.

@@ -7,7 +7,7 @@ import time
 from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import Any
+from typing import TypeVar
 
 import msgspec
 
@@ -18,19 +18,20 @@ from common.kube.objects import RawObject
 from common.kube.ownership import OWN_API_GROUP as OWN_API_GROUP
 from common.kube.ownership import may_delete, write_owned
 from common.kube.resource import Resource, resource_of
-from common.kube.store import Store
+from common.kube.store import HasMeta, Store
 
 log = logging.getLogger(__name__)
 
 UNWATCHED_TTL_SECONDS = 600.0  # how long an unwatched object is assumed to be unchanged
 MAX_CACHED_OBJECTS = 20_000  # of unwatched kinds, whose deletions go unnoticed
 
+R = TypeVar("R", bound=HasMeta)
 ObjectKey = tuple[Resource, str, str]
 _BODY = msgspec.json.Decoder(RawObject)
 
 
 async def apply(
-    client: Client, manifest: Manifest, live: RawObject | None, field_manager: str, store: Store[Any] | None = None
+    client: Client, manifest: Manifest, live: RawObject | None, field_manager: str, store: Store[R] | None = None
 ) -> bool:
     """Apply the manifest unless `live` matches it, and cache the response. Return whether a request was sent."""
     desired = with_applied_hash(manifest)
@@ -71,7 +72,7 @@ class Applier:
         self,
         client: Client | None,
         field_manager: str,
-        stores: Mapping[Resource, Store[Any]],
+        stores: Mapping[Resource, Store[RawObject]],
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
         self._client = client
@@ -85,9 +86,9 @@ class Applier:
         for resource, store in stores.items():
             store.on_change.append(partial(self._forget, resource))
 
-    def _forget(self, resource: Resource, old: Any, new: Any) -> None:
+    def _forget(self, resource: Resource, old: HasMeta | None, new: HasMeta | None) -> None:
         """Drop the entries of a deleted object, whose name may never be used again."""
-        if new is None:
+        if new is None and old is not None:
             object_key = resource, old.metadata.namespace, old.metadata.name
             self._in_sync.pop(object_key, None)
             self._drift.pop(object_key, None)
@@ -174,7 +175,7 @@ class Applier:
             self._drift.pop(self._unwatched.popitem(last=False)[0], None)
 
     def _store_response(
-        self, object_key: ObjectKey, desired: Manifest, response: bytes, store: Store[Any] | None
+        self, object_key: ObjectKey, desired: Manifest, response: bytes, store: Store[RawObject] | None
     ) -> None:
         decode = _BODY.decode if store is None or store.decode is None else store.decode
         live = decode(response)

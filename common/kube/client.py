@@ -11,7 +11,7 @@ import re
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Mapping
 from contextlib import aclosing, suppress
-from typing import Any, Literal, Self, TypeVar
+from typing import Generic, Literal, Self, TypeVar
 
 import msgspec
 
@@ -36,10 +36,10 @@ X = TypeVar("X")
 Propagation = Literal["Background", "Foreground", "Orphan"]
 
 
-class Listing(msgspec.Struct):
+class Listing(msgspec.Struct, Generic[T]):
     """A consistent list. `unread` names the objects that exist but do not fit the projection."""
 
-    items: list[Any]
+    items: list[T]
     resource_version: str
     unread: set[tuple[str, str]]
 
@@ -111,7 +111,7 @@ class Client:
     async def listing(
         self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str = "",
         only_metadata: bool = False,
-    ) -> Listing:  # fmt: skip
+    ) -> Listing[T]:  # fmt: skip
         """List all objects in pages, or in a single request if the continue token expires.
 
         This avoids resourceVersion=0, which can return older state than the process has already seen
@@ -125,7 +125,7 @@ class Client:
     async def pages(
         self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str, only_metadata: bool,
         limit: int,
-    ) -> AsyncIterator[Listing]:  # fmt: skip
+    ) -> AsyncIterator[Listing[T]]:  # fmt: skip
         """Yield a consistent list page by page, or whole if `limit` is 0. Raises Gone if the continue token expires."""
         query = _selector_query(label_selector)
         if limit:
@@ -186,7 +186,7 @@ class Client:
         )  # fmt: skip
 
     async def merge_patch(
-        self, resource: Resource, namespace: str | None, name: str, patch: Mapping[str, Any],
+        self, resource: Resource, namespace: str | None, name: str, patch: Mapping[str, object],
         subresource: str | None = None,
     ) -> bytes:  # fmt: skip
         """Send a JSON merge patch. Raises Conflict if the patch has an outdated metadata.resourceVersion."""
@@ -213,8 +213,8 @@ class Client:
         return True
 
 
-async def _joined(pages: AsyncIterator[Listing]) -> Listing:
-    listing = Listing([], "", set())
+async def _joined(pages: AsyncIterator[Listing[T]]) -> Listing[T]:
+    listing: Listing[T] = Listing([], "", set())
     async for page in pages:
         listing.items += page.items
         listing.unread |= page.unread

@@ -122,7 +122,7 @@ class Codec(Generic[T]):
             return None
 
 
-def _parametrized(generic: Any, view: type[Any]) -> Any:
+def _parametrized(generic: Any, view: type) -> Any:
     return generic[view]
 
 

@@ -11,7 +11,6 @@ import os
 import subprocess
 import time
 from datetime import datetime
-from typing import Any
 
 import msgspec
 
@@ -107,7 +106,7 @@ class ExecPlugin:
             raise self._error("cannot be started; remove illegal characters from exec.args and exec.env") from None
 
     def _exec_info(self, interactive: bool) -> str:
-        spec: dict[str, Any] = {"interactive": interactive}
+        spec: dict[str, object] = {"interactive": interactive}
         if self._config.provide_cluster_info:
             cluster = {
                 "server": self._cluster.server,

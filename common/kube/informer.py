@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Sequen
 from contextlib import AbstractContextManager, aclosing, nullcontext
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, Generic, TypeVar
+from typing import Generic, TypeVar
 
 import msgspec
 
@@ -33,7 +33,7 @@ BACKOFF_RESET_SECONDS = 5.0  # a watch that lasted this long counts as healthy
 METADATA_PAGE_SIZE = 25  # the annotations of one object can have 256 KiB
 
 
-def no_key(observed: Any) -> Hashable | None:
+def no_key(observed: object) -> Hashable | None:
     """The index function for objects that are looked up only by name."""
     return None
 
@@ -242,7 +242,7 @@ class Informer(Generic[T]):
         self._mark_listed(namespace)
         self._position[namespace] = version
 
-    async def _pages(self, namespace: str | None) -> AsyncIterator[Listing]:
+    async def _pages(self, namespace: str | None) -> AsyncIterator[Listing[T]]:
         """Metadata is watched for kinds that mostly belong to others, so only one small page is held at a time."""
         watch = self.watch
         if not watch.only_metadata:

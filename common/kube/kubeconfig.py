@@ -6,18 +6,20 @@ import base64
 import binascii
 import os
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import Path
-from typing import Any, Literal
+from typing import Literal
 
 import msgspec
 import yaml
 
-_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+from common.kube.json_types import JsonMapping
+
+_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _EXEC_VERSIONS = ("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1")
 _EXEC_EXTENSION = "client.authentication.k8s.io/exec"
 
-_Entries = dict[str, tuple[Mapping[str, Any], Path]]
+_Entries = dict[str, tuple[JsonMapping, Path]]
 """Maps the name of an entry to its content and the file that defines it."""
 
 
@@ -33,7 +35,7 @@ class Cluster(msgspec.Struct, frozen=True):
     insecure: bool = False
     server_name: str | None = None
     proxy: str | None = None
-    exec_extension: Any = None
+    exec_extension: object = None
     """Per-cluster configuration for exec plugins."""
 
     def __repr__(self) -> str:
@@ -173,7 +175,7 @@ def _malformed(path: Path) -> ConfigError:
     return ConfigError(f"{path} is not a kubeconfig: clusters, contexts and users must be lists of named entries")
 
 
-def _cluster(entry: Mapping[str, Any], path: Path) -> Cluster:
+def _cluster(entry: JsonMapping, path: Path) -> Cluster:
     extensions = [item for item in entry.get("extensions") or () if isinstance(item, dict)]
     return Cluster(
         server=str(entry.get("server") or ""),
@@ -187,7 +189,7 @@ def _cluster(entry: Mapping[str, Any], path: Path) -> Cluster:
     )
 
 
-def _user(entry: Mapping[str, Any], path: Path) -> User:
+def _user(entry: JsonMapping, path: Path) -> User:
     methods = {"auth-provider": "an auth provider", "username": "a password"}
     token_file = entry.get("tokenFile")
     return User(
@@ -202,7 +204,7 @@ def _user(entry: Mapping[str, Any], path: Path) -> User:
     )
 
 
-def _exec_config(entry: Any, path: Path) -> ExecConfig:
+def _exec_config(entry: object, path: Path) -> ExecConfig:
     try:
         config = msgspec.convert(entry, ExecConfig)
     except msgspec.ValidationError as error:
@@ -214,7 +216,7 @@ def _exec_config(entry: Any, path: Path) -> ExecConfig:
     return msgspec.structs.replace(config, command=str(path.absolute().parent / config.command))
 
 
-def _content(entry: Mapping[str, Any], field: str, path: Path) -> bytes | None:
+def _content(entry: JsonMapping, field: str, path: Path) -> bytes | None:
     """Return the content of `<field>-data`, or else of the file that `<field>` names, as kubectl does."""
     data = entry.get(f"{field}-data")
     if data:

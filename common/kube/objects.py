@@ -17,6 +17,8 @@ import msgspec
 from msgspec import UNSET, Raw, Struct, UnsetType, field
 from msgspec.structs import force_setattr
 
+from common.kube.json_types import JsonDict
+
 INTERN_CACHE_SIZE = 4096  # distinct label sets, and distinct owner lists
 ANNOTATION_CACHE_SIZE = 256  # small, because many sets are unique and the others recur quickly
 MAX_SHARED_ANNOTATION_LENGTH = 1024  # of all values; larger sets are rarely equal
@@ -88,7 +90,7 @@ def _shared_text(text: str) -> str:
     return text
 
 
-def shared_json(value: Any, depth: int = 3) -> Any:
+def shared_json(value: object, depth: int = 3) -> Any:
     """Return a copy of a JSON value that shares its short strings with recent ones, as the statuses of a fleet can."""
     if isinstance(value, str):
         return _shared_text(value) if len(value) <= MAX_SHARED_TEXT_LENGTH else value
@@ -327,7 +329,7 @@ class CronJobStatus(Struct, rename="camel", frozen=True):
     """When a CronJob last created a Job, and its running Jobs."""
 
     last_schedule_time: str | None = None
-    active: tuple[dict[str, Any], ...] = ()
+    active: tuple[JsonDict, ...] = ()
 
 
 class CronJob(RawObject, kw_only=True):
@@ -348,9 +350,9 @@ class PVCSpec(Struct, rename="camel", frozen=True):
     storage_class_name: str | None = None
     volume_name: str = ""
     resources: Requests = Requests()
-    data_source: dict[str, Any] | None = None
+    data_source: JsonDict | None = None
     """The VolumeSnapshot or PVC to populate the volume from."""
-    data_source_ref: dict[str, Any] | None = None
+    data_source_ref: JsonDict | None = None
     """Like `data_source`, but it can refer to any kind."""
 
 
@@ -377,7 +379,7 @@ class PersistentVolumeClaim(Object, kw_only=True):
     status: PVCStatus = PVCStatus()
 
 
-def _payload(raw: Raw | UnsetType) -> dict[str, Any]:
+def _payload(raw: Raw | UnsetType) -> JsonDict:
     decoded = msgspec.json.decode(raw) if isinstance(raw, Raw) else {}
     return decoded if isinstance(decoded, dict) else {}
 

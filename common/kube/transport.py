@@ -9,7 +9,6 @@ import time
 from collections.abc import AsyncGenerator, Callable, Mapping
 from email.utils import parsedate_to_datetime
 from functools import lru_cache
-from typing import Any
 from urllib.parse import quote
 
 import aiohttp
@@ -19,6 +18,7 @@ from yarl import URL
 
 from common.kube.config import ClientConfig
 from common.kube.errors import Invalid, Unauthorized, Unreachable, error_from_response
+from common.kube.json_types import JsonMapping
 from common.kube.kubeconfig import ConfigError
 from common.kube.resource import LEASE, SECRET, Resource
 
@@ -58,7 +58,7 @@ class Transport:
 
     async def request(
         self, method: str, resource: Resource, namespace: str | None, name: str | None = None,
-        subresource: str | None = None, *, query: Mapping[str, str] | None = None, body: Any = None,
+        subresource: str | None = None, *, query: Mapping[str, str] | None = None, body: object = None,
         content_type: str = JSON, accept: str | None = None,
     ) -> bytes:  # fmt: skip
         """Send a request and return the response body. Raises ApiError."""
@@ -164,7 +164,7 @@ def open_session(access: ClientConfig, on_retry: Callable[[str], None] = lambda 
     return Session(access, connect, on_retry)
 
 
-def _describe(method: str, resource: Resource, name: str | None, subresource: str | None, body: Any) -> str:
+def _describe(method: str, resource: Resource, name: str | None, subresource: str | None, body: object) -> str:
     if method == "POST" and isinstance(body, Mapping):
         name = body.get("metadata", {}).get("name")
     verb = {"GET": "read", "POST": "create", "DELETE": "delete"}.get(method, "write")
@@ -236,7 +236,7 @@ class Session:
         await self._http.close()
 
     async def request(
-        self, method: str, url: str | URL, *, headers: Mapping[str, str] | None = None, **options: Any
+        self, method: str, url: str | URL, *, headers: Mapping[str, str] | None = None, **options: object
     ) -> aiohttp.ClientResponse:
         """Send a request, and repeat it once after a 401 if there are new credentials.
 
@@ -269,7 +269,7 @@ class Session:
         return self._credentials()
 
     async def _send(
-        self, method: str, url: str | URL, headers: Mapping[str, str] | None, options: Mapping[str, Any]
+        self, method: str, url: str | URL, headers: Mapping[str, str] | None, options: JsonMapping
     ) -> aiohttp.ClientResponse:
         return await self._http.request(
             method,

@@ -125,7 +125,7 @@ def _written(document: Document, kind: Kind) -> Iterator[Finding]:
             yield _finding(document, path, message, error=False)
 
 
-def _walk(path: FieldPath, value: Any, position: Position) -> Iterator[tuple[FieldPath, Any, Position]]:
+def _walk(path: FieldPath, value: Any, position: Position) -> Iterator[tuple[FieldPath, object, Position]]:
     pending = [(path, value, position)]
     while pending:
         yield (parent := pending.pop())

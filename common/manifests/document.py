@@ -6,6 +6,7 @@ import re
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
+from common.kube.json_types import JsonDict
 from common.resources.validate import FieldPath
 
 _FIELD_IN_MESSAGE = re.compile(r"^spec(?=: )|(?<![\w./-])(?:spec|metadata)(?:\.[\w-]+|\[[^\]]+\])+")
@@ -59,7 +60,7 @@ class Unreadable(InputError):
 class Document:
     """A mapping at the top of a file or in a List. It need not be a Kubernetes object."""
 
-    object: dict[str, Any]
+    object: JsonDict
     """The JSON that kubectl would send."""
     file: str
     position: Position

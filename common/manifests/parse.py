@@ -35,7 +35,7 @@ _HINTS = (
 )
 
 
-def parse(content: bytes, file: str, usage: Usage) -> list[tuple[Any, Position]]:
+def parse(content: bytes, file: str, usage: Usage) -> list[tuple[object, Position]]:
     """Return the value and the position of each document. Raises InputError, which never quotes a value."""
     decoded = _decode(content)
     _refuse_too_many_values(decoded, file, usage)
@@ -98,7 +98,7 @@ class _Part:
         self._first_line = self.line = first_line
         self._tree = tree
 
-    def parse(self) -> list[tuple[Any, Position]]:
+    def parse(self) -> list[tuple[object, Position]]:
         usage = self._tree.usage
         usage.add_value()  # so that empty parts are limited too
         if _JSON_START.match(self._text):

@@ -6,7 +6,6 @@ import glob
 import os
 import re
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from common.manifests.document import Document, InputError, Position, Unreadable
 from common.manifests.limits import MAX_BYTES, LimitExceeded, Usage
@@ -96,7 +95,7 @@ def _read(file: str, name: str, usage: Usage) -> bytes:
     return content
 
 
-def _documents(value: Any, file: str, position: Position) -> Iterator[Document]:
+def _documents(value: object, file: str, position: Position) -> Iterator[Document]:
     if isinstance(value, list) and any(isinstance(item, dict) and "apiVersion" in item for item in value):
         message = "kubectl does not accept an array of objects. Make them separate documents, or the items of a List"
         raise InputError(file, position.line, message)

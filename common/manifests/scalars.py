@@ -5,10 +5,11 @@ from __future__ import annotations
 import base64
 import math
 import re
-from typing import Any
+
+from common.kube.json_types import JsonDict
 
 _TAG = "tag:yaml.org,2002:"
-_WORDS: dict[str, Any] = {
+_WORDS: JsonDict = {
     spelling: value
     for value, words in (
         (True, "y yes true on"),
@@ -30,7 +31,7 @@ _TAGGED_TYPES = {
 }
 
 
-def resolve(text: str, tag: str | None, *, plain: bool) -> Any:
+def resolve(text: str, tag: str | None, *, plain: bool) -> object:
     """Return the JSON value of a scalar. Raises ValueError, without the text, which may be a secret."""
     if tag == f"{_TAG}binary":
         try:
@@ -61,7 +62,7 @@ def number(text: str) -> int | float | str:
     return int(real) if real.is_integer() and abs(real) < 2**63 else real
 
 
-def key_text(key: Any) -> str:
+def key_text(key: object) -> str:
     """Return the JSON key for a YAML key. Raises ValueError if there is none."""
     if isinstance(key, dict | list):
         raise ValueError("A key cannot be a list or a mapping. If this is a template, render it first")

@@ -9,6 +9,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
 
+from common.kube.json_types import JsonDict
 from common.manifests.document import Position
 from common.manifests.limits import Usage, check_depth
 from common.manifests.scalars import key_text
@@ -33,7 +34,7 @@ class TreeBuilder:
     """Receives the events of one file. Its methods raise ValueError or LimitExceeded."""
 
     usage: Usage
-    documents: list[tuple[Any, Position]] = field(default_factory=list)
+    documents: list[tuple[object, Position]] = field(default_factory=list)
     _open: list[_Node] = field(default_factory=list)
     _anchors: dict[str, _Node] = field(default_factory=dict)
 
@@ -42,7 +43,7 @@ class TreeBuilder:
         """The number of unfinished lists and mappings."""
         return len(self._open)
 
-    def start(self, empty: dict[str, Any] | list[Any], line: int, anchor: str | None = None) -> None:
+    def start(self, empty: JsonDict | list[object], line: int, anchor: str | None = None) -> None:
         """Start a mapping or a list."""
         check_depth(self.depth + 1)
         self._open.append(self._anchored(_Node(empty, Position(line, {}), depth=1, written={}), anchor))
@@ -53,7 +54,7 @@ class TreeBuilder:
             raise ValueError("There is nothing to close")
         self._add(self._open.pop())
 
-    def scalar(self, value: Any, line: int, anchor: str | None = None, *, merge: bool = False) -> None:
+    def scalar(self, value: object, line: int, anchor: str | None = None, *, merge: bool = False) -> None:
         """Add a key or a value. `merge` marks the key `<<`."""
         characters = len(value) if isinstance(value, str) else 0
         self._add(self._anchored(_Node(value, Position(line), characters=characters, is_merge_key=merge), anchor))
@@ -100,7 +101,7 @@ class TreeBuilder:
             _set(parent, key_text(key.value), node.value, node.position._replace(line=key.position.line), own=True)
 
 
-def _set(mapping: _Node, key: str, value: Any, position: Position, *, own: bool) -> None:
+def _set(mapping: _Node, key: str, value: object, position: Position, *, own: bool) -> None:
     written = mapping.written
     assert written is not None  # noqa: S101 - only called for mappings
     if key in written:

@@ -7,7 +7,6 @@ resuming cluster as one whose pods were all deleted, and their ordinary Apply st
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -15,6 +14,7 @@ from msgspec.structs import replace
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
 from common.control.plan import Apply, Condition, Manifest, Plan, Reason, SpecFinding, Step
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, failing
+from common.kube.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, STATEFUL_SET
 from common.workload.pvc import ObservedPVC
@@ -65,7 +65,7 @@ def stopped_steps(steps: Iterable[Step]) -> tuple[Step, ...]:
 
 
 def _stopped(manifest: Manifest) -> Manifest:
-    spec: dict[str, Any] = dict(manifest["spec"])
+    spec: JsonDict = dict(manifest["spec"])
     if manifest["kind"] == CRON_JOB.kind:
         return {**manifest, "spec": {**spec, "suspend": True}}
     if manifest["kind"] == DEPLOYMENT.kind:

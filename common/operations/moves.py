@@ -8,13 +8,13 @@ recreated, an annotation of the resource lists the PVCs that remain.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
 from common.control.plan import Reason
+from common.kube.json_types import JsonMapping
 from common.kube.quantity import to_bytes
 from common.workload.manifests import decode_or
 from common.workload.pvc import ObservedPVC
@@ -34,7 +34,7 @@ class VolumeSpec(Struct, frozen=True, rename="camel"):
     """In bytes."""
 
     @classmethod
-    def of(cls, pvc_spec: Mapping[str, Any]) -> VolumeSpec:
+    def of(cls, pvc_spec: JsonMapping) -> VolumeSpec:
         """Read the spec of a PVC or of a template. Raises QuantityError."""
         size = ((pvc_spec.get("resources") or {}).get("requests") or {}).get("storage")
         return cls(pvc_spec.get("storageClassName") or "", to_bytes(size or 0))

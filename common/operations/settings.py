@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
-from typing import Any
 
 import msgspec
 import yaml
@@ -138,7 +137,7 @@ def _parse_windows(text: str) -> tuple[api.MaintenanceWindow, ...] | str:
     if len(text) > MAX_WINDOWS_LENGTH:
         return f"it is longer than {MAX_WINDOWS_LENGTH} characters"
     try:
-        raw: Any = yaml.load(text, Loader)  # noqa: S506 - a safe loader
+        raw: object = yaml.load(text, Loader)  # noqa: S506 - a safe loader
         return msgspec.convert(raw, tuple[_StrictWindow, ...])
     except msgspec.ValidationError as error:
         return in_plain_words(str(error).partition(" matching regex")[0].replace("`$", "`"))[:300]

@@ -5,11 +5,12 @@ from __future__ import annotations
 import operator
 import re
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import Final
 
+from common.kube.json_types import JsonMapping
 from common.resources.patterns import exactly_one_rule, with_pattern
 
-Node = Mapping[str, Any]
+Node = JsonMapping
 
 PRESERVE_UNKNOWN_FIELDS: Final = "x-kubernetes-preserve-unknown-fields"
 INT_OR_STRING: Final = "x-kubernetes-int-or-string"

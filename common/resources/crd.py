@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from typing import Any
 
+from common.kube.json_types import JsonDict
 from common.kube.resource import CRD
 from common.resources.kind import DEFAULT_STATUS, Column, Kind
 from common.resources.patterns import explain_patterns
@@ -17,7 +17,7 @@ MANAGED_BY_TRIAD = "triad"
 REVISION = "triad.dev/schema-revision"
 
 
-def build_crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
+def build_crds(kinds: Iterable[Kind]) -> list[JsonDict]:
     """Return one CRD for each group and plural, in order of first appearance."""
     types: dict[str, list[Kind]] = {}
     for kind in kinds:
@@ -25,7 +25,7 @@ def build_crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
     return [build_crd(versions) for versions in types.values()]
 
 
-def build_crd(versions: Sequence[Kind]) -> dict[str, Any]:
+def build_crd(versions: Sequence[Kind]) -> JsonDict:
     """Return the CRD for the versions of one kind, with the names of the first version.
 
     The conversion strategy is None and the operator converts, so reading a resource never depends on a webhook.
@@ -58,7 +58,7 @@ def build_crd(versions: Sequence[Kind]) -> dict[str, Any]:
     }
 
 
-def _version(kind: Kind) -> dict[str, Any]:
+def _version(kind: Kind) -> JsonDict:
     subresources: dict[str, object] = {"status": {}}
     if scale := kind.scale:
         paths = {"specReplicasPath": scale.spec_path, "statusReplicasPath": scale.status_path}

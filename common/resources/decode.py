@@ -4,15 +4,18 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TypeVar
 
 import msgspec
 
+from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta, shared_json
 from common.resources.fields import PATTERN_DESCRIPTIONS, describe_pattern, in_plain_words
 from common.resources.kind import CustomResource, Kind, Problem
 from common.resources.spelling import normalize
 from common.resources.validate import find_faults
+
+T = TypeVar("T")
 
 MAX_MESSAGE_LENGTH = 300  # condition messages may quote user input
 _ERROR_LOCATION = re.compile(r"^(?P<what>.*?)(?: - at (?P<key>`key` in )?`(?P<path>\$[^`]*)`)?$", re.DOTALL)
@@ -27,7 +30,7 @@ class Malformed(ValueError):
     """The object has no usable metadata. The API server never returns such an object."""
 
 
-def decode(kind: Kind, raw: bytes | Mapping[str, Any]) -> CustomResource:
+def decode(kind: Kind, raw: bytes | JsonMapping) -> CustomResource:
     """Decode a resource, ignoring unknown fields. Raises Malformed if it has no usable metadata.
 
     Defaults and validation are applied again: the resource may predate the schema, or the CRD may be another project's.
@@ -50,12 +53,12 @@ def decode(kind: Kind, raw: bytes | Mapping[str, Any]) -> CustomResource:
     )
 
 
-def decode_spec(kind: Kind, raw: Any) -> tuple[Any, Problem | None]:
+def decode_spec(kind: Kind, raw: object) -> tuple[Any, Problem | None]:
     """Return the spec as an instance of `kind.spec`, or None and the problem."""
     return _decode_spec(kind, raw)[:2]
 
 
-def decode_uncorrected(resource: CustomResource, raw: Any) -> CustomResource | None:
+def decode_uncorrected(resource: CustomResource, raw: object) -> CustomResource | None:
     """Return a legacy resource with the spec `raw` as 0.1.0 read it, or None if that is invalid."""
     spec, problem, ignored_keys = _decode_spec(resource.kind, raw, exact=True)
     if problem is not None:
@@ -65,7 +68,7 @@ def decode_uncorrected(resource: CustomResource, raw: Any) -> CustomResource | N
     )
 
 
-def _decode_spec(kind: Kind, raw: Any, *, exact: bool = False) -> tuple[Any, Problem | None, tuple[str, ...]]:
+def _decode_spec(kind: Kind, raw: object, *, exact: bool = False) -> tuple[object, Problem | None, tuple[str, ...]]:
     ignored_keys: tuple[str, ...] = ()
     if kind.legacy is not None:
         raw, ignored_keys = normalize(raw, kind.spec, kind.legacy, exact=exact)
@@ -77,14 +80,14 @@ def _decode_spec(kind: Kind, raw: Any, *, exact: bool = False) -> tuple[Any, Pro
         return None, Problem("InvalidSpec", message), ignored_keys
 
 
-def _canonical(spec: Any) -> bytes:
+def _canonical(spec: object) -> bytes:
     try:
         return msgspec.json.encode(spec, order="sorted")
     except (TypeError, RecursionError):  # only from files: YAML allows keys that are not strings
         return b""
 
 
-def _convert(raw: Any, type_: type[Any]) -> Any:
+def _convert(raw: object, type_: type[T]) -> T:
     """Convert to `type_`, treating null as absent for fields that are not nullable, as Kubernetes does.
 
     Only the nulls that msgspec rejects are dropped, one field per pass: null is meaningful inside embedded objects.
@@ -103,7 +106,7 @@ def _convert(raw: Any, type_: type[Any]) -> Any:
             raw = without
 
 
-def _drop_null(raw: Any, steps: list[re.Match[str]]) -> Any:
+def _drop_null(raw: object, steps: list[re.Match[str]]) -> object:
     """Return a copy of `raw` without the null at the end of the path, or None if there is no such null.
 
     An index in the path matches every item of the list, because dropping thousands of nulls one by one takes minutes.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from typing import Any, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from msgspec import Struct, field
 
@@ -62,8 +62,8 @@ class Difference(Struct, frozen=True, order=True):
 class Values(NamedTuple):
     """The values of a string field that the operator handles, and those that it rejects on purpose."""
 
-    accepted: Sequence[Any]
-    unsupported: Sequence[Any] = ()
+    accepted: Sequence[object]
+    unsupported: Sequence[object] = ()
 
 
 ValuesOf = Callable[[str], Values]

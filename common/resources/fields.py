@@ -7,12 +7,13 @@ overridden, so repeat its pattern: `Annotated[str, Meta(pattern=LABEL_PATTERN, m
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
 from decimal import Decimal
-from typing import Annotated, Any
+from typing import Annotated
 
 import msgspec
 from msgspec import Meta, Struct
+
+from common.kube.json_types import JsonDict, JsonMapping
 
 DEFAULTED = "defaulted"
 
@@ -87,7 +88,7 @@ def describe_pattern(pattern: str) -> str:
 _EMBEDDED = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
 _INT_OR_STRING = {"x-kubernetes-int-or-string": True}
 
-Embedded = Annotated[dict[str, Any], Meta(extra_json_schema=_EMBEDDED)]
+Embedded = Annotated[JsonDict, Meta(extra_json_schema=_EMBEDDED)]
 """Part of a core object, such as an affinity. The API server validates it when the operator applies that object."""
 EmbeddedList = list[Embedded]
 IntOrString = Annotated[int | Annotated[str, Meta(max_length=255)], Meta(extra_json_schema=_INT_OR_STRING)]
@@ -193,21 +194,21 @@ class _PVCSpec(Struct, rename="camel"):
 
 
 class _PVC(Struct):
-    metadata: dict[str, Any] | None = None
+    metadata: JsonDict | None = None
     spec: _PVCSpec | None = None
 
 
-def check_pvc(pvc: Mapping[str, Any] | None, field: str) -> None:
+def check_pvc(pvc: JsonMapping | None, field: str) -> None:
     """Raise ValueError if an embedded PVC is malformed. Call it from `__post_init__`, so that decoding reports it."""
     _check_shape(pvc, _PVC, field)
 
 
-def check_pvc_spec(spec: Mapping[str, Any] | None, field: str) -> None:
+def check_pvc_spec(spec: JsonMapping | None, field: str) -> None:
     """Raise ValueError if an embedded PVC spec is malformed."""
     _check_shape(spec, _PVCSpec, field)
 
 
-def _check_shape(given: Mapping[str, Any] | None, shape: type[Struct], field: str) -> None:
+def _check_shape(given: JsonMapping | None, shape: type[Struct], field: str) -> None:
     if given is None:
         return
     try:

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from common.kube.json_types import JsonDict
 from common.resources.crd import object_schema
 from common.resources.kind import Kind
 from common.resources.patterns import with_pattern
@@ -32,7 +31,7 @@ def json_schema(kind: Kind) -> Schema:
 
 def _converted(node: Schema, *, optional: bool = False) -> Schema:
     """Convert OpenAPI with Kubernetes' extensions. The API server drops an optional field that is null."""
-    schema: dict[str, Any] = {k: v for k, v in with_pattern(node).items() if not k.startswith("x-") and k != "nullable"}
+    schema: JsonDict = {k: v for k, v in with_pattern(node).items() if not k.startswith("x-") and k != "nullable"}
     if node.get("x-kubernetes-int-or-string"):
         schema["type"] = ["integer", "string"]
     for bound in ("Minimum", "Maximum"):

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import PATTERN_DESCRIPTIONS
 
 RULES = "x-kubernetes-validations"
@@ -13,7 +13,7 @@ _MAX_OCCURRENCES = 4096
 """The API server refuses a CRD if a rule's worst case, all items at their full length, exceeds its cost budget."""
 
 
-def explain_patterns(schema: Mapping[str, Any], occurrences: int = 1) -> dict[str, Any]:
+def explain_patterns(schema: JsonMapping, occurrences: int = 1) -> JsonDict:
     """Replace the described patterns of bounded strings with CEL rules that accept the same values."""
     result = dict(schema)
     if "properties" in schema:
@@ -35,7 +35,7 @@ def exactly_one_rule(names: Sequence[str]) -> dict[str, str]:
     return {"rule": rule, "message": f"set exactly one of {', '.join(names[:-1])} and {names[-1]}"}
 
 
-def with_pattern(node: Mapping[str, Any]) -> Mapping[str, Any]:
+def with_pattern(node: JsonMapping) -> JsonMapping:
     """Undo `explain_patterns` for one node of a schema."""
     rules = node.get(RULES) or [{"rule": ""}]
     first = rules[0]["rule"]

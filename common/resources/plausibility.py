@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import msgspec
 
+from common.kube.json_types import JsonDict
 from common.resources.corrections import did_you_mean
 from common.resources.fields import QUANTITY_PATTERN, describe_pattern
 from common.resources.validate import FieldPath, format_path
@@ -51,7 +52,7 @@ def mistakes(spec_json: bytes) -> tuple[Mistake, ...]:
     return tuple(_search(msgspec.json.decode(spec_json), ("spec",))) if spec_json else ()
 
 
-def _search(spec: Any, root: FieldPath) -> Iterator[Mistake]:
+def _search(spec: object, root: FieldPath) -> Iterator[Mistake]:
     pending = [(root, spec)]
     for path, value in pending:
         if isinstance(value, list):
@@ -64,7 +65,7 @@ def _search(spec: Any, root: FieldPath) -> Iterator[Mistake]:
                     yield found
 
 
-def _mistake(path: FieldPath, value: str, siblings: dict[str, Any]) -> Mistake | None:
+def _mistake(path: FieldPath, value: str, siblings: JsonDict) -> Mistake | None:
     parent, name = (str(step).lower() for step in path[-2:])
     if name in ("repository", "baseimage") and parent in ("spec", "template", "thanos") and not siblings.get("image"):
         return _tagged_repository(path, value)

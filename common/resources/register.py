@@ -8,9 +8,8 @@ from __future__ import annotations
 import asyncio
 import logging
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any
 
 import msgspec
 
@@ -18,6 +17,7 @@ from common.kube.client import Client
 from common.kube.codec import Bookmark
 from common.kube.compare import differs, with_applied_hash
 from common.kube.errors import Forbidden, Gone
+from common.kube.json_types import JsonMapping
 from common.kube.objects import RawObject
 from common.kube.resource import CRD, Resource
 from common.resources.compatibility import breaking_changes
@@ -28,7 +28,7 @@ log = logging.getLogger(__name__)
 ESTABLISH_SECONDS = 60.0  # normally takes under a second; this allows for an overloaded API server
 INSTALL_VARIABLE = "TRIAD_INSTALL_CRDS"
 
-Crd = Mapping[str, Any]
+Crd = JsonMapping
 
 
 class RegistrationError(Exception):

@@ -7,16 +7,16 @@ instead. See "Specifying a structural schema" in the Kubernetes documentation.
 from __future__ import annotations
 
 import inspect
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 import msgspec
 from msgspec import inspect as types
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import DEFAULTED
 from common.resources.patterns import RULES, exactly_one_rule
 
-Schema = dict[str, Any]
+Schema = JsonDict
 ANYTHING: Schema = {"x-kubernetes-preserve-unknown-fields": True}
 
 
@@ -24,7 +24,7 @@ class Unsupported(TypeError):
     """A type cannot be expressed as a structural schema. This is a programming error."""
 
 
-def structural_schema(type_: Any, *, preserve_unknown: bool = False) -> Schema:
+def structural_schema(type_: object, *, preserve_unknown: bool = False) -> Schema:
     """Return the schema of a type. `preserve_unknown` keeps unknown fields and makes optional fields nullable."""
     return _SchemaBuilder(preserve_unknown).schema(types.type_info(type_), ())
 
@@ -32,7 +32,7 @@ def structural_schema(type_: Any, *, preserve_unknown: bool = False) -> Schema:
 class _SchemaBuilder:
     def __init__(self, preserve_unknown: bool) -> None:
         self._preserve_unknown = preserve_unknown
-        self._within: list[type[Any]] = []
+        self._within: list[type] = []
 
     def schema(self, type_: types.Type, path: tuple[str, ...]) -> Schema:  # noqa: C901, PLR0912 - one case per type
         match type_:
@@ -134,7 +134,7 @@ def _range(type_: types.IntType | types.FloatType) -> Schema:
     return schema
 
 
-def _lengths(type_: Any, of_what: str) -> Schema:
+def _lengths(type_: types.StrType | types.CollectionType | types.DictType, of_what: str) -> Schema:
     limits = {f"min{of_what}": type_.min_length, f"max{of_what}": type_.max_length}
     return {name: limit for name, limit in limits.items() if limit is not None}
 
@@ -144,14 +144,14 @@ def _pattern(pattern: str | None) -> Schema:
     return {} if pattern is None else {"pattern": pattern.removesuffix(r"\Z") + "$" * pattern.endswith(r"\Z")}
 
 
-def _enum(values: Sequence[Any], path: tuple[str, ...]) -> Schema:
+def _enum(values: Sequence[object], path: tuple[str, ...]) -> Schema:
     for json_type, python_type in (("string", str), ("integer", int)):
         if all(type(value) is python_type for value in values):
             return {"type": json_type, "enum": list(values)}
     raise Unsupported(f"{_format_path(path)}: enum values must be all strings or all integers")
 
 
-def _default(field: types.Field, path: tuple[str, ...]) -> Any:
+def _default(field: types.Field, path: tuple[str, ...]) -> object:
     """Return the default as JSON. For a Struct it is {}, which makes the API server default the nested fields."""
     if field.default_factory is not msgspec.NODEFAULT:
         value = field.default_factory()
@@ -168,7 +168,7 @@ def _default(field: types.Field, path: tuple[str, ...]) -> Any:
     return msgspec.to_builtins(value, str_keys=True)
 
 
-def _docstring(cls: type[Any]) -> str:
+def _docstring(cls: type) -> str:
     """Return the first paragraph of the class's own docstring, on one line."""
     written = cls.__dict__.get("__doc__") or ""
     return " ".join(inspect.cleandoc(written).split("\n\n")[0].split())
@@ -177,7 +177,7 @@ def _docstring(cls: type[Any]) -> str:
 _FIRST = ("description", "type", "default", "enum", "nullable")
 
 
-def _ordered(schema: Mapping[str, Any]) -> Schema:
+def _ordered(schema: JsonMapping) -> Schema:
     """Put the most informative keys first."""
     return {key: schema[key] for key in (*_FIRST, *(k for k in schema if k not in _FIRST)) if key in schema}
 

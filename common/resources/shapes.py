@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from msgspec import inspect as types
+
+from common.kube.json_types import JsonMapping
 
 MAX_NAME_LENGTH = 60
 MAX_PATH_LENGTH = 200
@@ -19,7 +20,7 @@ class Shape:
 
     json_types: frozenset[str] = frozenset()
     """The accepted types; empty for any."""
-    values: tuple[Any, ...] | None = None
+    values: tuple[object, ...] | None = None
     """The accepted values, if the type lists them."""
     inner: Shape | None = None
     """The items of a list, or the values of a map."""
@@ -35,7 +36,7 @@ class Shapes:
 
     without_effect: Mapping[type, Sequence[str]]
     """The paths of known fields that have no effect, such as `tlsConfig.ca`."""
-    read_as: Mapping[type, Mapping[str, Any]]
+    read_as: Mapping[type, JsonMapping]
     """For embedded objects that are not passed on whole: a type with the keys that are read."""
     _structs: dict[type, Shape] = field(default_factory=dict)
 
@@ -98,7 +99,7 @@ def _without(shape: Shape, path: Sequence[str]) -> Shape:
     return replace(shape, fields=fields, without_effect=shape.without_effect | {name})
 
 
-def ignored_paths(spec: Any, shape: Shape) -> tuple[str, ...]:
+def ignored_paths(spec: object, shape: Shape) -> tuple[str, ...]:
     """Return the sorted paths of the fields that are set but have no effect, and then the number of those left out.
 
     null, "" and [] mean unset. {} does not: an empty selector selects everything.
@@ -108,7 +109,7 @@ def ignored_paths(spec: Any, shape: Shape) -> tuple[str, ...]:
     return (*paths[:MAX_PATHS], *([f"{more} more"] if more > 0 else []))
 
 
-def _search(spec: Any, shape: Shape) -> Iterator[str]:
+def _search(spec: object, shape: Shape) -> Iterator[str]:
     pending = [("spec", spec, shape)]  # not recursive, because routes can be nested thousands of levels deep
     while pending:
         path, value, shape = pending.pop()

@@ -10,7 +10,6 @@ from __future__ import annotations
 import difflib
 from collections.abc import Hashable, Iterable, Mapping
 from functools import cache
-from typing import Any
 
 from msgspec import inspect as types
 
@@ -46,7 +45,7 @@ _Fields = dict[str, tuple[str, "_Fields | None"]]
 """By the lower-case name of each field: its exact name, and the fields of its value or of its items."""
 
 
-def normalize(raw: Any, type_: Any, api: LegacyAPI, *, exact: bool = False) -> tuple[Any, tuple[str, ...]]:
+def normalize(raw: object, type_: object, api: LegacyAPI, *, exact: bool = False) -> tuple[object, tuple[str, ...]]:
     """Return the spec with exact keys only, and a description of each key that has a value but no effect.
 
     With `exact`, a key in another case has no effect.
@@ -88,12 +87,12 @@ class _Matcher:
         self._api = api
         self.ignored: list[str] = []
 
-    def value(self, raw: Any, fields: _Fields | None, path: str) -> Any:
+    def value(self, raw: object, fields: _Fields | None, path: str) -> object:
         if fields is not None and isinstance(raw, list):
             return [self.value(item, fields, f"{path}[{i}]") for i, item in enumerate(raw)]
         if fields is None or not isinstance(raw, Mapping):
             return raw
-        spellings: dict[str, list[Any]] = {}
+        spellings: dict[str, list[str]] = {}
         for key in sorted((key for key, value in raw.items() if value not in (None, "")), key=str):
             if (lower := str(key).lower()) in fields:
                 spellings.setdefault(lower, []).append(key)
@@ -116,7 +115,7 @@ class _Matcher:
         self.ignored += (f"{path}.{key} ({why})" for key in keys if key != winner)
         return winner
 
-    def _unknown(self, path: str, key: Any, fields: _Fields) -> None:
+    def _unknown(self, path: str, key: object, fields: _Fields) -> None:
         shown = "".join(c if c.isprintable() else " " for c in str(key)[:MAX_KEY_LENGTH])
         if f"{path}.{shown}" in self._api.internal:
             return

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import operator
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence, Sized
 from functools import cache, reduce
 from typing import Any, NamedTuple
 
 import msgspec
 from msgspec import inspect as types
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.corrections import did_you_mean
 from common.resources.fields import QUANTITY_PATTERN, describe_pattern
 from common.resources.shapes import MAX_NAME_LENGTH, field_path
@@ -68,12 +69,12 @@ def _append_step(path: str, step: str | int) -> str:
     return f"{path}.{step}" if _KEBAB_CASE.fullmatch(step) else field_path(path, step)
 
 
-def find_faults(value: Any, type_: Any, path: FieldPath, *, unknown: bool = True) -> Iterator[Fault]:
+def find_faults(value: object, type_: object, path: FieldPath, *, unknown: bool = True) -> Iterator[Fault]:
     """Yield the faults of a JSON value. As in Kubernetes, a field or map entry that is null counts as absent."""
     return _Search(unknown).faults(value, type_info(type_), path)
 
 
-type_info: Callable[[Any], types.Type] = cache(types.type_info)
+type_info: Callable[[object], types.Type] = cache(types.type_info)
 """msgspec's description of a type, which is slow to build."""
 
 
@@ -102,7 +103,7 @@ class _Search(NamedTuple):
                 if item is not None:
                     yield from self.faults(item, type_.value_type, (*path, key))
 
-    def _struct(self, value: dict[str, Any], type_: types.StructType, path: FieldPath) -> Iterator[Fault]:
+    def _struct(self, value: JsonDict, type_: types.StructType, path: FieldPath) -> Iterator[Fault]:
         fields = {field.encode_name: field for field in type_.fields}
         given = {name: item for name, item in value.items() if item is not None}
         valid = True
@@ -132,7 +133,7 @@ def _members(type_: types.Type) -> list[types.Type]:
     return [] if isinstance(type_, types.NoneType) else [type_]
 
 
-def _contradiction(value: dict[str, Any], struct: type, path: FieldPath) -> Iterator[Fault]:
+def _contradiction(value: JsonDict, struct: type, path: FieldPath) -> Iterator[Fault]:
     """Yield what the Struct's `__post_init__` objects to. The Structs inside it have been checked already."""
     try:
         msgspec.convert(value, struct)
@@ -141,7 +142,7 @@ def _contradiction(value: dict[str, Any], struct: type, path: FieldPath) -> Iter
             yield Fault(path, str(error.__cause__))
 
 
-def _repeated_items(items: Sequence[Any], declared: types.Type, path: FieldPath) -> Iterator[Fault]:
+def _repeated_items(items: Sequence[object], declared: types.Type, path: FieldPath) -> Iterator[Fault]:
     keys = _annotations(declared).get("x-kubernetes-list-map-keys", ())
     first_indexes: dict[str, int] = {}
     for index, item in enumerate(items if keys else ()):
@@ -172,20 +173,20 @@ def _broken_constraint(value: Any, type_: types.Type, name: FieldPath = ()) -> s
             return ""
 
 
-def _wrong_length(value: Any, type_: Any, unit: str) -> str:
+def _wrong_length(value: Sized, type_: types.StrType | types.CollectionType | types.DictType, unit: str) -> str:
     for limit, words, holds in ((type_.min_length, "least", operator.ge), (type_.max_length, "most", operator.le)):
         if limit is not None and not holds(len(value), limit):
             return f"Expected at {words} {limit} {unit}{'s' * (limit != 1)}, but got {len(value)}"
     return ""
 
 
-def _wrong_type(value: Any, members: list[types.Type], name: FieldPath) -> str:
+def _wrong_type(value: object, members: list[types.Type], name: FieldPath) -> str:
     message = f"Expected {_expected(members)}, but got {_FOUND.get(type(value), 'null')}"
     remedy = next(filter(None, (_remedy(value, member, name) for member in members)), "")
     return f"{message}. {remedy}" if remedy else message
 
 
-def _remedy(value: Any, type_: types.Type, name: FieldPath) -> str:
+def _remedy(value: object, type_: types.Type, name: FieldPath) -> str:
     match value, type_:
         case False, types.LiteralType(values=values) if "Disabled" in values:
             return 'YAML reads an unquoted Off as a boolean: write Disabled, or "Off" in quotes'
@@ -216,7 +217,7 @@ def _guidance(declared: types.Type) -> str:
     return description.removesuffix(".") or f"Set it to {expected}"
 
 
-def _annotations(declared: types.Type) -> Mapping[str, Any]:
+def _annotations(declared: types.Type) -> JsonMapping:
     return (declared.extra_json_schema if isinstance(declared, types.Metadata) else None) or {}
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import Annotated, Any, ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
 
 import msgspec
 from msgspec import Meta, Struct
@@ -231,7 +231,7 @@ class Destination(StorageLocation, rename="camel", frozen=True, kw_only=True):
     service_account_name: Annotated[
         ObjectName | None, doc("ServiceAccount of the Jobs that access the bucket. Defaults to the application's.")
     ] = None
-    former_defaults: ClassVar[Mapping[str, Any]] = {"path_style": False}
+    former_defaults: ClassVar[Mapping[str, object]] = {"path_style": False}
     """Values that the identity of a one-shot resource omits, as it did when they were the default."""
     exactly_one_of: ClassVar[tuple[str, ...]] = ("bucket", "azure", "gcs", "volume")
 
@@ -251,9 +251,9 @@ class Destination(StorageLocation, rename="camel", frozen=True, kw_only=True):
         """Whether `pathStyle` is false, as opposed to unset."""
         return self.path_style is False
 
-    def digest_fields(self) -> dict[str, Any]:
+    def digest_fields(self) -> dict[str, object]:
         """Return the fields for a digest: as 0.1.0 encoded them, followed by the later ones that are set."""
-        fields: dict[str, Any] = msgspec.to_builtins(self) | {"pathStyle": bool(self.path_style)}
+        fields: dict[str, object] = msgspec.to_builtins(self) | {"pathStyle": bool(self.path_style)}
         return {name: value for name, value in fields.items() if value is not None or name in _ALWAYS_IN_DIGEST}
 
 

@@ -7,12 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import Any
+from typing import IO, TYPE_CHECKING
 
 from common.snapshot.failure import CHECKSUM_MISMATCH, KEY_INVALID, KEY_MISSING, Failure
 from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.pipe import piped, read_ahead
 from common.snapshot.secret_keys import CURRENT_KEY, MORE_RECIPIENTS
+
+if TYPE_CHECKING:
+    from pyrage import x25519
 
 SUFFIX = ".age"
 ReadRange = Callable[[int, int], bytes]
@@ -69,14 +72,14 @@ class Keyring:
     def _decrypt(self, key: str, chunks: Iterable[bytes]) -> Iterator[bytes]:
         import pyrage
 
-        def run(source: Any, sink: Any) -> None:
+        def run(source: IO[bytes], sink: IO[bytes]) -> None:
             with self._decrypting(key) as identities:
                 pyrage.decrypt_io(source, sink, identities)
 
         return read_ahead(piped(run, chunks))
 
     @contextmanager
-    def _decrypting(self, key: str) -> Iterator[list[Any]]:
+    def _decrypting(self, key: str) -> Iterator[list[x25519.Identity]]:
         from pyrage import DecryptError
 
         if not self._secret.directory:
@@ -92,7 +95,7 @@ class Keyring:
                 raise Failure(KEY_MISSING, f"{problem}; add the key that was current when it was written") from None
             raise Failure(CHECKSUM_MISMATCH, f"{key} is truncated or altered, and cannot be decrypted") from None
 
-    def _identities(self, name: str) -> list[Any]:
+    def _identities(self, name: str) -> list[x25519.Identity]:
         from pyrage import IdentityError, x25519
 
         try:

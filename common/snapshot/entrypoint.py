@@ -8,7 +8,7 @@ import logging
 import time
 from collections.abc import Callable, Collection
 from pathlib import Path
-from typing import Any, TypeVar, get_args
+from typing import TypeVar, get_args
 
 import msgspec
 from msgspec import Struct
@@ -129,7 +129,7 @@ def owner_from(options: argparse.Namespace, cluster_id: str = "") -> Owner:
     return Owner(uid=options.owner_uid, namespace=namespace, name=name, cluster_id=cluster_id)
 
 
-def request_from(request_type: type[S], options: argparse.Namespace, **fields: Any) -> S:
+def request_from(request_type: type[S], options: argparse.Namespace, **fields: object) -> S:
     """Build a request. `place` is the bucket; every other field that is not given comes from the option of its name."""
     values = vars(options) | {"place": bucket_config_from(options)} | fields
     selected = {name: values[name] for name in request_type.__struct_fields__}

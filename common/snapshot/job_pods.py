@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable, Mapping
-from typing import Any
 
-from common.kube.json_types import JsonDict
+from common.kube.json_types import JsonDict, JsonMapping
 from common.snapshot.api import BackupVolume, StorageLocation
 from common.snapshot.job_settings import JOB_CONTAINER, JobSettings
 from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
@@ -51,13 +50,13 @@ _ACCESS_FIELDS = ("env", "envFrom", "volumeMounts")
 
 
 def fit_job_pod(
-    generated: Mapping[str, Any],
+    generated: JsonMapping,
     *,
     image: str,
-    application: Mapping[str, Any],
+    application: JsonMapping,
     settings: JobSettings,
     location: StorageLocation | None,
-    more: Mapping[str, Any] | None = None,
+    more: JsonMapping | None = None,
 ) -> Manifest:
     """Return the pod template of a Job. Each layer overrides those before it.
 
@@ -71,9 +70,7 @@ def fit_job_pod(
     return _with_readable_secrets(merge_pod_template(pod, _for_containers(access_patch(location), own)))
 
 
-def with_job_access(
-    pod: Mapping[str, Any], container: str, settings: JobSettings, location: StorageLocation
-) -> Manifest:
+def with_job_access(pod: JsonMapping, container: str, settings: JobSettings, location: StorageLocation) -> Manifest:
     """Give an init container of an application's pod the access to the bucket that a Job has.
 
     A Job checks the snapshot before the application is stopped. The check proves nothing unless the pod that then
@@ -96,7 +93,7 @@ def with_job_access(
     return merge_pod_template(pod, _for_containers(access_patch(location, read_only=True), own))
 
 
-def inherited_patch(application: Mapping[str, Any]) -> Manifest:
+def inherited_patch(application: JsonMapping) -> Manifest:
     """Return the parts of an application's pod template that also apply to its Jobs.
 
     Other labels and annotations would put the Job's pod behind Services, or inject agents that never exit. Pod affinity
@@ -111,7 +108,7 @@ def inherited_patch(application: Mapping[str, Any]) -> Manifest:
     return {"metadata": _without_empty(selected), "spec": inherited}
 
 
-def with_container_user(application: Mapping[str, Any], container: str) -> Mapping[str, Any]:
+def with_container_user(application: JsonMapping, container: str) -> JsonMapping:
     """Move the user that a pod template sets on the application's container to the pod, where Jobs inherit it."""
     user = container_user(application, container)
     if not user:
@@ -120,13 +117,13 @@ def with_container_user(application: Mapping[str, Any], container: str) -> Mappi
     return {**application, "spec": {**spec, "securityContext": {**as_mapping(spec.get("securityContext")), **user}}}
 
 
-def container_user(application: Mapping[str, Any], container: str) -> Manifest:
+def container_user(application: JsonMapping, container: str) -> Manifest:
     """Return the user and group that a pod template sets on one container."""
     found = find_container(application, container)
     return _without_empty(_pick(as_mapping(found.get("securityContext")), _USER_FIELDS))
 
 
-def _inherited_keys(values: Mapping[str, Any]) -> Manifest:
+def _inherited_keys(values: JsonMapping) -> Manifest:
     opt_outs = {key: value for key, value in values.items() if key in _MESH_SWITCHES and value in _OFF}
     return opt_outs | _pick(values, (*_IDENTITY_KEYS, _REQUIRED_SCC))
 
@@ -170,7 +167,7 @@ def backup_volume(volume: BackupVolume, *, read_only: bool = False) -> tuple[Man
     return source, {"name": name, "mountPath": volume.directory, **access}
 
 
-def _for_containers(patch: Mapping[str, Any], names: Mapping[str, list[str]]) -> Mapping[str, Any]:
+def _for_containers(patch: JsonMapping, names: Mapping[str, list[str]]) -> JsonMapping:
     """Replace the container named `job` in a patch with one copy for each of the given containers."""
     spec = dict(as_mapping(patch.get("spec")))
     shared = [c for c in as_mappings(spec.get("containers")) if c.get("name") == JOB_CONTAINER]
@@ -196,9 +193,9 @@ def _with_readable_secrets(pod: Manifest) -> Manifest:
     return merge_pod_template(pod, {"spec": {"volumes": volumes}}) if volumes else pod
 
 
-def _pick(values: Mapping[str, Any], keys: Iterable[str]) -> Manifest:
+def _pick(values: JsonMapping, keys: Iterable[str]) -> Manifest:
     return {key: values[key] for key in keys if key in values}
 
 
-def _without_empty(values: Mapping[str, Any]) -> Manifest:
+def _without_empty(values: JsonMapping) -> Manifest:
     return {key: value for key, value in values.items() if value not in (None, "", [], {})}

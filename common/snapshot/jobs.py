@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
-from typing import Any
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import StorageLocation
 from common.snapshot.job_pods import Manifest as Manifest
@@ -40,7 +40,7 @@ class JobTemplate(Struct, frozen=True, kw_only=True):
     """The subcommand of `python -m <operator>`, and the container's name."""
     namespace: str
     labels: Mapping[str, str]
-    owner: Mapping[str, Any]
+    owner: Mapping[str, object]
     """The owner reference."""
     image: str
     arguments: list[str]
@@ -49,9 +49,9 @@ class JobTemplate(Struct, frozen=True, kw_only=True):
     """By subdirectory of `SECRETS_DIRECTORY`."""
     longest: float
     """The Job's `activeDeadlineSeconds`, unless `settings` has one."""
-    pod_template: Mapping[str, Any] = {}
+    pod_template: JsonMapping = {}
     """The application's pod template, from which the Job inherits its user, identity and placement."""
-    more: Mapping[str, Any] = {}
+    more: JsonMapping = {}
     """A patch for the Job's pod template, such as the application's volumes and the affinity to reach them."""
     settings: JobSettings = JobSettings()
     location: StorageLocation | None = None

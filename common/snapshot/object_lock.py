@@ -13,6 +13,7 @@ from typing import Any, Literal
 from msgspec import Struct
 
 from common.control.condition import timestamp
+from common.kube.json_types import JsonMapping
 from common.snapshot.s3_errors import ServerError
 
 _NO_LOCK = frozenset({"ObjectLockConfigurationNotFoundError", "NoSuchObjectLockConfiguration", "InvalidRequest"})
@@ -54,12 +55,12 @@ class LockReader:
         found = self._ask("get_object_lock_configuration")
         return found is None or found.get("ObjectLockConfiguration", {}).get("ObjectLockEnabled") == "Enabled"
 
-    def _ask(self, operation: str, **arguments: str) -> Mapping[str, Any] | None:
+    def _ask(self, operation: str, **arguments: str) -> JsonMapping | None:
         """Return the response, which is empty if there is no lock or no support for locks, or None if it is denied."""
         from botocore.exceptions import ClientError
 
         try:
-            response: Mapping[str, Any] = getattr(self._client, operation)(Bucket=self._bucket, **arguments)
+            response: JsonMapping = getattr(self._client, operation)(Bucket=self._bucket, **arguments)
         except ClientError as raised:
             error = ServerError(raised.response)
             if error.code in _NO_LOCK or error.status in (404, 405, 501):
@@ -70,7 +71,7 @@ class LockReader:
         return response
 
 
-def _active_lock(retention: Mapping[str, Any], legal_hold: str | None, now: float) -> Lock | None:
+def _active_lock(retention: JsonMapping, legal_hold: str | None, now: float) -> Lock | None:
     if legal_hold == "ON":
         return Lock("legal hold")
     until = retention.get("RetainUntilDate")

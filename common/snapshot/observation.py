@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.control.key import Key
+from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
 from common.snapshot.backup_volumes import ClaimState
@@ -180,11 +181,11 @@ class ObservedDrills(Struct, frozen=True, kw_only=True):
 
     cron_jobs: tuple[ObservedCronJob, ...] = ()
     ended: tuple[ObservedDrill, ...] = ()
-    told: dict[str, Any] | None = None
+    told: JsonDict | None = None
     """The last drill in the previous status."""
 
     @property
-    def last(self) -> dict[str, Any]:
+    def last(self) -> JsonDict:
         """The status of the last drill, which outlives its Job; empty if there was none."""
         reported = self.told or {}
         if not self.ended:
@@ -201,7 +202,7 @@ class OnDemandObservation(Struct, frozen=True, kw_only=True):
 
     key: Key
     meta: ObjectMeta
-    status: dict[str, Any] = {}
+    status: JsonDict = {}
     """The previous status. Once its phase is final, it never changes."""
     now: float = 0.0
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from common.control.condition import timestamp
 from common.control.key import Key
@@ -22,9 +21,9 @@ def pending_plan(code: str, message: str, *steps: Step) -> Plan:
     return in_progress_plan(code, {"phase": "Pending", "message": message}, steps, POLL_SECONDS)
 
 
-def in_progress_plan(code: str, status: dict[str, Any], steps: tuple[Step, ...], requeue_after: float) -> Plan:
+def in_progress_plan(code: str, status: Mapping[str, object], steps: tuple[Step, ...], requeue_after: float) -> Plan:
     """Return the plan of an unfinished resource, with the message from `status`. `requeue_after` is in seconds."""
-    message = status["message"]
+    message = str(status["message"])
     return Plan(
         steps=steps,
         conditions=(Condition("Succeeded", "Unknown", code, message),),
@@ -34,12 +33,12 @@ def in_progress_plan(code: str, status: dict[str, Any], steps: tuple[Step, ...],
     )
 
 
-def status_with_start_time(before: Mapping[str, Any], now: float, phase: str, message: str) -> dict[str, Any]:
+def status_with_start_time(before: Mapping[str, object], now: float, phase: str, message: str) -> dict[str, object]:
     """Return a status whose `startTime` is when it was first written, for work that spans several Jobs."""
     return {"phase": phase, "message": message, "startTime": before.get("startTime") or timestamp(now)}
 
 
-def final_status(observed: OnDemandObservation, failure: Reason | None) -> dict[str, Any]:
+def final_status(observed: OnDemandObservation, failure: Reason | None) -> dict[str, object]:
     """Return the status of a restore that ends now: it succeeded unless there is a failure."""
     phase, message = ("Succeeded", "") if failure is None else ("Failed", f"{failure.code}: {failure.message}")
     status = status_with_start_time(observed.status, observed.now, phase, message)
@@ -61,7 +60,7 @@ def analyze_on_demand_snapshot(
     observed: OnDemandSnapshot[T, C],
     product: str,
     job_template: Callable[[C, Destination], JobTemplate | Plan],
-    extra_status: Callable[[SnapshotOutcome[T], T], Mapping[str, Any]],
+    extra_status: Callable[[SnapshotOutcome[T], T], Mapping[str, object]],
 ) -> Plan:
     """Create the Job once, and report it. `job_template` may instead return a plan that has to come first."""
     cluster = observed.spec.cluster_name
@@ -100,11 +99,13 @@ def running_plan(run: ObservedRun[T], started: float) -> Plan:
     )
 
 
-def snapshot_job_plan(run: ObservedRun[T], extra_status: Callable[[SnapshotOutcome[T], T], Mapping[str, Any]]) -> Plan:
+def snapshot_job_plan(
+    run: ObservedRun[T], extra_status: Callable[[SnapshotOutcome[T], T], Mapping[str, object]]
+) -> Plan:
     """Report the progress or result of a snapshot Job. `extra_status` adds the application's own fields."""
     if run.running:
         return running_plan(run, run.started)
-    status: dict[str, Any] = {"startTime": timestamp(run.started), "completionTime": timestamp(run.ended)}
+    status: dict[str, object] = {"startTime": timestamp(run.started), "completionTime": timestamp(run.ended)}
     if not run.succeeded:
         status |= {"phase": "Failed", "message": f"{run.reason}: {run.message}"}
         return Plan(status=status, conditions=(Condition("Succeeded", "False", run.reason, run.message),))
@@ -115,13 +116,13 @@ def snapshot_job_plan(run: ObservedRun[T], extra_status: Callable[[SnapshotOutco
     return Plan(status=status, conditions=(snapshot_result_condition(status),))
 
 
-def snapshot_result_condition(status: Mapping[str, Any]) -> Condition:
+def snapshot_result_condition(status: Mapping[str, object]) -> Condition:
     """Return the Succeeded condition of a finished snapshot."""
     key = status.get("key", "")
     return final_condition(status, "Verified", f"{key}, {status.get('size', 0)} bytes" if key else "")
 
 
-def final_condition(status: Mapping[str, Any], reason: str, message: str) -> Condition:
+def final_condition(status: Mapping[str, object], reason: str, message: str) -> Condition:
     """Return the Succeeded condition: the given reason and message on success, otherwise those in the status."""
     if status["phase"] == "Succeeded":
         return Condition("Succeeded", "True", reason, message)

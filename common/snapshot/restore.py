@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
 from typing import Any
 
 from common.control.plan import Call
+from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.workload.manifests import owner_reference, to_unstructured
@@ -28,7 +28,7 @@ def initial_restore_name(cluster: ObjectMeta) -> str:
     return f"{cluster.name}-{cluster.uid[:8]}"
 
 
-def initial_restore_manifest(kind: Resource, cluster_kind: Resource, cluster: ObjectMeta, spec: Any) -> str:
+def initial_restore_manifest(kind: Resource, cluster_kind: Resource, cluster: ObjectMeta, spec: object) -> str:
     """Return the restore resource that fills a new cluster, which owns it, as JSON."""
     owners = [owner_reference(cluster_kind, cluster)]
     metadata = {"name": initial_restore_name(cluster), "namespace": cluster.namespace, "ownerReferences": owners}
@@ -41,8 +41,8 @@ def create_cluster_call(
     namespace: str,
     name: str,
     restore_uid: str,
-    spec: Any,
-    metadata: Mapping[str, Any] | None = None,
+    spec: object,
+    metadata: JsonMapping | None = None,
 ) -> CreateCluster:
     """Return the call that creates a cluster with this spec, given as Structs or plain values."""
     metadata = metadata or {}
@@ -56,7 +56,7 @@ def create_cluster_call(
     return CreateCluster(name, json.dumps(manifest, sort_keys=True))
 
 
-def without_nulls(value: Any) -> Any:
+def without_nulls(value: object) -> Any:
     """Recursively drop null fields, which a schema may reject."""
     if isinstance(value, dict):
         return {k: without_nulls(v) for k, v in value.items() if v is not None}

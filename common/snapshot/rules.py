@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import count
-from typing import Any, TypeVar
+from typing import TypeVar
 
 import msgspec
 from msgspec import Struct
@@ -181,7 +181,7 @@ def _is_unreported_failure(snapshots: ObservedSnapshots[T], run: ObservedRun[T])
     return over and bool(run.schedule) and run.name not in snapshots.told_failures
 
 
-def snapshot_status(snapshots: ObservedSnapshots[T]) -> dict[str, Any]:
+def snapshot_status(snapshots: ObservedSnapshots[T]) -> dict[str, object]:
     """Return the status fields that list the snapshots."""
     last = snapshots.last
     return {
@@ -284,7 +284,7 @@ def drill_condition(drills: ObservedDrills, schedules: Sequence[ScheduleWithDril
     return Condition(DRILL_CONDITION, "True", reason, message)
 
 
-def drill_status(drills: ObservedDrills) -> dict[str, Any]:
+def drill_status(drills: ObservedDrills) -> dict[str, object]:
     """Return the status field for the last drill."""
     last = drills.last
     return {"drill": last} if last else {}

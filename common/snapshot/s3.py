@@ -175,7 +175,7 @@ class Bucket(Storage):
         with self.translate_errors(key):
             return not self._is_encrypted(self._client.head_object(Bucket=self.name, Key=key))
 
-    def _is_encrypted(self, response: Mapping[str, Any]) -> bool:
+    def _is_encrypted(self, response: Mapping[str, object]) -> bool:
         return self._config.encryption in ("", response.get("ServerSideEncryption"))
 
     def delete(self, key: str) -> None:
@@ -197,7 +197,7 @@ class Bucket(Storage):
         with self.translate_errors(key):
             return str(self._client.create_multipart_upload(Bucket=self.name, Key=key, **self._encryption)["UploadId"])
 
-    def put_part(self, key: str, upload: str, number: int, body: bytes | BytesIO, md5: str) -> dict[str, Any]:
+    def put_part(self, key: str, upload: str, number: int, body: bytes | BytesIO, md5: str) -> dict[str, object]:
         """Upload one part, which the server checks against its MD5. Return its entry for `complete`."""
         with self.translate_errors(key):
             response = self._client.upload_part(
@@ -205,7 +205,7 @@ class Bucket(Storage):
             )
         return {"PartNumber": number, "ETag": response["ETag"]}
 
-    def complete(self, key: str, upload: str, parts: list[dict[str, Any]]) -> None:
+    def complete(self, key: str, upload: str, parts: list[dict[str, object]]) -> None:
         """Complete a multipart upload atomically."""
         with self.translate_errors(key):
             self._client.complete_multipart_upload(
@@ -266,9 +266,9 @@ def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = 
     try:
         with defer_sigterm():  # the upload exists before its ID arrives, and cannot be aborted without it
             number = bucket.begin(key)
-        parts: list[dict[str, Any]] = []
+        parts: list[dict[str, object]] = []
         size = 0
-        in_flight: Future[dict[str, Any]] | None = None
+        in_flight: Future[dict[str, object]] | None = None
         for count, (body, length) in enumerate(_split_parts(chunks, part_bytes), 1):
             size += length
             if in_flight is not None:
@@ -307,6 +307,6 @@ def _split_parts(chunks: Iterable[bytes], part_bytes: int) -> Iterator[tuple[Byt
         yield buffer, size
 
 
-def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: BytesIO) -> dict[str, Any]:
+def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: BytesIO) -> dict[str, object]:
     body.seek(0)
     return bucket.put_part(key, number, count, body, _md5(body.getvalue()))

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import os
 import re
-from typing import Any
 
+from common.kube.json_types import JsonMapping
 from common.snapshot import failure
 from common.snapshot.failure import Failure
 
@@ -33,7 +33,7 @@ _TRANSIENT = re.compile(r"Throttling|InternalException|DependencyTimeout|IDPComm
 class ServerError:
     """An error response of S3 or STS."""
 
-    def __init__(self, response: Any) -> None:
+    def __init__(self, response: JsonMapping) -> None:
         error, metadata = response.get("Error", {}), response.get("ResponseMetadata", {})
         self.code = str(error.get("Code", ""))
         self.status = int(metadata.get("HTTPStatusCode", 0))

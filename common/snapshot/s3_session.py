@@ -13,6 +13,7 @@ import os
 from pathlib import Path
 from typing import Any
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.snapshot import failure, mounted_secret
 from common.snapshot.failure import Failure
 from common.snapshot.s3_errors import ServerError, role_failure, sts_unreachable
@@ -38,7 +39,7 @@ class AwsSecret(mounted_secret.MountedSecret):
             os.environ.pop("AWS_WEB_IDENTITY_TOKEN_FILE", None)
 
 
-def create_session(secret: AwsSecret, config: Any, *, web_identity: bool) -> Any:
+def create_session(secret: AwsSecret, config: object, *, web_identity: bool) -> Any:
     """Return a session whose requests to STS use the timeouts and retries of `config`."""
     import boto3
     import botocore.session
@@ -61,15 +62,15 @@ def create_session(secret: AwsSecret, config: Any, *, web_identity: bool) -> Any
 
 
 @functools.cache
-def _model_loader() -> Any:
+def _model_loader() -> object:
     """Return one loader of AWS's API models for all sessions. It drops their documentation, which saves 5 MB."""
     from botocore import loaders
 
-    def undocumented(node: dict[str, Any]) -> dict[str, Any]:
+    def undocumented(node: JsonDict) -> JsonDict:
         return node | {"documentation": ""} if isinstance(node.get("documentation"), str) else node
 
     class FileLoader(loaders.JSONFileLoader):  # type: ignore[misc]
-        def load_file(self, file_path: str) -> Any:
+        def load_file(self, file_path: str) -> object:
             for suffix, read in ((".json", bytes), (".json.gz", gzip.decompress)):
                 if (path := Path(file_path + suffix)).is_file():
                     return json.loads(read(path.read_bytes()), object_hook=undocumented)
@@ -91,10 +92,10 @@ def _require_web_identity(secret: AwsSecret) -> None:
             raise Failure(failure.CREDENTIALS_MISSING, f"{problem}; check that no pod template or webhook removes it")
 
 
-def _raise_if_refused(http_response: Any, parsed: Any, **_: Any) -> None:
+def _raise_if_refused(http_response: Any, parsed: JsonMapping, **_: object) -> None:
     if http_response.status_code >= 300:
         raise role_failure(ServerError(parsed))
 
 
-def _raise_unreachable(exception: Exception, **_: Any) -> None:
+def _raise_unreachable(exception: Exception, **_: object) -> None:
     raise sts_unreachable(exception) from None

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
-from typing import Any, Literal
+from typing import Literal
 
 import msgspec
 from msgspec import Struct
@@ -19,6 +19,7 @@ from common.control.condition import epoch
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
+from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
 from common.snapshot.arguments import bucket_options, format_args, s3_mounts, without_empty
@@ -64,7 +65,7 @@ class Location(Struct, frozen=True):
     destination: Destination
     prefix: str
     pod_labels: Mapping[str, str]
-    pod_template: Mapping[str, Any]
+    pod_template: JsonMapping
     settings: JobSettings
 
     @property
@@ -103,7 +104,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True):
 
     key: Key = Key("", "", "")
     meta: ObjectMeta = ObjectMeta(name="")
-    owner: Mapping[str, Any] = {}
+    owner: Mapping[str, object] = {}
     """The owner reference of the Jobs."""
     image: str = ""
     now: float = 0.0

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
 
 from common.control import inventory
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Condition
+from common.kube.json_types import JsonMapping
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -55,7 +55,7 @@ def schedule_locations(
     key: Key,
     schedules: Iterable[SnapshotSchedule],
     pod_labels: Mapping[str, str],
-    pod_template: Mapping[str, Any],
+    pod_template: JsonMapping,
     settings: JobSettings,
 ) -> Iterator[Location]:
     """Yield the locations of the schedules in a cluster's own spec."""

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 from msgspec import Raw
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta, Pod, StatefulSet
 from common.workload.names import KIND
 from common.workload.pod_template import as_mapping
@@ -42,7 +42,7 @@ def uses_assigned_uids(
     return any(marked) if marked else platform
 
 
-def without_fixed_ids(patch: Mapping[str, Any]) -> dict[str, Any]:
+def without_fixed_ids(patch: JsonMapping) -> JsonDict:
     """Extend a user's pod template so that it removes the default IDs. IDs that the user sets stay."""
     metadata, spec = as_mapping(patch.get("metadata")), as_mapping(patch.get("spec"))
     security = spec.get("securityContext", {})
@@ -52,6 +52,6 @@ def without_fixed_ids(patch: Mapping[str, Any]) -> dict[str, Any]:
     return {**patch, "metadata": {**metadata, "annotations": annotations}, "spec": spec}
 
 
-def has_assigned_uids(patch: Mapping[str, Any]) -> bool:
+def has_assigned_uids(patch: JsonMapping) -> bool:
     """Whether a pod template is the result of `without_fixed_ids`."""
     return ANNOTATION in as_mapping(as_mapping(patch.get("metadata")).get("annotations"))

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 import msgspec
 
 from common.kube.compare import Manifest, covers
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import StatefulSet
 
 _FIELD = "volumeClaimTemplates"
@@ -15,7 +13,7 @@ _SPEC_DEFAULTS = {"volumeMode": "Filesystem"}
 
 
 class _Spec(msgspec.Struct, rename="camel"):
-    volume_claim_templates: list[dict[str, Any]] = []
+    volume_claim_templates: list[JsonDict] = []
 
 
 def with_live_claim_templates(manifest: Manifest, live: StatefulSet | None) -> Manifest:
@@ -34,7 +32,7 @@ def with_live_claim_templates(manifest: Manifest, live: StatefulSet | None) -> M
     return {**manifest, "spec": {**manifest["spec"], _FIELD: theirs}}
 
 
-def _normalized(template: Mapping[str, Any]) -> dict[str, Any]:
+def _normalized(template: JsonMapping) -> JsonDict:
     metadata = {name: value for name, value in template.get("metadata", {}).items() if value is not None}
     spec = {**_SPEC_DEFAULTS, **template.get("spec", {})}
     return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec}

@@ -7,11 +7,11 @@ server serves the description to every authenticated user through OpenAPI.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 import msgspec
 from msgspec import Struct
 
+from common.kube.json_types import JsonDict
 from common.workload.manifests import decode_or_none
 from common.workload.registry import IMAGE_VARIABLE, Registry
 
@@ -32,7 +32,7 @@ class JobDefaults(Struct, frozen=True, rename="camel", kw_only=True, omit_defaul
         return Registry(mirror=self.mirror, pull_secrets=self.pull_secrets, operator_image=self.image)
 
 
-def publish(crds: list[dict[str, Any]], environment: Mapping[str, str], *, assigned_uids: bool) -> list[dict[str, Any]]:
+def publish(crds: list[JsonDict], environment: Mapping[str, str], *, assigned_uids: bool) -> list[JsonDict]:
     """Add the settings to the snapshot CRD, if the environment names an image. Raises ValueError for a bad setting."""
     if not environment.get(IMAGE_VARIABLE):
         return crds

@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 
 import msgspec
 
+from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 
@@ -15,7 +16,7 @@ T = TypeVar("T")
 DIGEST_LENGTH = 16  # hexadecimal digits
 
 
-def owner_reference(resource: Resource, meta: ObjectMeta) -> dict[str, Any]:
+def owner_reference(resource: Resource, meta: ObjectMeta) -> JsonDict:
     """Return the controller reference from an owned object to its custom resource."""
     return {
         "apiVersion": resource.api_version,
@@ -32,7 +33,7 @@ def has_previous_owner(found: ObjectMeta, resource: ObjectMeta) -> bool:
     return found.controller is not None and found.controller.uid != resource.uid
 
 
-def disruption_budget(metadata: Mapping[str, Any], selector: Mapping[str, str], max_unavailable: int) -> dict[str, Any]:
+def disruption_budget(metadata: Mapping[str, object], selector: Mapping[str, str], max_unavailable: int) -> JsonDict:
     """Return a PodDisruptionBudget for the selected pods. A `max_unavailable` of 0 blocks drains.
 
     Unready pods can always be evicted: they serve no traffic, and a crashing pod must not block a drain.
@@ -52,7 +53,7 @@ def disruption_budget(metadata: Mapping[str, Any], selector: Mapping[str, str], 
 # The security contexts satisfy the Restricted profile of the Kubernetes Pod Security Standards.
 
 
-def pod_security(user: int, group: int | None = None) -> dict[str, Any]:
+def pod_security(user: int, group: int | None = None) -> JsonDict:
     """Return a non-root pod securityContext whose volumes are writable by `group`, which defaults to `user`.
 
     OnRootMismatch checks the ownership of the volume's root only, so a large volume does not slow down a start.
@@ -68,7 +69,7 @@ def pod_security(user: int, group: int | None = None) -> dict[str, Any]:
     }
 
 
-def container_security(*, read_only_root: bool = True) -> dict[str, Any]:
+def container_security(*, read_only_root: bool = True) -> JsonDict:
     """Return a container securityContext. Disable `read_only_root` for images that write outside their volumes."""
     return {
         "allowPrivilegeEscalation": False,
@@ -77,7 +78,7 @@ def container_security(*, read_only_root: bool = True) -> dict[str, Any]:
     }
 
 
-def to_unstructured(value: Any) -> Any:
+def to_unstructured(value: object) -> Any:
     """Return a deep copy of the value in plain JSON types.
 
     It goes through JSON text because msgspec.to_builtins keeps tuples, which never compare equal to lists.
@@ -85,7 +86,7 @@ def to_unstructured(value: Any) -> Any:
     return value if type(value) is str else msgspec.json.decode(msgspec.json.encode(value))
 
 
-def json_digest(value: Any) -> str:
+def json_digest(value: object) -> str:
     """Return a short hash of a value, whatever the order of its keys. It is stored, so it must never change."""
     return hashlib.sha256(msgspec.json.encode(value, order="sorted")).hexdigest()[:DIGEST_LENGTH]
 

@@ -10,14 +10,15 @@ Sources: Kubernetes, "Strategic merge patch", and the patchMergeKey tags of k8s.
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Mapping
-from typing import Any, Final
+from typing import Final
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.workload.manifests import to_unstructured
 
-MergeKey = Callable[[Mapping[str, Any]], Hashable]
+MergeKey = Callable[[JsonMapping], Hashable]
 
 
-def merge_pod_template(generated: Mapping[str, Any], user: Mapping[str, Any] | None) -> dict[str, Any]:
+def merge_pod_template(generated: JsonMapping, user: JsonMapping | None) -> JsonDict:
     """Return the merged pod template. Neither argument is changed, and the result shares nothing with `user`.
 
     The operator's labels cannot be overridden, because selectors and ownership depend on them.
@@ -35,7 +36,7 @@ def merge_pod_template(generated: Mapping[str, Any], user: Mapping[str, Any] | N
     return merged
 
 
-def _allow_requested_root(merged: dict[str, Any], patch: Mapping[str, Any]) -> None:
+def _allow_requested_root(merged: JsonDict, patch: JsonMapping) -> None:
     """Lift the operator's runAsNonRoot where the user asks for UID 0. The kubelet would never start that container."""
     spec, requested = as_mapping(merged.get("spec")), as_mapping(patch.get("spec"))
     pod, own = as_mapping(spec.get("securityContext")), as_mapping(requested.get("securityContext"))
@@ -50,17 +51,17 @@ def _allow_requested_root(merged: dict[str, Any], patch: Mapping[str, Any]) -> N
             context.setdefault("runAsNonRoot", False)
 
 
-def as_mapping(value: object) -> Mapping[str, Any]:
+def as_mapping(value: object) -> JsonMapping:
     """Return a map of a user's pod template, or an empty one if it is missing or malformed."""
     return value if isinstance(value, Mapping) else {}
 
 
-def as_mappings(value: object) -> list[Mapping[str, Any]]:
+def as_mappings(value: object) -> list[JsonMapping]:
     """Return the maps in a list of a user's pod template, which may be missing or malformed."""
     return [item for item in value if isinstance(item, Mapping)] if isinstance(value, list) else []
 
 
-def find_container(template: Mapping[str, Any], name: str) -> Mapping[str, Any]:
+def find_container(template: JsonMapping, name: str) -> JsonMapping:
     """Return a container of a user's pod template, or an empty map."""
     containers = as_mappings(as_mapping(template.get("spec")).get("containers"))
     return next((container for container in containers if container.get("name") == name), {})
@@ -103,7 +104,7 @@ _ONE_OF: Final[dict[str, Callable[[str], bool]]] = {
 """Mutually exclusive fields, by the name of their parent. The one that the user sets replaces the generated one."""
 
 
-def _merge_maps(base: Mapping[str, Any], override: dict[str, Any], path: tuple[str, ...]) -> dict[str, Any]:
+def _merge_maps(base: JsonMapping, override: JsonDict, path: tuple[str, ...]) -> JsonDict:
     if override.get("$patch") == "replace":
         return {key: value for key, value in override.items() if key != "$patch"}
     merged = dict(base)
@@ -120,7 +121,7 @@ def _merge_maps(base: Mapping[str, Any], override: dict[str, Any], path: tuple[s
     return merged
 
 
-def _merge(base: Any, override: Any, path: tuple[str, ...]) -> Any:
+def _merge(base: object, override: object, path: tuple[str, ...]) -> object:
     if isinstance(override, dict):
         return _merge_maps(as_mapping(base), override, path)
     if isinstance(override, list) and path in _MERGE_KEYS:
@@ -128,7 +129,7 @@ def _merge(base: Any, override: Any, path: tuple[str, ...]) -> Any:
     return override
 
 
-def _merge_lists(base: list[Any], override: list[Any], path: tuple[str, ...], identity: MergeKey) -> list[Any]:
+def _merge_lists(base: list[object], override: list[object], path: tuple[str, ...], identity: MergeKey) -> list[object]:
     """Merge by key. Generated items keep their order, and new items are appended."""
     if {"$patch": "replace"} in override:
         return [item for item in override if item != {"$patch": "replace"}]
@@ -146,7 +147,7 @@ def _merge_lists(base: list[Any], override: list[Any], path: tuple[str, ...], id
             indexes[known] = len(merged)
             merged.append(_merge_maps({}, item, path))
         else:
-            merged[index] = _merge_maps(merged[index], item, path)
+            merged[index] = _merge_maps(as_mapping(merged[index]), item, path)
     return [item for i, item in enumerate(merged) if i not in deleted]
 
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import SUBDOMAIN_PATTERN
 from common.version import VERSION
 
@@ -59,7 +59,7 @@ class Registry(Struct, frozen=True, kw_only=True):
             path = f"library/{path}"
         return f"{self.mirror}/{path}" if host in _MIRRORED else image
 
-    def pod_template(self, template: Mapping[str, Any]) -> Mapping[str, Any]:
+    def pod_template(self, template: JsonMapping) -> JsonMapping:
         """Rewrite the images, and add the pull secrets if the pod uses the mirror or the operator image.
 
         Malformed parts of a user's podTemplate are kept, so that the API server reports them.
@@ -78,12 +78,12 @@ class Registry(Struct, frozen=True, kw_only=True):
             spec["imagePullSecrets"] = present + [reference for reference in references if reference not in present]
         return {**template, "spec": spec}
 
-    def manifest(self, manifest: Mapping[str, Any]) -> dict[str, Any]:
+    def manifest(self, manifest: JsonMapping) -> JsonDict:
         """Rewrite the pod template of an object, if its kind has one."""
         path = _POD_TEMPLATE_PATHS.get(manifest["kind"])
         return dict(manifest if path is None else self._rewrite_at(manifest, path))
 
-    def _rewrite_at(self, value: Mapping[str, Any], path: tuple[str, ...]) -> Mapping[str, Any]:
+    def _rewrite_at(self, value: JsonMapping, path: tuple[str, ...]) -> JsonMapping:
         if not path:
             return self.pod_template(value)
         return {**value, path[0]: self._rewrite_at(value[path[0]], path[1:])}

@@ -11,6 +11,7 @@ no quoting and cannot change the structure. Parsing costs a hundred times as muc
 from __future__ import annotations
 
 import re
+from collections.abc import Hashable
 from functools import lru_cache
 from importlib.resources import files
 from typing import Any, NamedTuple
@@ -18,6 +19,7 @@ from typing import Any, NamedTuple
 import jinja2
 import yaml
 
+from common.kube.json_types import JsonDict
 from common.workload.manifests import to_unstructured
 
 SUFFIX = ".yaml.j2"
@@ -60,19 +62,19 @@ class Templates:
         )
         self._compiled = {name: environment.get_template(name) for name in sources}
 
-    def render(self, name: str, /, **values: Any) -> dict[str, Any]:
+    def render(self, name: str, /, **values: object) -> JsonDict:
         """Render the single object of `<name>.yaml.j2`."""
         documents = self.render_all(name, **values)
         if len(documents) != 1:
             raise TemplateError(f"{self._package}: template {name} contains {len(documents)} objects instead of one")
         return documents[0]
 
-    def render_all(self, name: str, /, **values: Any) -> list[dict[str, Any]]:
+    def render_all(self, name: str, /, **values: object) -> list[JsonDict]:
         """Render the objects of a multi-document template, skipping empty documents."""
         template = self._compiled.get(name if name.endswith(".j2") else name + SUFFIX)
         if template is None:
             raise TemplateError(f"{self._package} has no template {name}")
-        given: list[Any] = []
+        given: list[object] = []
         text = template.render({**values, _VALUES: given})
         try:
             return [_substitute(document, given) for document in _skeletons(text)]
@@ -81,11 +83,11 @@ class Templates:
 
 
 @jinja2.pass_context
-def _placeholder(context: jinja2.runtime.Context, value: Any) -> str:
+def _placeholder(context: jinja2.runtime.Context, value: object) -> str:
     """Store the value of a `{{ value }}` expression as plain JSON types, and return its placeholder."""
     if isinstance(value, jinja2.Undefined):
         str(value)  # StrictUndefined raises an error that names the variable
-    given: list[Any] = context[_VALUES]
+    given: list[object] = context[_VALUES]
     given.append(to_unstructured(value))
     return f"hole_{len(given) - 1}_eloh"
 
@@ -93,7 +95,7 @@ def _placeholder(context: jinja2.runtime.Context, value: Any) -> str:
 class _Loader(yaml.CSafeLoader):
     """A safe loader that parses an unquoted placeholder as a Placeholder and rejects duplicate keys."""
 
-    def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict[Any, Any]:
+    def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict[Hashable, object]:
         keys = [self.construct_object(key, deep=True) for key, _ in node.value]
         if duplicates := ", ".join(sorted({str(key) for key in keys if keys.count(key) > 1})):
             raise yaml.constructor.ConstructorError(None, None, f"duplicate key: {duplicates}", node.start_mark)
@@ -112,7 +114,7 @@ _Loader.add_constructor("!hole", _construct_placeholder)
 
 
 @lru_cache(maxsize=MAX_CACHED_SKELETONS)
-def _skeletons(text: str) -> tuple[dict[Any, Any], ...]:
+def _skeletons(text: str) -> tuple[object, ...]:
     documents = tuple(_split_strings(d) for d in yaml.load_all(text, _Loader) if d is not None)
     for document in documents:
         if not isinstance(document, dict):
@@ -120,7 +122,7 @@ def _skeletons(text: str) -> tuple[dict[Any, Any], ...]:
     return documents
 
 
-def _split_strings(node: Any) -> Any:
+def _split_strings(node: object) -> object:
     """Replace each string that contains placeholders with an Interpolation."""
     if isinstance(node, dict):
         return {_split_strings(key): _split_strings(value) for key, value in node.items()}
@@ -132,7 +134,7 @@ def _split_strings(node: Any) -> Any:
     return node
 
 
-def _substitute(node: Any, given: list[Any]) -> Any:
+def _substitute(node: Any, given: list[object]) -> Any:
     kind = type(node)
     if kind is dict:
         return {
@@ -153,14 +155,14 @@ def _substitute(node: Any, given: list[Any]) -> Any:
 _WITH_PLACEHOLDERS = frozenset({dict, list, Placeholder, Interpolation})
 
 
-def _key(key: Any, given: list[Any]) -> str:
+def _key(key: object, given: list[object]) -> str:
     name = _substitute(key, given)
     if not isinstance(name, str):
         raise TypeError(f"a key must be a string, not {type(name).__name__}")
     return name
 
 
-def _text(value: Any) -> str:
+def _text(value: object) -> str:
     """Format a value inside a string. Lists, mappings, booleans and None have no obvious text form."""
     if isinstance(value, str):
         return value

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from common.cli.backup.transfers import Transfer
 
 
-def _transfer_flags(command: Callable[..., Any]) -> Callable[..., Any]:
+def _transfer_flags(command: Callable[..., object]) -> Callable[..., object]:
     timeout = click.option("--timeout", type=Duration(), default=0, help="Time limit of the Job. Default: 6h.")
     return destination_flags()(bucket_flags(timeout(output_flag(with_session(command)))))
 
@@ -61,7 +61,7 @@ def verify(session: Session, snapshot: str, **options: Any) -> int:
 @click.argument("name", type=CLUSTER_NAME)
 @target_flags
 @_transfer_flags
-def copy(session: Session, target: dict[str, Any], **options: Any) -> int:
+def copy(session: Session, target: dict[str, object], **options: Any) -> int:
     """Copy a cluster's backups to another destination, and verify the copy.
 
     Run it again to resume, or to add newer backups. It deletes nothing.

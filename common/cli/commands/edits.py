@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import click
 
@@ -12,6 +12,7 @@ from common.cli.suggestions import CLUSTER_NAME
 from common.cli.terminal import confirm, say, show, warn, write_data
 
 if TYPE_CHECKING:
+    from common.cli.api import Object
     from common.cli.clusters import Cluster
 
 cluster_name = click.argument("name", type=CLUSTER_NAME)
@@ -89,7 +90,7 @@ def resume(
     from common.cli.clusters import find_cluster
 
     cluster = find_cluster(session.api, session.namespace, name)
-    unpause, patch = editing.pause_patch(cluster, paused=False), dict[str, Any]()
+    unpause, patch = editing.pause_patch(cluster, paused=False), dict[str, dict[str, object]]()
     if editing.is_hibernated(cluster):
         _warn_if_reapplied(cluster, "hibernated")
         patch = editing.hibernation_patch(cluster, hibernated=False)
@@ -103,9 +104,7 @@ def resume(
     _report_edit(cluster, "resumed" if patch else "is not paused", dry_run and bool(patch), output)
 
 
-def _preview_and_edit(
-    session: Session, cluster: Cluster, patch: dict[str, Any], *, dry_run: bool, yes: bool
-) -> Cluster:
+def _preview_and_edit(session: Session, cluster: Cluster, patch: Object, *, dry_run: bool, yes: bool) -> Cluster:
     """Show the effects of an edit, then make it. Raises CommandError if it is rejected, or the user declines it."""
     from common.cli import editing
     from common.cli.preview.live import preview_edit

@@ -204,7 +204,7 @@ def event_time(event: Object) -> str:
     return str(last or event["metadata"]["creationTimestamp"])
 
 
-def fields(value: Any) -> Iterator[tuple[str, Any]]:
+def fields(value: object) -> Iterator[tuple[str, Any]]:
     """Yield the name and value of every field at any depth of a spec, which may have any shape."""
     pending = [value]
     while pending:

@@ -8,6 +8,8 @@ from typing import Any
 
 import msgspec
 
+from common.kube.json_types import JsonDict
+
 HIDDEN = "(hidden)"
 _WORDS = "passw|passphrase|token|secret|credential|authorization|authentication|(access|api|private)[-_.]?key"
 _CREDENTIAL = re.compile(f"{_WORDS}|last-accepted-spec", re.IGNORECASE)
@@ -23,8 +25,8 @@ class Change(msgspec.Struct, frozen=True):
     """One field. It is None on the side where it is absent."""
 
     field: str
-    before: Any
-    after: Any
+    before: object
+    after: object
 
 
 def changes(before: Any, after: Any, path: str = "", *, hide: bool = False) -> Iterator[Change]:
@@ -42,7 +44,7 @@ def changes(before: Any, after: Any, path: str = "", *, hide: bool = False) -> I
         yield Change(path, _shown(before, path, hide), _shown(after, path, hide))
 
 
-def _children(value: Any, path: str) -> dict[str, Any] | None:
+def _children(value: object, path: str) -> JsonDict | None:
     """Return the parts of a mapping or of a list of mappings by their paths. Items go by name if all have one."""
     if isinstance(value, dict):
         paths = (f"{path}.{key}".removeprefix(".") if _PLAIN_KEY.fullmatch(key) else f"{path}[{key}]" for key in value)
@@ -58,12 +60,12 @@ def _children(value: Any, path: str) -> dict[str, Any] | None:
     return {f"{path}[{index}]": item for index, item in enumerate(value)}
 
 
-def _name(item: dict[str, Any]) -> str:
+def _name(item: JsonDict) -> str:
     name = item.get("name")
     return name if isinstance(name, str) else ""
 
 
-def _shown(value: Any, path: str, hide: bool) -> Any:
+def _shown(value: object, path: str, hide: bool) -> object:
     if value is None or (isinstance(value, bool) and not hide):
         return value
     if hide or (_CREDENTIAL.search(path) and not _REFERENCE.search(path)) or _INLINE.search(str(value)):

@@ -10,9 +10,9 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cache
-from typing import Any
 
 from common.cli.errors import CommandError
+from common.kube.json_types import JsonDict
 from common.manifests.document import Document, Finding, InputError
 from common.manifests.limits import Usage
 from common.manifests.read import expand_paths, manifest_files, read_content, read_manifests
@@ -88,7 +88,7 @@ def _sources(file: str) -> list[Document]:
     return found
 
 
-def _entries(kustomization: dict[str, Any]) -> Iterator[str]:
+def _entries(kustomization: JsonDict) -> Iterator[str]:
     for name in _SOURCE_FIELDS:
         for entry in reversed(kustomization.get(name) or ()):
             if isinstance(path := entry.get("path") if isinstance(entry, dict) else entry, str):

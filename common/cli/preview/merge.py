@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import base64
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from common.kube.json_types import JsonDict
+from common.kube.json_types import JsonDict, JsonMapping
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 HELM_MANAGERS = ("helm", "helm-controller")
@@ -57,7 +57,7 @@ def plan_update(live: JsonDict, manifest: JsonDict) -> Update:
     return Update(manifest, patch, name if tool["operation"] == "Apply" and len(own) == 1 else "")
 
 
-def merge_patch(target: Any, patch: Any) -> Any:
+def merge_patch(target: object, patch: object) -> Any:
     """Return the target with a JSON merge patch applied (RFC 7386)."""
     if not isinstance(patch, dict):
         return patch
@@ -88,7 +88,7 @@ def visible(stored: JsonDict) -> JsonDict:
     return {"metadata": {"labels": metadata.get("labels") or {}, "annotations": annotations}, **_content(stored)}
 
 
-def _with_defaults(value: Any, schema: JsonDict) -> Any:
+def _with_defaults(value: object, schema: JsonDict) -> Any:
     if isinstance(value, list):
         return [_with_defaults(item, schema.get("items", {})) for item in value]
     if not isinstance(value, dict):
@@ -129,7 +129,7 @@ def _last_applied(live: JsonDict) -> JsonDict | None:
 def _owned(entries: Iterable[JsonDict]) -> JsonDict:
     """Return the fields of the managedFields entries as one tree. A list is a leaf, as it is for a merge patch."""
 
-    def names(fields: Mapping[str, Any]) -> JsonDict:
+    def names(fields: JsonMapping) -> JsonDict:
         return {name.removeprefix("f:"): names(inner) for name, inner in fields.items() if name.startswith("f:")}
 
     tree: JsonDict = {}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cache
-from typing import Any
 
 from msgspec.structs import replace
 
@@ -53,7 +52,7 @@ def with_pod_references(session: Session, previews: Sequence[Preview], documents
     return list(map(checked, previews))
 
 
-def _references(node: Any, path: FieldPath) -> Iterator[tuple[FieldPath, Resource, str]]:
+def _references(node: object, path: FieldPath) -> Iterator[tuple[FieldPath, Resource, str]]:
     """Kubernetes creates the ServiceAccount `default` itself, also in a namespace that does not exist yet."""
     for key, item in node.items() if isinstance(node, dict) else enumerate(node) if isinstance(node, list) else ():
         if key in _KINDS and isinstance(item, str) and item not in ("", "default"):

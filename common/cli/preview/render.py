@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
-from typing import Any
 
 from common.cli.preview.diff import Change
 from common.cli.preview.forecast import Forecast
@@ -107,7 +106,7 @@ def _change(change: Change) -> Line:
     return [Styled(f"  ~ {change.field}: {_value(change.before)} -> {_value(change.after)}", "yellow")]
 
 
-def _value(value: Any) -> str:
+def _value(value: object) -> str:
     text = value if isinstance(value, str) and value else json.dumps(value, ensure_ascii=False)
     return text if len(text) <= MAX_VALUE_LENGTH else f"{text[: MAX_VALUE_LENGTH - 3]}..."
 

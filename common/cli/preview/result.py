@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any, Literal
+from typing import Literal
 
 import msgspec
 
@@ -119,7 +119,7 @@ def summary(previews: Sequence[Preview]) -> dict[str, int]:
     }
 
 
-def as_data(report: Report) -> dict[str, Any]:
+def as_data(report: Report) -> dict[str, object]:
     """Return the output of `-o json`."""
     return {
         "resources": [_resource(preview) for preview in report.previews],
@@ -129,7 +129,7 @@ def as_data(report: Report) -> dict[str, Any]:
     }
 
 
-def _resource(preview: Preview) -> dict[str, Any]:
+def _resource(preview: Preview) -> dict[str, object]:
     rejection = preview.rejection and {"by": preview.rejection.by, **msgspec.to_builtins(preview.rejection.finding)}
     return {
         "apiVersion": preview.api_version,

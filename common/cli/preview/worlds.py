@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
-from typing import Any
+from typing import TypeVar
 
 import msgspec
 
@@ -23,9 +23,11 @@ from common.kube.informer import Watch
 from common.kube.lookup import Lookup
 from common.kube.resource import SECRET, Resource
 from common.kube.secrets import SecretCache
-from common.kube.store import Store, parse_resource_version
+from common.kube.store import HasMeta, Store, parse_resource_version
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, Kind
+
+T = TypeVar("T", bound=HasMeta)
 
 
 class Overlay(Client):
@@ -49,7 +51,7 @@ class Worlds:
     after: World
     forbidden: dict[str, set[Resource]] = field(default_factory=dict)
     """The kinds that the user may not list, by namespace."""
-    changes: list[tuple[Resource, Any, Any]] = field(default_factory=list)
+    changes: list[tuple[Resource, object, object]] = field(default_factory=list)
     """The watched objects that change, as the arguments of `Operator.affected`."""
 
 
@@ -61,7 +63,7 @@ async def load_worlds(operator: Operator, client: Client, overlay: Overlay, name
     before, after = (World(operator.kinds, operator.watches, clock=client.now) for _ in range(2))
     worlds = Worlds(before, after)
 
-    async def fill(watch: Watch[Any], stores: tuple[Store[Any], Store[Any]]) -> None:
+    async def fill(watch: Watch[T], stores: tuple[Store[T], Store[T]]) -> None:
         codec = Codec(watch.view, watch.decode)
         items, complete = await _list(client, watch, codec, namespaces, bool(operator.dependents), worlds.forbidden)
         for store in stores:
@@ -98,15 +100,15 @@ def _decode(kind: Kind, raw: msgspec.Raw | bytes) -> CustomResource:
 
 async def _list(
     client: Client,
-    watch: Watch[Any],
-    codec: Codec[Any],
+    watch: Watch[T],
+    codec: Codec[T],
     namespaces: Sequence[str],
     everywhere: bool,
     forbidden: dict[str, set[Resource]],
-) -> tuple[list[Any], bool]:
+) -> tuple[list[T], bool]:
     """Return the objects, and whether they are all that matter."""
 
-    async def read(namespace: str | None) -> list[Any]:
+    async def read(namespace: str | None) -> list[T]:
         try:
             return (
                 await client.listing(watch.resource, namespace, codec, watch.label_selector, watch.only_metadata)
@@ -134,17 +136,16 @@ async def _list(
     return items, complete
 
 
-def _apply(overlay: Overlay, watch: Watch[Any], codec: Codec[Any], store: Store[Any]) -> Iterator[tuple[Any, Any]]:
+def _apply(overlay: Overlay, watch: Watch[T], codec: Codec[T], store: Store[T]) -> Iterator[tuple[T | None, T | None]]:
     """Put the changed objects of one watch into its store, and yield the old and the new state of each."""
     for (type_, namespace, name), stored in overlay.objects.items():
         if type_ != _type(watch.resource):
             continue
         try:
-            old, new = store.get(namespace, name), codec.decode(stored)
+            old, decoded = store.get(namespace, name), codec.decode(stored)
         except ValueError as error:  # only after a local merge
             raise CommandError(f"{watch.resource.plural}/{name} is not valid: {error}") from None
-        if not _selects(watch.label_selector, new.metadata.labels):
-            new = None
+        new = decoded if _selects(watch.label_selector, decoded.metadata.labels) else None
         store.discard(namespace, name)
         if new is not None:
             store.put(new)

@@ -12,7 +12,6 @@ import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
 
 import yaml
 
@@ -32,7 +31,7 @@ class Archive:
         self.files: dict[str, int] = {}
         """The size of each member."""
 
-    def add_data(self, path: Sequence[str], data: Any) -> None:
+    def add_data(self, path: Sequence[str], data: object) -> None:
         """Add plain data as YAML."""
         dumper = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
         self._add(path, "yaml", yaml.dump(self._scrubber.data(data), Dumper=dumper, sort_keys=False, width=120))

@@ -8,9 +8,8 @@ from __future__ import annotations
 import base64
 import re
 import zlib
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable
 from contextlib import suppress
-from typing import Any
 
 import msgspec
 
@@ -19,6 +18,7 @@ from common.cli.preview.merge import LAST_APPLIED
 from common.cli.report import allowlists
 from common.cli.report.scrubbing import CREDENTIAL, DISTINCTIVE_LENGTH, REDACTED, Scrubber, credentials_in
 from common.control import accepted_spec
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.schema import ANYTHING, Schema
 from common.workload.names import MANAGED_BY
 
@@ -30,6 +30,7 @@ _EMBEDDED: Schema = {}
 """The schema of Kubernetes objects, in which only allowlisted strings are kept."""
 _PROSE: Schema = {"type": "string"}
 """The schema of a status, which controllers write and whose strings are kept."""
+_Value = object  # the method `object` hides the built-in within its class
 
 
 class Redactor:
@@ -50,7 +51,7 @@ class Redactor:
         """
         return Scrubber((self._secret | (self._withheld - self._kept)) - self._names)
 
-    def learn_secret(self, secret: Mapping[str, Any]) -> None:
+    def learn_secret(self, secret: JsonMapping) -> None:
         """Remember the values of a Secret, their lines, and the credentials in those that are files."""
         metadata = secret["metadata"]
         generated = metadata.get("labels", {}).get(MANAGED_BY, "").endswith("-operator")
@@ -71,9 +72,7 @@ class Redactor:
             lines = (line.strip() for line in text.split("\n"))
             self._secret.update((text, *(n for n in lines if len(n) >= DISTINCTIVE_LENGTH and not n.endswith(":"))))
 
-    def object(
-        self, found: Mapping[str, Any], schema: Schema = _EMBEDDED, state_keys: Collection[str] = ()
-    ) -> dict[str, Any]:
+    def object(self, found: JsonMapping, schema: Schema = _EMBEDDED, state_keys: Collection[str] = ()) -> JsonDict:
         """Redact an object. `schema` is that of a custom resource's spec, and `state_keys` are kept in a ConfigMap."""
         metadata = {name: value for name, value in found["metadata"].items() if name != "managedFields"}
         self._names.update((metadata["name"], metadata.get("namespace", "")))
@@ -89,7 +88,7 @@ class Redactor:
             self._earlier_specs(found, schema, result)
         return result
 
-    def _earlier_specs(self, found: Mapping[str, Any], schema: Schema, result: dict[str, Any]) -> None:
+    def _earlier_specs(self, found: JsonMapping, schema: Schema, result: JsonDict) -> None:
         """Learn the credentials of the stored copies of a spec, and show the one in effect if it differs."""
         annotations, status = found["metadata"].get("annotations", {}), found.get("status")
         if isinstance(applied := _parse(annotations.get(LAST_APPLIED, "")), dict):
@@ -100,7 +99,7 @@ class Redactor:
             if accepted != found["spec"]:
                 result[accepted_spec.FIELD] = self._walk("spec", accepted, schema)
 
-    def _walk(self, name: str, value: Any, schema: Schema | None = _EMBEDDED, depth: int = 0) -> Any:
+    def _walk(self, name: str, value: _Value, schema: Schema | None = _EMBEDDED, depth: int = 0) -> _Value:
         """Redact the value of a field. A schema of None means that the kind has no such field."""
         if depth > MAX_DEPTH or name in allowlists.OPAQUE_FIELDS or name == accepted_spec.FIELD:
             return self._hide(value)
@@ -114,7 +113,7 @@ class Redactor:
             return self._mapping(name, value, schema, depth + 1)
         return self._scalar(name, value, schema)
 
-    def _mapping(self, name: str, value: dict[str, Any], schema: Schema, depth: int) -> dict[str, Any]:
+    def _mapping(self, name: str, value: JsonDict, schema: Schema, depth: int) -> JsonDict:
         result = {}
         for key, item in value.items():
             if name.lower() == "annotations":
@@ -133,7 +132,7 @@ class Redactor:
                 result[key] = self._walk(key, item, _field_schema(schema, key), depth)
         return result
 
-    def _scalar(self, name: str, value: Any, schema: Schema) -> Any:
+    def _scalar(self, name: str, value: _Value, schema: Schema) -> _Value:
         if _CREDENTIAL_NAME.search(name) and not _SECRET_REFERENCE.fullmatch(name):
             return self._hide(value, secret=True)
         if isinstance(value, dict | list):
@@ -148,7 +147,7 @@ class Redactor:
             self._secret.update(credentials_in(value))
         return value
 
-    def _setting(self, name: str, value: Any, depth: int = 0) -> Any:
+    def _setting(self, name: str, value: _Value, depth: int = 0) -> _Value:
         """Redact the value of a name that the user chose."""
         if depth > MAX_DEPTH or name.lower() in ("headers", "params"):
             return self._hide(value)
@@ -167,7 +166,7 @@ class Redactor:
             return value
         return self._hide(value)
 
-    def _arguments(self, arguments: list[Any]) -> list[str]:
+    def _arguments(self, arguments: Iterable[_Value]) -> list[str]:
         result, previous = [], ""
         for argument in map(str, arguments):
             if flag := _FLAG.fullmatch(argument):
@@ -175,11 +174,11 @@ class Redactor:
             elif allowlists.COMMANDS.fullmatch(argument):
                 result.append(argument)
             else:
-                result.append(self._setting(previous, argument))
+                result.append(str(self._setting(previous, argument)))
             previous = argument if argument.startswith("-") and not flag else ""
         return result
 
-    def _hide(self, value: Any, *, secret: bool = False) -> Any:
+    def _hide(self, value: _Value, *, secret: bool = False) -> _Value:
         """Withhold a value, and remember it so that it is also removed from messages and logs."""
         if value in (None, "", "true", "false") or isinstance(value, bool):
             return value
@@ -197,7 +196,7 @@ class Redactor:
             self._withheld.add(text)
 
 
-def without_quoted_output(data: Any) -> Any:
+def without_quoted_output(data: object) -> object:
     """Drop the line of a termination message that `why` quotes. It may be cut in the middle of a secret."""
     if isinstance(data, dict):
         return {key: without_quoted_output(value) for key, value in data.items()}
@@ -223,7 +222,7 @@ def _is_java_options(name: str) -> bool:
     return bool(re.search(r"java[-_]?opt(ion)?s$", name, re.IGNORECASE))
 
 
-def _parse(text: str | bytes) -> Any:
+def _parse(text: str | bytes) -> object:
     try:
         return msgspec.json.decode(text)
     except (msgspec.DecodeError, ValueError, RecursionError):

@@ -7,7 +7,6 @@ import json
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import Any
 from urllib.parse import quote, quote_plus, unquote
 
 REDACTED = "[redacted]"
@@ -86,10 +85,10 @@ class Scrubber:
             position = max(position, end)
         return "".join(parts) + text[position:]
 
-    def data(self, value: Any) -> Any:
+    def data(self, value: object) -> object:
         """Return plain data with its keys and values scrubbed."""
         if isinstance(value, dict):
-            scrubbed: dict[str, Any] = {}
+            scrubbed: dict[str, object] = {}
             for index, (key, item) in enumerate(value.items()):
                 name = self.text(key)
                 scrubbed[f"{name} {index}" if name in scrubbed else name] = self.data(item)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
@@ -25,8 +25,8 @@ class Summary(NamedTuple):
 class Facts:
     """The details of a cluster. The keys of the mappings are those of `-o json`."""
 
-    cluster: dict[str, Any] = field(default_factory=dict)
-    members: dict[str, dict[str, Any]] = field(default_factory=dict)
+    cluster: Mapping[str, object] = field(default_factory=dict)
+    members: Mapping[str, Mapping[str, object]] = field(default_factory=dict)
     """By pod name: `role`, `version`, `shards`, `dataBytes`, `diskPercent` and `pending`, as far as they are known."""
 
 
@@ -58,6 +58,6 @@ def status_module(cluster: Cluster) -> Status:
     return module
 
 
-def known(facts: Mapping[str, Any]) -> dict[str, Any]:
+def known(facts: Mapping[str, object]) -> dict[str, object]:
     """Return the facts that have a value."""
     return {name: fact for name, fact in facts.items() if fact not in (None, "", [], {})}

@@ -6,12 +6,13 @@ The state comes from the conditions that every release writes. `Ready` can only 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from common.cli.clusters import Cluster
 from common.cli.status.facts import status_module
 from common.cli.status.values import mappings, value
 from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, STANDBY, reports_problem
+from common.kube.json_types import JsonDict
 
 StateName = Literal[
     "Ready", "Progressing", "Paused", "Degraded", "Unavailable", "Rejected", "Unknown", "Stale", "Deleting",
@@ -118,7 +119,7 @@ def conditions(resource: Cluster) -> dict[str, Finding]:
 _TRUE = Finding(status="True")
 
 
-def _finding(condition: dict[str, Any]) -> Finding:
+def _finding(condition: JsonDict) -> Finding:
     fields = (condition.get(name) for name in ("reason", "message", "type", "status", "lastTransitionTime"))
     return Finding._make([field if isinstance(field, str) else "" for field in fields])
 

@@ -5,17 +5,19 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any, TypeVar
 
-T = TypeVar("T", str, int, bool, list[Any], dict[str, Any])
+from common.kube.json_types import JsonDict
+
+T = TypeVar("T", str, int, bool, list[Any], JsonDict)
 
 
-def value(found: Any, type_: type[T], *path: str) -> T:
+def value(found: object, type_: type[T], *path: str) -> T:
     """Return the value at a path, or the empty value of the type if it is missing or has another type."""
     for key in path:
         found = found.get(key) if isinstance(found, dict) else None
     return found if isinstance(found, type_) else type_()
 
 
-def mappings(found: Any, *path: str) -> list[dict[str, Any]]:
+def mappings(found: object, *path: str) -> list[JsonDict]:
     """Return the mappings in the list at a path."""
     return [item for item in value(found, list, *path) if isinstance(item, dict)]
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import threading
 import time
-from typing import Any
 
 import msgspec
 
@@ -106,7 +105,7 @@ class _Mirror:
             return POLL_SECONDS
         return POLL_SECONDS
 
-    def _apply(self, event: dict[str, Any]) -> str:
+    def _apply(self, event: Object) -> str:
         found = event["object"]
         if event["type"] == "ERROR":
             raise error_from_response(found.get("code", 500), msgspec.json.encode(found))

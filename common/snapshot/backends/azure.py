@@ -30,7 +30,7 @@ class AzureContainer(CloudStorage):
         where = config.endpoint or f"storage account {config.account}"
         super().__init__(config, f"Container {config.bucket} at {where}")
 
-    def _connect(self, options: Mapping[str, Any]) -> AzureStore:
+    def _connect(self, options: Mapping[str, object]) -> AzureStore:
         names = [name for name in self._secret.names() if self._secret.text(name)]
         settings = {"account_name": self._config.account}
         settings |= {"endpoint": self._config.endpoint.rstrip("/")} if self._config.endpoint else {}

@@ -75,7 +75,7 @@ class CloudStorage(Storage):
         self.reload_credentials()
 
     @abstractmethod
-    def _connect(self, options: Mapping[str, Any]) -> AzureStore | GCSStore:
+    def _connect(self, options: Mapping[str, object]) -> AzureStore | GCSStore:
         """Return the client with these further arguments. Raises Failure if there are no usable credentials."""
 
     @abstractmethod
@@ -86,7 +86,7 @@ class CloudStorage(Storage):
         """Use the Secret's current files if they have changed."""
         if (digest := self._secret.digest()) == self._secret_digest:
             return
-        client: dict[str, Any] = {
+        client: dict[str, object] = {
             "allow_http": self._config.endpoint.startswith("http://"),
             "connect_timeout": timedelta(seconds=CONNECT_SECONDS),
             "read_timeout": timedelta(seconds=READ_SECONDS),

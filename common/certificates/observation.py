@@ -66,10 +66,8 @@ class ObservedCertificates(Struct, frozen=True, kw_only=True):
         )
 
     def _validity_periods(self) -> Iterator[tuple[float, float]]:
-        periods = [(leaf.not_before, leaf.not_after) for leaf in self.leaves.values()]
-        if self.authority is not None:
-            periods.append((self.authority.not_before, self.authority.not_after))
-        return iter([life for life in periods if life[1]])
+        certificates = (*self.leaves.values(), self.authority)
+        return ((c.not_before, c.not_after) for c in certificates if c is not None and c.not_after)
 
 
 class RotationContext(Struct, frozen=True, kw_only=True):

@@ -30,10 +30,10 @@ COMMANDS = {
     "pause": ("edits", "Stop the operator from changing a cluster."),
     "resume": ("edits", "Resume a paused or hibernated cluster."),
     "connect": ("connect", "Forward a local port to a cluster, with credentials for its client."),
-    "migrate": ("migrate", "Print the resource that takes over an Elasticsearch cluster from ECK or Helm."),
+    "migrate": ("plan", "Print the resource that takes over an Elasticsearch cluster from ECK or Helm."),
     "doctor": ("doctor", "Check permissions, storage classes, images and bucket access."),
     "report": ("doctor", "Write a support archive without secrets."),
-    "schemas": ("schemas", "Write JSON Schemas for editors and kubeconform."),
+    "schemas": ("plan", "Write JSON Schemas for editors and kubeconform."),
     "completion": ("completion", "Print the completion script for a shell."),
 }
 """The module in `commands` that has a function of the command's name, and its summary. Help needs no import."""

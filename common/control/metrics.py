@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager, nullcontext
+from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, ProcessCollector
 from prometheus_client.core import GaugeMetricFamily
@@ -16,33 +17,28 @@ from common.kube.resource import Resource
 
 REGISTRY = CollectorRegistry()
 ProcessCollector(registry=REGISTRY)
+_counter, _gauge = partial(Counter, registry=REGISTRY), partial(Gauge, registry=REGISTRY)
 
-RECONCILES = Counter(
-    "controller_runtime_reconcile", "Number of reconciles, by result.", ["controller", "result"], registry=REGISTRY
-)
-RECONCILE_ERRORS = Counter(
-    "controller_runtime_reconcile_errors", "Number of failed reconciles.", ["controller"], registry=REGISTRY
-)
+RECONCILES = _counter("controller_runtime_reconcile", "Number of reconciles, by result.", ["controller", "result"])
+RECONCILE_ERRORS = _counter("controller_runtime_reconcile_errors", "Number of failed reconciles.", ["controller"])
 RECONCILE_SECONDS = Histogram(
     "controller_runtime_reconcile_time_seconds", "Reconcile duration in seconds.", ["controller"], registry=REGISTRY
 )
-QUEUE_DEPTH = Gauge("workqueue_depth", "Number of resources waiting in the work queue.", ["name"], registry=REGISTRY)
-QUEUE_ADDS = Counter("workqueue_adds", "Number of additions to the work queue.", ["name"], registry=REGISTRY)
-QUEUE_RETRIES = Counter("workqueue_retries", "Number of requeues with backoff.", ["name"], registry=REGISTRY)
-REQUESTS = Counter("rest_client_requests", "Number of API server requests.", ["method", "code"], registry=REGISTRY)
-IS_LEADER = Gauge("leader_election_master_status", "1 if this replica is the leader.", ["name"], registry=REGISTRY)
-RESOURCES = Gauge("triad_resources", "Number of custom resources, by kind.", ["kind"], registry=REGISTRY)
-NAMESPACE_ACCESSIBLE = Gauge(
+QUEUE_DEPTH = _gauge("workqueue_depth", "Number of resources waiting in the work queue.", ["name"])
+QUEUE_ADDS = _counter("workqueue_adds", "Number of additions to the work queue.", ["name"])
+QUEUE_RETRIES = _counter("workqueue_retries", "Number of requeues with backoff.", ["name"])
+REQUESTS = _counter("rest_client_requests", "Number of API server requests.", ["method", "code"])
+IS_LEADER = _gauge("leader_election_master_status", "1 if this replica is the leader.", ["name"])
+RESOURCES = _gauge("triad_resources", "Number of custom resources, by kind.", ["kind"])
+NAMESPACE_ACCESSIBLE = _gauge(
     "triad_namespace_accessible",
     "0 while a watched namespace is skipped because it was deleted or RBAC hides it, else 1.",
     ["watched_namespace"],
-    registry=REGISTRY,
 )
-BLOCKED = Gauge(
+BLOCKED = _gauge(
     "triad_cluster_held",
     "1 for each reason why a resource is waiting or blocked.",
     ["kind", "namespace", "name", "reason"],
-    registry=REGISTRY,
 )
 
 _CLUSTER_METRIC_HELP = {

@@ -23,6 +23,7 @@ from common.kube.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta
 from common.kube.ownership import identifying_labels
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, NETWORK_POLICY, SECRET, SERVICE, Resource, resource_of
+from common.manifests.document import value_at
 from common.resources.kind import CustomResource
 from common.workload.names import MANAGED_BY
 
@@ -46,12 +47,7 @@ class _Manager(msgspec.Struct, frozen=True, rename="camel"):
 
     def owns(self, *path: str) -> bool:
         """Whether the entry has the field at this path."""
-        fields = self.fields_v1
-        for name in path:
-            if name not in fields:
-                return False
-            fields = fields[name]
-        return True
+        return value_at(self.fields_v1, *path) is not None
 
 
 class _Meta(ObjectMeta, frozen=True, kw_only=True):

@@ -64,12 +64,9 @@ class ResourceSource:
             log.warning("Ignoring a resource with invalid metadata", extra={"kind": kind.key, "error": str(error)})
             return
         meta, store = resource.metadata, self._world.custom[kind.key]
-        if type_ == "DELETED":
-            if not store.discard(meta.namespace, meta.name, meta.resource_version):
-                return
-        elif not store.put(resource):
-            return
-        self._enqueue_affected(kind, meta.namespace, meta.name)
+        deleted = type_ == "DELETED"
+        if store.discard(meta.namespace, meta.name, meta.resource_version) if deleted else store.put(resource):
+            self._enqueue_affected(kind, meta.namespace, meta.name)
 
     async def resync(self, client: Client, namespaces: Sequence[str | None]) -> None:
         """Update the cache from a list of each kind, and enqueue the resources that differed."""

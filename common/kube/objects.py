@@ -171,7 +171,8 @@ class StatefulSet(RawObject, kw_only=True):
     @property
     def replicas(self) -> int:
         """The desired number of pods."""
-        return int(_payload(self.spec).get("replicas", 1))
+        spec = msgspec.json.decode(self.spec) if isinstance(self.spec, Raw) else None
+        return int(spec.get("replicas", 1)) if isinstance(spec, dict) else 1
 
     @property
     def resumed_replicas(self) -> int:
@@ -377,11 +378,6 @@ class PersistentVolumeClaim(Object, kw_only=True):
 
     spec: PVCSpec = PVCSpec()
     status: PVCStatus = PVCStatus()
-
-
-def _payload(raw: Raw | UnsetType) -> JsonDict:
-    decoded = msgspec.json.decode(raw) if isinstance(raw, Raw) else {}
-    return decoded if isinstance(decoded, dict) else {}
 
 
 Data = Mapping[str, bytes]

@@ -39,11 +39,10 @@ def claim_prefix(bucket: Storage, prefix: str, owner: Owner) -> None:
     """
     key = f"{prefix}/{OWNER_MARKER}".lstrip("/")
     written = msgspec.json.encode(owner)
-    try:
+    found = None
+    with failure.Ignoring(failure.OBJECT_MISSING):
         found = read_owner(bucket, key)
-    except Failure as missing:
-        if missing.reason != failure.OBJECT_MISSING:
-            raise
+    if found is None:
         if bucket.write(key, written, only_new=True):
             return
         found = read_owner(bucket, key)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from itertools import count
+from itertools import count, takewhile
 from typing import TypeVar
 
 import msgspec
@@ -138,23 +138,14 @@ def _run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, no
     newest = snapshots.last_finished_run(schedule.name)
     if newest is None or newest.succeeded:
         return None
-    failed = ", ".join(r.name for r in _failed_since(snapshots, schedule.name))
+    finished = (run for run in snapshots.runs if run.schedule == schedule.name and not run.running)
+    failed = ", ".join(run.name for run in takewhile(lambda run: not run.succeeded, finished))
     message = f"Schedule {schedule.name}: {newest.message} (failed since the last success: {failed})"
     return SpecFinding(newest.reason, message, error=False)
 
 
 def _is_stuck(run: ObservedRun[T], now: float) -> bool:
     return run.running and bool(run.complaint) and now - run.started > STUCK_SECONDS
-
-
-def _failed_since(snapshots: ObservedSnapshots[T], schedule: str) -> Iterator[ObservedRun[T]]:
-    """Yield a schedule's failed Jobs since its last successful one, newest first."""
-    for run in snapshots.runs:
-        if run.schedule != schedule or run.running:
-            continue
-        if run.succeeded:
-            return
-        yield run
 
 
 def snapshot_events(snapshots: ObservedSnapshots[T], described: Callable[[T], str]) -> tuple[Event, ...]:

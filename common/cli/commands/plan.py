@@ -1,15 +1,18 @@
-"""`triad plan`."""
+"""The commands that check or write manifests: `plan`, `schemas` and `migrate`."""
 
 from __future__ import annotations
 
+import json
 import sys
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import click
 
+from common.cli.applications import applications
 from common.cli.errors import CommandError
-from common.cli.session import Session, with_session
-from common.cli.terminal import Styled, note, show, warn, write_data
+from common.cli.session import Session, output_flag, with_session
+from common.cli.terminal import Styled, note, say, show, warn, write_data
 
 if TYPE_CHECKING:
     from common.cli.preview.result import Report
@@ -129,3 +132,42 @@ def _report(session: Session, request: _Request) -> Report:
     previews = files.preview_live(session, documents, allow_new=request.allow_new)
     unchecked = bool(request.gates) and not request.allow_empty and not files.has_resources(previews)
     return Report(previews, findings, request.gates, _NOTHING_TO_CHECK if unchecked else "")
+
+
+@click.command()
+@click.argument("directory", type=click.Path(file_okay=False, path_type=Path))
+def schemas(directory: Path) -> None:
+    """Write a JSON Schema for each kind, as DIRECTORY/GROUP/KIND_VERSION.json. No cluster is needed.
+
+    \b
+    triad schemas .schemas
+    """
+    from common.resources.json_schema import file_name, json_schema
+
+    kinds = [kind for a in applications() for kind in (*a.operator().kinds, *a.operator().dependents) if kind.served]
+    for kind in kinds:
+        path = directory / file_name(kind)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(json.dumps(json_schema(kind), indent=2) + "\n", encoding="utf-8")
+    say(f"Wrote {len(kinds)} schemas to {directory}.")
+
+
+@click.command()
+@click.argument("name")
+@output_flag
+@with_session
+def migrate(session: Session, name: str, output: str | None) -> int:
+    """Print the ElasticsearchCluster that takes over a running cluster, and list what it cannot carry over.
+
+    NAME is that of ECK's Elasticsearch resource, or of a release of Elastic's or Bitnami's Helm chart. Nothing is
+    changed. The manifest goes to standard output. The exit code is 1 if it must be edited before it can be applied.
+
+    \b
+      triad migrate search > search.yaml
+      triad plan -f search.yaml
+    """
+    from common.cli.migration import find_migration, render
+
+    migration = find_migration(session.api, session.namespace, name)
+    render(migration, output)
+    return int(bool(migration.blockers))

@@ -12,12 +12,11 @@ from common.cli.api import MAX_CONNECTIONS
 from common.cli.applications import Application, applications
 from common.cli.preview.dry_run import dry_run
 from common.cli.preview.effects import predict, prepared_operator, submitted
-from common.cli.preview.findings import with_findings
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.live import preview_outcomes
 from common.cli.preview.namesakes import with_namesakes
 from common.cli.preview.pod_references import with_pod_references
-from common.cli.preview.result import Preview
+from common.cli.preview.result import Preview, with_findings
 from common.cli.session import Session
 from common.cli.status.values import value
 from common.control.executor import needed_steps

@@ -1,17 +1,18 @@
-"""The result of `triad plan`, and the gates that it can fail. Pure."""
+"""The result of `triad plan`, the places of its findings in the files, and the gates that it can fail. Pure."""
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from typing import Literal
 
 import msgspec
+from msgspec.structs import replace
 
 from common.cli import errors
 from common.cli.preview.diff import Change
 from common.cli.preview.forecast import Forecast
-from common.control.plan import Refused
+from common.control.plan import Refused, SpecFinding
 from common.kube.resource import PVC
 from common.manifests.document import Document, Finding
 
@@ -61,9 +62,8 @@ class Preview(msgspec.Struct, frozen=True):
     def rejected(self, refused: Refused) -> Preview:
         """Return the preview of an object that the operator rejects."""
         code, message, field = msgspec.structs.astuple(refused.reason)
-        found = self.document.locate(message, field, reason=code) if self.document else None
-        rejection = Rejection("operator", found or Finding("", 0, "", message, reason=code))
-        return msgspec.structs.replace(self, action="rejected", rejection=rejection)
+        rejection = Rejection("operator", _located(SpecFinding(code, message, field), self.document))
+        return replace(self, action="rejected", rejection=rejection)
 
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
@@ -142,3 +142,29 @@ def _resource(preview: Preview) -> dict[str, object]:
         "findings": msgspec.to_builtins(preview.findings),
         "rejection": rejection and {name: value for name, value in rejection.items() if name != "error"},
     }
+
+
+def _located(finding: SpecFinding, document: Document | None) -> Finding:
+    """Return a finding with its file and line, if the resource comes from a file."""
+    if document is None:
+        return Finding("", 0, "", finding.message, finding.error, finding.reason)
+    return document.locate(finding.message, finding.field, error=finding.error, reason=finding.reason)
+
+
+def with_findings(previews: Sequence[Preview], more: Iterable[SpecFinding] = ()) -> list[Preview]:
+    """Give each preview the findings about it, including those of the servers that select it.
+
+    What is wrong with an unchanged object is only a warning, so that it does not block the edits of others.
+    """
+    about: dict[tuple[str, str, str], list[SpecFinding]] = defaultdict(list)
+    for finding in (*(f for preview in previews for f in preview.forecast.findings), *more):
+        if finding.subject is not None:
+            about[finding.subject].append(finding)
+    results = []
+    for preview in previews:
+        own = [finding for finding in preview.forecast.findings if finding.subject is None]
+        found = (*own, *(about.get(preview.subject, ()) if preview.document else ()))
+        changed = preview.action != "unchanged"
+        placed = (_located(replace(f, error=f.error and changed), preview.document) for f in found)
+        results.append(replace(preview, findings=tuple(dict.fromkeys(placed))))
+    return results

@@ -109,12 +109,10 @@ async def _list(
     """Return the objects, and whether they are all that matter."""
 
     async def read(namespace: str | None) -> list[T]:
-        try:
-            return (
-                await client.listing(watch.resource, namespace, codec, watch.label_selector, watch.only_metadata)
-            ).items
-        except NotFound:
-            return []
+        with suppress(NotFound):
+            listing = await client.listing(watch.resource, namespace, codec, watch.label_selector, watch.only_metadata)
+            return listing.items
+        return []
 
     if everywhere or not watch.resource.namespaced:
         with suppress(Forbidden):

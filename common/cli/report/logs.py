@@ -46,10 +46,9 @@ def logs_of(pod: Object) -> Iterator[Log]:
 def read_log(api: Api, log: Log) -> tuple[str, bool]:
     """Return the end of a log, and whether it was cut. Raises Unreadable."""
     query = {"container": log.container, "tailLines": str(MAX_LINES), "limitBytes": str(MAX_READ_BYTES)}
+    query["previous"] = "true" * log.previous
     try:
-        raw = api.request(
-            "GET", POD.path(log.namespace, log.pod, "log"), query=query | {"previous": "true" * log.previous}
-        )
+        raw = api.request("GET", POD.path(log.namespace, log.pod, "log"), query=query)
     except Unreachable as error:  # a node that is down must not cost the rest of the archive
         raise Unreadable(error.message) from None
     except ApiError as error:

@@ -34,8 +34,6 @@ from common.snapshot.storage import (
 )
 from common.snapshot.termination import defer_sigterm
 
-_LIST = "list_objects_v2"
-
 
 class Bucket(Storage):
     """A client for one bucket. It raises Failure instead of boto3's exceptions."""
@@ -115,19 +113,20 @@ class Bucket(Storage):
         """Lazily yield the objects whose keys start with the prefix and sort after `after`, in that order."""
         options = ({"StartAfter": after} if after else {}) | ({} if recursive else {"Delimiter": "/"})
         with self.translate_errors():
-            for o in self._entries(_LIST, "Contents", Prefix=prefix, **options):
-                yield StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp())
+            for page in self._pages(Prefix=prefix, **options):
+                for o in page.get("Contents", ()):
+                    yield StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp())
 
     def folders(self, prefix: str) -> list[str]:
         """Return the common prefixes under a prefix that contain objects, each with its trailing slash."""
         with self.translate_errors():
-            listed = [f["Prefix"] for f in self._entries(_LIST, "CommonPrefixes", Prefix=prefix, Delimiter="/")]
+            pages = self._pages(Prefix=prefix, Delimiter="/")
+            listed = [str(f["Prefix"]) for page in pages for f in page.get("CommonPrefixes", ())]
             # MinIO also lists a prefix whose objects all have delete markers.
-            return [folder for folder in listed if any(self._entries(_LIST, "Contents", Prefix=folder))]
+            return [folder for folder in listed if any(page.get("Contents") for page in self._pages(Prefix=folder))]
 
-    def _entries(self, operation: str, field: str, **options: str) -> Iterator[JsonDict]:
-        for page in self._client.get_paginator(operation).paginate(Bucket=self.name, **options):
-            yield from page.get(field, ())
+    def _pages(self, **options: str) -> Iterator[JsonDict]:
+        yield from self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, **options)
 
     def size(self, key: str) -> int | None:
         """Return an object's size in bytes, or None if it does not exist."""
@@ -221,7 +220,8 @@ class Bucket(Storage):
         """Return the key and ID of each incomplete upload under the prefix that started before a time."""
         moment = datetime.fromtimestamp(before, UTC)
         with self.translate_errors():
-            found = list(self._entries("list_multipart_uploads", "Uploads", Prefix=prefix))
+            pages = self._client.get_paginator("list_multipart_uploads").paginate(Bucket=self.name, Prefix=prefix)
+            found = [u for page in pages for u in page.get("Uploads", ())]
         return [(u["Key"], u["UploadId"]) for u in found if u["Initiated"] < moment]
 
 

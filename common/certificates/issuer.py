@@ -9,7 +9,6 @@ from __future__ import annotations
 import asyncio
 import base64
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from common.certificates import secret_annotations
 from common.certificates.calls import Certify, DropAuthority, MakeAuthority, RotateAuthority, TlsCall, Trust
@@ -21,6 +20,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.kube.client import Client
 from common.kube.errors import Conflict
+from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
 from common.kube.ownership import create_owned, write_owned
 from common.kube.resource import SECRET
@@ -30,7 +30,7 @@ from common.resources.kind import CustomResource
 PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY = "former.crt", "former.key"
 """Keys that the CA Secret has only during a rotation."""
 
-SecretBuilder = Callable[[str, Mapping[str, str], Mapping[str, str]], dict[str, Any]]
+SecretBuilder = Callable[[str, Mapping[str, str], Mapping[str, str]], JsonDict]
 """Builds a Secret manifest with the operator's labels and owner from a name, annotations and data."""
 
 
@@ -121,12 +121,8 @@ class Issuer:
         ids = tuple(info.key_id for info in parse_chain(ca_bundle))
         if before is None:
             request = request or self._resource.metadata.annotations.get(secret_annotations.ROTATE_CA, "")
-        await self._write(
-            name,
-            before,
-            data,
-            secret_annotations.ca_annotations(parse_certificate(pair.certificate), ids, trust, request),
-        )
+        annotations = secret_annotations.ca_annotations(parse_certificate(pair.certificate), ids, trust, request)
+        await self._write(name, before, data, annotations)
 
     async def _issue(self, ca: Secret, by_newest: bool, name: str, part: str, replaces: str) -> None:
         subject = self._desired.subjects[part]
@@ -181,9 +177,7 @@ class Issuer:
         else:
             manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
             response = await write_owned(self._client, manifest, self._operator, before.metadata)
-        store = self._world.store(SECRET)
-        if store.decode is not None:
-            store.put(store.decode(response))
+        self._world.remember(SECRET, response)
 
 
 def _key_pair(ca: Secret) -> KeyPair:

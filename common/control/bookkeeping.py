@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Callable, Collection, Mapping, Sequence
-from typing import Any
 
 import msgspec
 
@@ -19,6 +18,7 @@ from common.control.status import merge_patch
 from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, PVC, STATEFUL_SET
 from common.resources.decode import decode
@@ -91,8 +91,8 @@ class Bookkeeper:
         return resource
 
     async def before_status(
-        self, resource: CustomResource, plan: Plan, status: dict[str, Any]
-    ) -> tuple[CustomResource, dict[str, Any]]:
+        self, resource: CustomResource, plan: Plan, status: JsonDict
+    ) -> tuple[CustomResource, JsonDict]:
         """Record the outcome first: a user who sees the status may export or delete the resource at once."""
         if resource.kind.accepted_spec and _accepts(plan):
             resource, status = await self._record_spec(resource, plan, status)
@@ -101,7 +101,7 @@ class Bookkeeper:
         if resource.spec is not None and one_shot.is_final(resource.kind, status):
             resource = await self._record_result(resource, status)
         if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):
-            listed = inventory.encode(resource, self._operator.state(_key(resource), self._world))
+            listed = inventory.encode(resource, self._operator.state(resource_key(resource), self._world))
             resource = await self._annotate(resource, inventory.ANNOTATION, listed or None)
         return resource, status
 
@@ -127,8 +127,8 @@ class Bookkeeper:
         self._on_denied(key, error)
 
     async def _record_spec(
-        self, resource: CustomResource, plan: Plan, status: dict[str, Any]
-    ) -> tuple[CustomResource, dict[str, Any]]:
+        self, resource: CustomResource, plan: Plan, status: JsonDict
+    ) -> tuple[CustomResource, JsonDict]:
         encoded = accepted_spec.spec_to_store(resource)
         if encoded is None:
             return resource, status
@@ -138,7 +138,7 @@ class Bookkeeper:
                 return resource, status
         return resource, accepted_spec.status_with_spec(resource, status, encoded, self._world.now)
 
-    async def _record_result(self, resource: CustomResource, status: Mapping[str, Any]) -> CustomResource:
+    async def _record_result(self, resource: CustomResource, status: JsonMapping) -> CustomResource:
         kind = resource.kind.one_shot
         if kind is not None and kind.overwrites is not None and kind.phase(status) == "Succeeded":
             await self._add_to_history(resource, status.get("completionTime") or timestamp(self._world.now))
@@ -167,7 +167,7 @@ class Bookkeeper:
             else:
                 raise NameTaken(f"ConfigMap {name}", "")
         except (Forbidden, Invalid, NameTaken) as error:  # this must not keep the restore from reporting its result
-            self._denied(_key(resource), error)
+            self._denied(resource_key(resource), error)
             return
         self._world.store(CONFIG_MAP).put(msgspec.json.decode(response, type=RawObject))
 
@@ -181,12 +181,10 @@ class Bookkeeper:
         try:
             return await self._patch(resource, {"metadata": {"annotations": changed}})
         except (Forbidden, Invalid) as error:  # the RBAC of 0.1.0, or an admission policy
-            self._denied(_key(resource), error)
+            self._denied(resource_key(resource), error)
             return resource
 
-    async def _patch(
-        self, resource: CustomResource, patch: dict[str, Any], subresource: str | None = None
-    ) -> CustomResource:
+    async def _patch(self, resource: CustomResource, patch: JsonDict, subresource: str | None = None) -> CustomResource:
         """Patch the resource. Raises Conflict if its spec has changed, because the plan is then stale."""
         meta, kind = resource.metadata, resource.kind
         patch = {**patch, "metadata": {**patch.get("metadata", {}), "uid": meta.uid}}
@@ -199,7 +197,7 @@ class Bookkeeper:
         if written.metadata.generation != meta.generation:
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
         if not same_input(resource, written, patch["metadata"].get("annotations", ())):
-            self._requeue(_key(resource))  # the watch event of that edit will be ignored as already cached
+            self._requeue(resource_key(resource))  # the watch event of that edit will be ignored as already cached
         return written
 
 
@@ -228,5 +226,6 @@ def _replaces_accepted_spec(resource: CustomResource, plan: Plan) -> bool:
     )
 
 
-def _key(resource: CustomResource) -> Key:
+def resource_key(resource: CustomResource) -> Key:
+    """Return the key of a resource."""
     return Key(resource.kind.key, resource.metadata.namespace, resource.metadata.name)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
-from typing import Any
 
 from common.control.plan import Condition
+from common.kube.json_types import JsonDict
 
 
 def timestamp(seconds: float) -> str:
@@ -20,8 +20,8 @@ def epoch(time: str | None) -> float:
 
 
 def merge_conditions(
-    previous: Sequence[Mapping[str, Any]], desired: Sequence[Condition], now: float, generation: int
-) -> list[dict[str, Any]]:
+    previous: Sequence[Mapping[str, object]], desired: Sequence[Condition], now: float, generation: int
+) -> list[JsonDict]:
     """Return the `desired` conditions, in order, with a lastTransitionTime that changes only when the status does.
 
     Source: Kubernetes API conventions, "typical status properties".
@@ -32,20 +32,12 @@ def merge_conditions(
         old = before.get(condition.type, {})
         kept = old.get("status") == condition.status
         since = (old.get("lastTransitionTime") if kept else None) or timestamp(now)
-        result.append(
-            {
-                "type": condition.type,
-                "status": condition.status,
-                "reason": condition.reason,
-                "message": condition.message,
-                "lastTransitionTime": since,
-                "observedGeneration": generation,
-            }
-        )
+        stored = {name: getattr(condition, name) for name in ("type", "status", "reason", "message")}
+        result.append({**stored, "lastTransitionTime": since, "observedGeneration": generation})
     return result
 
 
-def changed_conditions(previous: Sequence[Mapping[str, Any]], desired: Sequence[Condition]) -> list[Condition]:
+def changed_conditions(previous: Sequence[Mapping[str, object]], desired: Sequence[Condition]) -> list[Condition]:
     """Return the conditions whose status or reason has changed."""
     before = {c.get("type"): (c.get("status"), c.get("reason")) for c in previous}
     return [c for c in desired if before.get(c.type) != (c.status, c.reason)]

@@ -7,7 +7,7 @@ import time
 from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import Any
+from typing import TypeVar
 
 import msgspec
 
@@ -18,19 +18,20 @@ from common.kube.objects import RawObject
 from common.kube.ownership import OWN_API_GROUP as OWN_API_GROUP
 from common.kube.ownership import may_delete, write_owned
 from common.kube.resource import Resource, resource_of
-from common.kube.store import Store
+from common.kube.store import HasMeta, Store
 
 log = logging.getLogger(__name__)
 
 UNWATCHED_TTL_SECONDS = 600.0  # how long an unwatched object is assumed to be unchanged
 MAX_CACHED_OBJECTS = 20_000  # of unwatched kinds, whose deletions go unnoticed
 
+R = TypeVar("R", bound=HasMeta)
 ObjectKey = tuple[Resource, str, str]
 _BODY = msgspec.json.Decoder(RawObject)
 
 
 async def apply(
-    client: Client, manifest: Manifest, live: RawObject | None, field_manager: str, store: Store[Any] | None = None
+    client: Client, manifest: Manifest, live: RawObject | None, field_manager: str, store: Store[R] | None = None
 ) -> bool:
     """Apply the manifest unless `live` matches it, and cache the response. Return whether a request was sent."""
     desired = with_applied_hash(manifest)
@@ -71,7 +72,7 @@ class Applier:
         self,
         client: Client | None,
         field_manager: str,
-        stores: Mapping[Resource, Store[Any]],
+        stores: Mapping[Resource, Store[RawObject]],
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
         self._client = client
@@ -85,9 +86,9 @@ class Applier:
         for resource, store in stores.items():
             store.on_change.append(partial(self._forget, resource))
 
-    def _forget(self, resource: Resource, old: Any, new: Any) -> None:
+    def _forget(self, resource: Resource, old: HasMeta | None, new: HasMeta | None) -> None:
         """Drop the entries of a deleted object, whose name may never be used again."""
-        if new is None:
+        if new is None and old is not None:
             object_key = resource, old.metadata.namespace, old.metadata.name
             self._in_sync.pop(object_key, None)
             self._drift.pop(object_key, None)
@@ -95,10 +96,9 @@ class Applier:
     def needed(self, manifest: Manifest) -> bool:
         """Whether `apply` would send a request. This check uses only the caches."""
         object_key, desired = _object_key(manifest), with_applied_hash(manifest)
-        store = self._stores.get(object_key[0])
-        if store is None:
+        if object_key[0] not in self._stores:
             return not self._was_recently_applied(object_key, desired)
-        return not self._is_in_sync(object_key, desired, store.get(object_key[1], object_key[2]))
+        return not self._is_in_sync(object_key, desired, self._cached(*object_key))
 
     async def refresh(self, manifest: Manifest) -> None:
         """Read an unwatched object, so that `needed` knows whether it is up to date. Writes nothing."""
@@ -109,23 +109,21 @@ class Applier:
 
     def creates(self, manifest: Manifest) -> bool:
         """Whether the object's kind is watched and the object is not in the cache."""
-        resource, namespace, name = _object_key(manifest)
-        store = self._stores.get(resource)
-        return store is not None and store.get(namespace, name) is None
+        object_key = _object_key(manifest)
+        return object_key[0] in self._stores and self._cached(*object_key) is None
 
     def adopts(self, manifest: Manifest) -> bool:
         """Whether applying the manifest would add an owner to an existing object."""
-        resource, namespace, name = _object_key(manifest)
-        store = self._stores.get(resource)
-        live = None if store is None else store.get(namespace, name)
+        live = self._cached(*_object_key(manifest))
         owners = {owner["uid"] for owner in manifest["metadata"].get("ownerReferences", ())}
         return live is not None and not owners <= {owner.uid for owner in live.metadata.owner_references}
 
     def may_delete(self, resource: Resource, namespace: str, name: str) -> bool:
         """Whether the cache gives no reason to keep an object that a plan would delete."""
-        store = self._stores.get(resource)
-        live = None if store is None else store.get(namespace, name)
-        return live is None or may_delete(live.metadata)
+        return (live := self._cached(resource, namespace, name)) is None or may_delete(live.metadata)
+
+    def _cached(self, resource: Resource, namespace: str, name: str) -> RawObject | None:
+        return self._stores[resource].get(namespace, name) if resource in self._stores else None
 
     async def apply(self, manifest: Manifest) -> bool:
         """Apply the manifest unless the object is in sync. Return whether anything was written. Raises NameTaken."""
@@ -177,7 +175,7 @@ class Applier:
             self._drift.pop(self._unwatched.popitem(last=False)[0], None)
 
     def _store_response(
-        self, object_key: ObjectKey, desired: Manifest, response: bytes, store: Store[Any] | None
+        self, object_key: ObjectKey, desired: Manifest, response: bytes, store: Store[RawObject] | None
     ) -> None:
         decode = _BODY.decode if store is None or store.decode is None else store.decode
         live = decode(response)
@@ -185,14 +183,9 @@ class Applier:
         fields = frozenset(difference_digests(desired, live))
         if fields:
             self._drift[object_key] = _ToleratedDrift(live.metadata.uid, digest, fields)
-            log.warning(
-                "Another field manager or a webhook overrides applied fields",
-                extra={
-                    "kind": object_key[0].kind,
-                    "object": f"{object_key[1]}/{object_key[2]}",
-                    "fields": sorted(path for path, _ in fields)[:20],
-                },
-            )
+            paths = sorted(path for path, _ in fields)[:20]
+            extra = {"kind": object_key[0].kind, "object": "/".join(object_key[1:]), "fields": paths}
+            log.warning("Another field manager or a webhook overrides applied fields", extra=extra)
         else:
             self._drift.pop(object_key, None)
         self._mark_in_sync(object_key, digest, live)
@@ -201,8 +194,7 @@ class Applier:
 
 
 def _digest(desired: Manifest) -> str:
-    digest: str = desired["metadata"]["annotations"][APPLIED_HASH]
-    return digest
+    return str(desired["metadata"]["annotations"][APPLIED_HASH])
 
 
 def _object_key(manifest: Manifest) -> ObjectKey:

@@ -10,13 +10,13 @@ import random
 import re
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Mapping
-from contextlib import aclosing
-from types import TracebackType
-from typing import Any, Literal, Self, TypeVar
+from contextlib import aclosing, suppress
+from typing import Generic, Literal, Self, TypeVar
 
 import msgspec
 
 from common.kube.codec import Bookmark, Codec, WatchEvent, codec_for
+from common.kube.compare import Manifest
 from common.kube.config import ClientConfig
 from common.kube.errors import Conflict, Gone, NotFound
 from common.kube.resource import POD, Resource, resource_of
@@ -34,13 +34,12 @@ PARTIAL_METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8
 T = TypeVar("T", bound=HasMeta)
 X = TypeVar("X")
 Propagation = Literal["Background", "Foreground", "Orphan"]
-Manifest = Mapping[str, Any]
 
 
-class Listing(msgspec.Struct):
+class Listing(msgspec.Struct, Generic[T]):
     """A consistent list. `unread` names the objects that exist but do not fit the projection."""
 
-    items: list[Any]
+    items: list[T]
     resource_version: str
     unread: set[tuple[str, str]]
 
@@ -59,9 +58,7 @@ class Client:
         await self._transport.open()
         return self
 
-    async def __aexit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
-    ) -> None:
+    async def __aexit__(self, *_: object) -> None:
         await self._transport.close()
 
     def now(self) -> float:
@@ -114,7 +111,7 @@ class Client:
     async def listing(
         self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str = "",
         only_metadata: bool = False,
-    ) -> Listing:  # fmt: skip
+    ) -> Listing[T]:  # fmt: skip
         """List all objects in pages, or in a single request if the continue token expires.
 
         This avoids resourceVersion=0, which can return older state than the process has already seen
@@ -128,7 +125,7 @@ class Client:
     async def pages(
         self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str, only_metadata: bool,
         limit: int,
-    ) -> AsyncIterator[Listing]:  # fmt: skip
+    ) -> AsyncIterator[Listing[T]]:  # fmt: skip
         """Yield a consistent list page by page, or whole if `limit` is 0. Raises Gone if the continue token expires."""
         query = _selector_query(label_selector)
         if limit:
@@ -189,7 +186,7 @@ class Client:
         )  # fmt: skip
 
     async def merge_patch(
-        self, resource: Resource, namespace: str | None, name: str, patch: Mapping[str, Any],
+        self, resource: Resource, namespace: str | None, name: str, patch: Mapping[str, object],
         subresource: str | None = None,
     ) -> bytes:  # fmt: skip
         """Send a JSON merge patch. Raises Conflict if the patch has an outdated metadata.resourceVersion."""
@@ -216,8 +213,8 @@ class Client:
         return True
 
 
-async def _joined(pages: AsyncIterator[Listing]) -> Listing:
-    listing = Listing([], "", set())
+async def _joined(pages: AsyncIterator[Listing[T]]) -> Listing[T]:
+    listing: Listing[T] = Listing([], "", set())
     async for page in pages:
         listing.items += page.items
         listing.unread |= page.unread
@@ -243,10 +240,8 @@ def _selector_query(label_selector: str) -> dict[str, str]:
     return {"labelSelector": label_selector} if label_selector else {}
 
 
-async def annotate_pod(client: Client, namespace: str, name: str, uid: str, notes: Mapping[str, str]) -> None:
+async def annotate_pod(client: Client, namespace: str, name: str, uid: str, annotations: Mapping[str, str]) -> None:
     """Annotate a pod unless it was deleted or replaced. A replacement already starts with the current files."""
-    patch = {"metadata": {"uid": uid, "annotations": dict(notes)}}
-    try:
+    patch = {"metadata": {"uid": uid, "annotations": dict(annotations)}}
+    with suppress(NotFound, Conflict):
         await client.merge_patch(POD, namespace, name, patch)
-    except (NotFound, Conflict):
-        return

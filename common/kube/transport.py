@@ -9,7 +9,6 @@ import time
 from collections.abc import AsyncGenerator, Callable, Mapping
 from email.utils import parsedate_to_datetime
 from functools import lru_cache
-from typing import Any
 from urllib.parse import quote
 
 import aiohttp
@@ -19,6 +18,7 @@ from yarl import URL
 
 from common.kube.config import ClientConfig
 from common.kube.errors import Invalid, Unauthorized, Unreachable, error_from_response
+from common.kube.json_types import JsonMapping
 from common.kube.kubeconfig import ConfigError
 from common.kube.resource import LEASE, SECRET, Resource
 
@@ -58,7 +58,7 @@ class Transport:
 
     async def request(
         self, method: str, resource: Resource, namespace: str | None, name: str | None = None,
-        subresource: str | None = None, *, query: Mapping[str, str] | None = None, body: Any = None,
+        subresource: str | None = None, *, query: Mapping[str, str] | None = None, body: object = None,
         content_type: str = JSON, accept: str | None = None,
     ) -> bytes:  # fmt: skip
         """Send a request and return the response body. Raises ApiError."""
@@ -104,7 +104,8 @@ class Transport:
             self._count(method, "<error>")
             raise Unreachable(f"{method} {url.path}: {str(error) or type(error).__name__}") from error
         self._count(method, str(response.status))
-        return response.status, _seconds(response.headers.get("Retry-After")), answer
+        retry_after = response.headers.get("Retry-After", "")
+        return response.status, float(retry_after) if retry_after.isdecimal() else None, answer
 
     async def lines(
         self, resource: Resource, namespace: str | None, *, query: Mapping[str, str], accept: str | None, seconds: float
@@ -148,12 +149,13 @@ class Transport:
 
 def open_session(access: ClientConfig, on_retry: Callable[[str], None] = lambda method: None) -> Session:
     """Create an authenticating session. The caller closes it."""
+    groups = [("Impersonate-Group", group) for group in access.groups]
 
     def connect() -> aiohttp.ClientSession:
         # Compression is disabled: on a cluster network it costs more than it saves.
         return aiohttp.ClientSession(
             connector=aiohttp.TCPConnector(limit=0, keepalive_timeout=60, socket_factory=_socket),
-            headers=_default_headers(access),
+            headers=[("Accept", JSON), ("Accept-Encoding", "identity"), ("User-Agent", "triad"), *groups],
             proxy=access.proxy,
             read_bufsize=1 << 18,
             timeout=aiohttp.ClientTimeout(total=REQUEST_TIMEOUT_SECONDS, sock_connect=CONNECT_TIMEOUT_SECONDS),
@@ -162,7 +164,7 @@ def open_session(access: ClientConfig, on_retry: Callable[[str], None] = lambda 
     return Session(access, connect, on_retry)
 
 
-def _describe(method: str, resource: Resource, name: str | None, subresource: str | None, body: Any) -> str:
+def _describe(method: str, resource: Resource, name: str | None, subresource: str | None, body: object) -> str:
     if method == "POST" and isinstance(body, Mapping):
         name = body.get("metadata", {}).get("name")
     verb = {"GET": "read", "POST": "create", "DELETE": "delete"}.get(method, "write")
@@ -183,10 +185,6 @@ def _segment(name: str | None) -> str | None:
     return quote(name, safe="")
 
 
-def _seconds(retry_after: str | None) -> float | None:
-    return float(retry_after) if retry_after is not None and retry_after.isdecimal() else None
-
-
 def _clock_skew(date: str | None, sent_at: float, received_at: float) -> float:
     """Return the smallest skew that is consistent with the Date header, which has a resolution of one second."""
     try:
@@ -199,15 +197,6 @@ def _clock_skew(date: str | None, sent_at: float, received_at: float) -> float:
 @lru_cache(maxsize=2)  # all responses of one second have the same header
 def _parse_date(date: str) -> float:
     return parsedate_to_datetime(date).timestamp()
-
-
-def _default_headers(access: ClientConfig) -> list[tuple[str, str]]:
-    return [
-        ("Accept", JSON),
-        ("Accept-Encoding", "identity"),
-        ("User-Agent", "triad"),
-        *(("Impersonate-Group", group) for group in access.groups),
-    ]
 
 
 def _socket(address: aiohttp.AddrInfoType) -> socket.socket:
@@ -247,7 +236,7 @@ class Session:
         await self._http.close()
 
     async def request(
-        self, method: str, url: str | URL, *, headers: Mapping[str, str] | None = None, **options: Any
+        self, method: str, url: str | URL, *, headers: Mapping[str, str] | None = None, **options: object
     ) -> aiohttp.ClientResponse:
         """Send a request, and repeat it once after a 401 if there are new credentials.
 
@@ -280,7 +269,7 @@ class Session:
         return self._credentials()
 
     async def _send(
-        self, method: str, url: str | URL, headers: Mapping[str, str] | None, options: Mapping[str, Any]
+        self, method: str, url: str | URL, headers: Mapping[str, str] | None, options: JsonMapping
     ) -> aiohttp.ClientResponse:
         return await self._http.request(
             method,

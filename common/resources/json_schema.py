@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-from typing import Any
-
-from common.resources.crd import build_crd
+from common.kube.json_types import JsonDict
+from common.resources.crd import object_schema
 from common.resources.kind import Kind
 from common.resources.patterns import with_pattern
 from common.resources.schema import Schema
@@ -20,7 +18,7 @@ def file_name(kind: Kind) -> str:
 
 def json_schema(kind: Kind) -> Schema:
     """Return the schema of a whole manifest."""
-    schema = _converted(build_crd([replace(kind, storage=True)])["spec"]["versions"][0]["schema"]["openAPIV3Schema"])
+    schema = _converted(object_schema(kind))
     identity = {"apiVersion": {"const": kind.resource.api_version}, "kind": {"const": kind.resource.kind}}
     return {
         "$schema": DRAFT,
@@ -33,7 +31,7 @@ def json_schema(kind: Kind) -> Schema:
 
 def _converted(node: Schema, *, optional: bool = False) -> Schema:
     """Convert OpenAPI with Kubernetes' extensions. The API server drops an optional field that is null."""
-    schema: dict[str, Any] = {k: v for k, v in with_pattern(node).items() if not k.startswith("x-") and k != "nullable"}
+    schema: JsonDict = {k: v for k, v in with_pattern(node).items() if not k.startswith("x-") and k != "nullable"}
     if node.get("x-kubernetes-int-or-string"):
         schema["type"] = ["integer", "string"]
     for bound in ("Minimum", "Maximum"):

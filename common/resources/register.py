@@ -8,8 +8,8 @@ from __future__ import annotations
 import asyncio
 import logging
 import os
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+from contextlib import suppress
 
 import msgspec
 
@@ -17,6 +17,7 @@ from common.kube.client import Client
 from common.kube.codec import Bookmark
 from common.kube.compare import differs, with_applied_hash
 from common.kube.errors import Forbidden, Gone
+from common.kube.json_types import JsonMapping
 from common.kube.objects import RawObject
 from common.kube.resource import CRD, Resource
 from common.resources.compatibility import breaking_changes
@@ -27,7 +28,7 @@ log = logging.getLogger(__name__)
 ESTABLISH_SECONDS = 60.0  # normally takes under a second; this allows for an overloaded API server
 INSTALL_VARIABLE = "TRIAD_INSTALL_CRDS"
 
-Crd = Mapping[str, Any]
+Crd = JsonMapping
 
 
 class RegistrationError(Exception):
@@ -159,7 +160,7 @@ async def _wait_established(client: Client, names: set[str]) -> None:
 
 async def _watch(client: Client, names: set[str], version: str) -> None:
     """Remove CRDs from `names` as they become established, until none is left or the watch ends."""
-    try:
+    with suppress(Gone):
         async for event in client.watch(CRD, None, LiveCrd, version, f"{MANAGED_BY}={MANAGED_BY_TRIAD}"):
             if isinstance(event, Bookmark) or event.object.metadata.name not in names:
                 continue
@@ -169,5 +170,3 @@ async def _watch(client: Client, names: set[str], version: str) -> None:
                 names.discard(event.object.metadata.name)
             if not names:
                 return
-    except Gone:
-        return

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import Annotated, Any, ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
 
 import msgspec
 from msgspec import Meta, Struct
@@ -167,6 +167,22 @@ class StorageLocation(Struct, rename="camel", frozen=True, kw_only=True):
         """Return a value that is equal for two locations with the same objects below this path."""
         return (self.endpoint or "").rstrip("/").lower(), self.url(path)
 
+    def options(self, credentials: str, encryption_keys: str | None = None) -> dict[str, str | bool | None]:
+        """Return a Job's options for reaching it, given the directories in which its Secrets would be mounted."""
+        return {
+            "provider": None if self.provider == "s3" else self.provider,
+            "account": self.azure.account if self.azure else None,
+            "directory": self.volume.directory if self.volume else None,
+            "encryption-keys": encryption_keys if self.client_encryption else None,
+            "s3-endpoint": self.endpoint,
+            "region": self.region,
+            "credentials": credentials if self.secret_name else None,
+            "virtual-host": self.virtual_host,
+            "web-identity": self.web_identity is not None,
+            "encryption": self.encryption.algorithm if self.encryption else None,
+            "kms-key-id": self.encryption.kms_key_id if self.encryption else None,
+        }
+
     @property
     def virtual_host(self) -> bool:
         """Whether the bucket must be addressed in the host name. Only a user's own `pathStyle: false` asks for it."""
@@ -215,7 +231,7 @@ class Destination(StorageLocation, rename="camel", frozen=True, kw_only=True):
     service_account_name: Annotated[
         ObjectName | None, doc("ServiceAccount of the Jobs that access the bucket. Defaults to the application's.")
     ] = None
-    former_defaults: ClassVar[Mapping[str, Any]] = {"path_style": False}
+    former_defaults: ClassVar[Mapping[str, object]] = {"path_style": False}
     """Values that the identity of a one-shot resource omits, as it did when they were the default."""
     exactly_one_of: ClassVar[tuple[str, ...]] = ("bucket", "azure", "gcs", "volume")
 
@@ -235,9 +251,9 @@ class Destination(StorageLocation, rename="camel", frozen=True, kw_only=True):
         """Whether `pathStyle` is false, as opposed to unset."""
         return self.path_style is False
 
-    def digest_fields(self) -> dict[str, Any]:
+    def digest_fields(self) -> dict[str, object]:
         """Return the fields for a digest: as 0.1.0 encoded them, followed by the later ones that are set."""
-        fields: dict[str, Any] = msgspec.to_builtins(self) | {"pathStyle": bool(self.path_style)}
+        fields: dict[str, object] = msgspec.to_builtins(self) | {"pathStyle": bool(self.path_style)}
         return {name: value for name, value in fields.items() if value is not None or name in _ALWAYS_IN_DIGEST}
 
 

@@ -8,7 +8,7 @@ import logging
 import time
 from collections.abc import Callable, Collection
 from pathlib import Path
-from typing import Any, TypeVar, get_args
+from typing import TypeVar, get_args
 
 import msgspec
 from msgspec import Struct
@@ -18,7 +18,7 @@ from common.snapshot.api import Provider
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.result import BaseResult, encode_with_newest, shorten
-from common.snapshot.storage import BucketConfig
+from common.snapshot.storage import BucketConfig, bucket_config
 from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
 
 log = logging.getLogger(__name__)
@@ -129,7 +129,7 @@ def owner_from(options: argparse.Namespace, cluster_id: str = "") -> Owner:
     return Owner(uid=options.owner_uid, namespace=namespace, name=name, cluster_id=cluster_id)
 
 
-def request_from(request_type: type[S], options: argparse.Namespace, **fields: Any) -> S:
+def request_from(request_type: type[S], options: argparse.Namespace, **fields: object) -> S:
     """Build a request. `place` is the bucket; every other field that is not given comes from the option of its name."""
     values = vars(options) | {"place": bucket_config_from(options)} | fields
     selected = {name: values[name] for name in request_type.__struct_fields__}
@@ -161,18 +161,4 @@ def add_bucket_options(command: argparse.ArgumentParser) -> None:
 
 def bucket_config_from(options: argparse.Namespace) -> BucketConfig:
     """Return the bucket configuration from parsed options."""
-    return BucketConfig(
-        bucket=options.bucket,
-        endpoint=options.s3_endpoint,
-        region=options.region,
-        path_style=options.path_style,
-        credentials=options.credentials,
-        virtual_host=options.virtual_host,
-        web_identity=options.web_identity,
-        encryption=options.encryption,
-        kms_key_id=options.kms_key_id,
-        provider=options.provider,
-        account=options.account,
-        directory=options.directory,
-        encryption_keys=options.encryption_keys,
-    )
+    return bucket_config(vars(options))

@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.control.key import Key
+from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
 from common.snapshot.backup_volumes import ClaimState
@@ -180,27 +181,20 @@ class ObservedDrills(Struct, frozen=True, kw_only=True):
 
     cron_jobs: tuple[ObservedCronJob, ...] = ()
     ended: tuple[ObservedDrill, ...] = ()
-    told: dict[str, Any] | None = None
+    told: JsonDict | None = None
     """The last drill in the previous status."""
 
     @property
-    def last(self) -> dict[str, Any]:
+    def last(self) -> JsonDict:
         """The status of the last drill, which outlives its Job; empty if there was none."""
         reported = self.told or {}
         if not self.ended:
             return reported
         last = max(self.ended, key=lambda drill: (drill.ended, drill.name))
-        return reported if timestamp(last.ended) < str(reported.get("time", "")) else _drill_status(last)
-
-
-def _drill_status(drill: ObservedDrill) -> dict[str, Any]:
-    message = drill.note if drill.succeeded else f"{drill.reason or 'Failed'}: {drill.message}"
-    return {
-        "time": timestamp(drill.ended),
-        "key": drill.key,
-        "succeeded": drill.succeeded,
-        "message": message,
-    }
+        if timestamp(last.ended) < str(reported.get("time", "")):
+            return reported
+        message = last.note if last.succeeded else f"{last.reason or 'Failed'}: {last.message}"
+        return {"time": timestamp(last.ended), "key": last.key, "succeeded": last.succeeded, "message": message}
 
 
 class OnDemandObservation(Struct, frozen=True, kw_only=True):
@@ -208,7 +202,7 @@ class OnDemandObservation(Struct, frozen=True, kw_only=True):
 
     key: Key
     meta: ObjectMeta
-    status: dict[str, Any] = {}
+    status: JsonDict = {}
     """The previous status. Once its phase is final, it never changes."""
     now: float = 0.0
 

@@ -9,12 +9,13 @@ import base64
 import hashlib
 from collections.abc import Iterable, Iterator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from io import BytesIO
 from typing import Any
 from urllib.parse import urlsplit
 
+from common.kube.json_types import JsonDict
 from common.snapshot import failure
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.failure import Failure
@@ -112,34 +113,26 @@ class Bucket(Storage):
         """Lazily yield the objects whose keys start with the prefix and sort after `after`, in that order."""
         options = ({"StartAfter": after} if after else {}) | ({} if recursive else {"Delimiter": "/"})
         with self.translate_errors():
-            pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix, **options)
-            for page in pages:
+            for page in self._pages(Prefix=prefix, **options):
                 for o in page.get("Contents", ()):
                     yield StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp())
 
     def folders(self, prefix: str) -> list[str]:
         """Return the common prefixes under a prefix that contain objects, each with its trailing slash."""
         with self.translate_errors():
-            pages = self._client.get_paginator("list_objects_v2").paginate(
-                Bucket=self.name, Prefix=prefix, Delimiter="/"
-            )
+            pages = self._pages(Prefix=prefix, Delimiter="/")
             listed = [str(f["Prefix"]) for page in pages for f in page.get("CommonPrefixes", ())]
             # MinIO also lists a prefix whose objects all have delete markers.
-            return [folder for folder in listed if self._has_objects(folder)]
+            return [folder for folder in listed if any(page.get("Contents") for page in self._pages(Prefix=folder))]
 
-    def _has_objects(self, prefix: str) -> bool:
-        pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix)
-        return any(page.get("Contents") for page in pages)
+    def _pages(self, **options: str) -> Iterator[JsonDict]:
+        yield from self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, **options)
 
     def size(self, key: str) -> int | None:
         """Return an object's size in bytes, or None if it does not exist."""
-        try:
-            with self.translate_errors(key):
-                return int(self._client.head_object(Bucket=self.name, Key=key)["ContentLength"])
-        except Failure as missing:
-            if missing.reason != failure.OBJECT_MISSING:
-                raise
-            return None
+        with failure.Ignoring(failure.OBJECT_MISSING), self.translate_errors(key):
+            return int(self._client.head_object(Bucket=self.name, Key=key)["ContentLength"])
+        return None
 
     def read(self, key: str, first: int | None = None, length: int = 0) -> bytes:
         """Return an object, or `length` bytes of it from offset `first`."""
@@ -181,7 +174,7 @@ class Bucket(Storage):
         with self.translate_errors(key):
             return not self._is_encrypted(self._client.head_object(Bucket=self.name, Key=key))
 
-    def _is_encrypted(self, response: Mapping[str, Any]) -> bool:
+    def _is_encrypted(self, response: Mapping[str, object]) -> bool:
         return self._config.encryption in ("", response.get("ServerSideEncryption"))
 
     def delete(self, key: str) -> None:
@@ -203,7 +196,7 @@ class Bucket(Storage):
         with self.translate_errors(key):
             return str(self._client.create_multipart_upload(Bucket=self.name, Key=key, **self._encryption)["UploadId"])
 
-    def put_part(self, key: str, upload: str, number: int, body: bytes | BytesIO, md5: str) -> dict[str, Any]:
+    def put_part(self, key: str, upload: str, number: int, body: bytes | BytesIO, md5: str) -> dict[str, object]:
         """Upload one part, which the server checks against its MD5. Return its entry for `complete`."""
         with self.translate_errors(key):
             response = self._client.upload_part(
@@ -211,7 +204,7 @@ class Bucket(Storage):
             )
         return {"PartNumber": number, "ETag": response["ETag"]}
 
-    def complete(self, key: str, upload: str, parts: list[dict[str, Any]]) -> None:
+    def complete(self, key: str, upload: str, parts: list[dict[str, object]]) -> None:
         """Complete a multipart upload atomically."""
         with self.translate_errors(key):
             self._client.complete_multipart_upload(
@@ -273,9 +266,9 @@ def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = 
     try:
         with defer_sigterm():  # the upload exists before its ID arrives, and cannot be aborted without it
             number = bucket.begin(key)
-        parts: list[dict[str, Any]] = []
+        parts: list[dict[str, object]] = []
         size = 0
-        in_flight: Future[dict[str, Any]] | None = None
+        in_flight: Future[dict[str, object]] | None = None
         for count, (body, length) in enumerate(_split_parts(chunks, part_bytes), 1):
             size += length
             if in_flight is not None:
@@ -290,7 +283,8 @@ def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = 
         with defer_sigterm():
             sender.shutdown()  # S3 may keep a part that arrives during the abort
             if number is not None:
-                _abort_upload(bucket, key, number)
+                with suppress(Failure):  # a later run finds the upload by its age
+                    bucket.abort(key, number)
         raise
     return size
 
@@ -313,14 +307,6 @@ def _split_parts(chunks: Iterable[bytes], part_bytes: int) -> Iterator[tuple[Byt
         yield buffer, size
 
 
-def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: BytesIO) -> dict[str, Any]:
+def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: BytesIO) -> dict[str, object]:
     body.seek(0)
     return bucket.put_part(key, number, count, body, _md5(body.getvalue()))
-
-
-def _abort_upload(bucket: Bucket, key: str, number: str) -> None:
-    """Abort if possible. Otherwise a later run finds the upload by its age."""
-    try:
-        bucket.abort(key, number)
-    except Failure:
-        return

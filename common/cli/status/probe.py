@@ -6,9 +6,9 @@ import base64
 import ssl
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, suppress
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, TypeVar
 
 from common.cli.connection.endpoint import Endpoint
 from common.cli.errors import CommandError
@@ -16,6 +16,8 @@ from common.cli.tunnel import LOOPBACK, Tunnel
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
+
+V = TypeVar("V")
 
 TIMEOUT_SECONDS = 3.0
 MAX_RESPONSE_BYTES = 16 << 20
@@ -41,11 +43,11 @@ def get(api: Api, namespace: str, pod: str, endpoint: Endpoint, path: str) -> by
 
 
 def scrape(
-    api: Api, pods: Sequence[Object], endpoint: Endpoint, read: Callable[[dict[str, float]], dict[str, Any]]
-) -> dict[str, dict[str, Any]]:
+    api: Api, pods: Sequence[Object], endpoint: Endpoint, read: Callable[[dict[str, float]], dict[str, V]]
+) -> dict[str, dict[str, V]]:
     """Return what `read` makes of the unlabelled metrics of each pod. Raises CommandError if no pod answers."""
 
-    def one(pod: Object) -> dict[str, Any] | CommandError:
+    def one(pod: Object) -> dict[str, V] | CommandError:
         try:
             return read(_samples(get(api, pod["metadata"]["namespace"], pod["metadata"]["name"], endpoint, "/metrics")))
         except CommandError as error:
@@ -64,10 +66,8 @@ def _samples(body: bytes) -> dict[str, float]:
     for line in body.decode(errors="replace").splitlines():
         name, _, number = line.partition(" ")
         if name.isidentifier() and number[:1].isdigit():
-            try:
+            with suppress(ValueError):
                 samples[name] = float(number)
-            except ValueError:
-                continue
     return samples
 
 

@@ -6,7 +6,7 @@ import re
 from abc import abstractmethod
 from collections import deque
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import timedelta
 from functools import partial
 from itertools import chain
@@ -75,7 +75,7 @@ class CloudStorage(Storage):
         self.reload_credentials()
 
     @abstractmethod
-    def _connect(self, options: Mapping[str, Any]) -> AzureStore | GCSStore:
+    def _connect(self, options: Mapping[str, object]) -> AzureStore | GCSStore:
         """Return the client with these further arguments. Raises Failure if there are no usable credentials."""
 
     @abstractmethod
@@ -86,7 +86,7 @@ class CloudStorage(Storage):
         """Use the Secret's current files if they have changed."""
         if (digest := self._secret.digest()) == self._secret_digest:
             return
-        client: dict[str, Any] = {
+        client: dict[str, object] = {
             "allow_http": self._config.endpoint.startswith("http://"),
             "connect_timeout": timedelta(seconds=CONNECT_SECONDS),
             "read_timeout": timedelta(seconds=READ_SECONDS),
@@ -141,16 +141,14 @@ class CloudStorage(Storage):
         """Return the folders that contain objects. A hierarchical namespace also lists empty ones."""
         with self._translate_errors("list"):
             listed = self._store.list_with_delimiter(prefix.rpartition("/")[0] or None)["common_prefixes"]
-            wanted = [name for name in listed if name.startswith(prefix)]
-            return sorted(f"{name}/" for name in wanted if next(self._store.list(name, chunk_size=1), None))
+            matching = [name for name in listed if name.startswith(prefix)]
+            return sorted(f"{name}/" for name in matching if next(self._store.list(name, chunk_size=1), None))
 
     def size(self, key: str) -> int | None:
         """Return an object's size in bytes, or None if it does not exist."""
-        with self._translate_errors("read", key):
-            try:
-                return self._store.head(key)["size"]
-            except FileNotFoundError:
-                return None
+        with self._translate_errors("read", key), suppress(FileNotFoundError):
+            return self._store.head(key)["size"]
+        return None
 
     def read(self, key: str, first: int | None = None, length: int = 0) -> bytes:
         """Return an object, or up to `length` bytes of it from offset `first`."""
@@ -209,9 +207,5 @@ class CloudStorage(Storage):
 
     def delete(self, key: str) -> None:
         """Delete an object if it exists."""
-        try:
-            with self._translate_errors("delete", key):
-                self._store.delete(key)
-        except Failure as failed:
-            if failed.reason != failure.OBJECT_MISSING:
-                raise
+        with failure.Ignoring(failure.OBJECT_MISSING), self._translate_errors("delete", key):
+            self._store.delete(key)

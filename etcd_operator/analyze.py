@@ -28,57 +28,41 @@ from common.operations.window import select_rule
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from etcd_operator.api import v1
 from etcd_operator.objects.cluster import ClusterObjects
-from etcd_operator.observation.calls import ConfirmNothingLeft, PromoteMember, RemoveMember
+from etcd_operator.observation.calls import ConfirmNothingLeft
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
 from etcd_operator.observation.volume_move import desired_move
-from etcd_operator.rules import (
-    auth,
-    backup,
-    health,
-    hibernation,
-    maintenance,
-    move_checks,
-    recovery,
-    remediation,
-    restore_progress,
-    rollout,
-    scaling,
-    secrets,
-    standby,
-    state,
-    status,
-    storage,
-    stream,
-    tls,
-    tls_switch,
-    upgrade,
-    validation,
-    volume_growth,
-    volume_move,
-    volume_space,
-)
-from etcd_operator.rules.backup_search import with_backup_search
-from etcd_operator.rules.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
-from etcd_operator.rules.import_checks import validate_import
-from etcd_operator.rules.import_status import import_annotations
-from etcd_operator.rules.live_import import plan_import
-from etcd_operator.rules.rebalancing import rebalance
-from etcd_operator.rules.restore import clean_up_old_data, restore
-from etcd_operator.rules.standby_status import with_promotion_status, with_standby_status
-from etcd_operator.rules.stream_status import with_stream_status
+from etcd_operator.rules import health, status, validation
+from etcd_operator.rules.backup import snapshots, stream
+from etcd_operator.rules.backup.search import with_backup_search
+from etcd_operator.rules.backup.stream_status import with_stream_status
+from etcd_operator.rules.live_import.checks import validate_import
+from etcd_operator.rules.live_import.stages import plan_import
+from etcd_operator.rules.live_import.status import import_annotations
+from etcd_operator.rules.membership import remediation, scaling
+from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
+from etcd_operator.rules.restore import quorum_loss
+from etcd_operator.rules.restore.stages import clean_up_old_data, restore
+from etcd_operator.rules.rollout import hibernation, restarts, upgrade
+from etcd_operator.rules.rollout.rebalancing import rebalance
+from etcd_operator.rules.security import auth, secrets, tls, tls_switch
+from etcd_operator.rules.standby import promotion
+from etcd_operator.rules.standby.status import with_promotion_status, with_standby_status
+from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
+from etcd_operator.rules.state.record import desired_replicas, next_record, replicas_to_confirm, with_pending_votes
+from etcd_operator.rules.storage import growth, maintenance, move, pvcs
 
 
 def expand_or_grow_volumes(observed: Observation) -> Plan | None:
     """Expand the PVCs to the size in the spec first, and beyond it only when they are nearly full."""
-    return storage.expand_pvcs(observed) or volume_growth.grow_full_volume(observed)
+    return pvcs.expand_pvcs(observed) or growth.grow_full_volume(observed)
 
 
 WARNING_RULES = (
     auth.warn_operator_denied,
     maintenance.warn_no_space,
     volume_space.warn_volume_full,
-    storage.warn_expansion_unsupported,
+    pvcs.warn_expansion_unsupported,
     move_checks.warn_data_does_not_fit,
     remediation.warn_unmanaged_members,
     tls.warn_certificates_pending,
@@ -95,29 +79,29 @@ CONCURRENT_RULES = (
 of a member. PVC expansion is the very last: a storage quota can block it for months.
 """
 RULES = (
-    standby.replace_followers,
+    promotion.replace_followers,
     delete_stuck_pods,
     tls.await_certificates,
     restore,
-    recovery.recover_quorum,
+    quorum_loss.recover_quorum,
     bootstrap,
     health.await_quorum,
     remediation.replace_corrupt_member,
     maintenance.reclaim_space,
     remediation.replace_lost_member,
     remediation.remove_unstarted_unmanaged_member,
-    rollout.replace_stuck_pods,
-    volume_move.update_pvc_template,
-    volume_move.remove_learner_on_old_volume,
+    restarts.replace_stuck_pods,
+    move.update_pvc_template,
+    move.remove_learner_on_old_volume,
     scaling.start_joining_member,
     scaling.promote_learner,
     scaling.add_member,
     scaling.scale_down,
     scaling.delete_unused_pvcs,
-    storage.recreate_stateful_set,
+    pvcs.recreate_stateful_set,
     upgrade.cancel_downgrade,
-    volume_move.replace_volume,
-    rollout.rolling_restart,
+    move.replace_volume,
+    restarts.rolling_restart,
     tls_switch.enable_tls,
     tls.await_ca_rotation,
     upgrade.change_minor_version,
@@ -144,14 +128,14 @@ def _plan_cluster(observed: Observation) -> Plan:
         for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth, stream.validate_streams):
             check(observed)
         validate_import(observed)
-        standby.validate_standby(observed)
+        promotion.validate_standby(observed)
     except Refused as refused:
         return _plan_for_rejected_spec(observed, refused)
     if (blocked := await_garbage_collection(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, blocked), requeue_after=blocked.requeue_after)
     if observed.importing:
         return _with_status(observed, plan_import(observed))
-    if (recreation := storage.recreate_unbound_pvcs(observed)) is not None:
+    if (recreation := pvcs.recreate_unbound_pvcs(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
     if hibernation.keeps_stopped(observed):
         return _plan_hibernation(observed)
@@ -173,7 +157,7 @@ def _plan_standby(observed: Observation) -> Plan:
     """Keep the followers running. The cluster's own schedules start after the promotion."""
     resting = _with_suspended_schedules(observed)
     concurrent = [plan for rule in (secrets.set_secret_owners, expand_or_grow_volumes) if (plan := rule(observed))]
-    plan = _with_objects(resting, concurrent, standby.plan_standby(observed))
+    plan = _with_objects(resting, concurrent, promotion.plan_standby(observed))
     return with_standby_status(observed, _with_status(resting, plan))
 
 
@@ -185,19 +169,14 @@ def _with_suspended_schedules(observed: Observation) -> Observation:
 def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Plan) -> Plan:
     """Return the plans of the rules, with the steps that apply the desired objects and with the warnings."""
     release = upgrade.target_release(observed)
-    record = state.next_record(observed)
+    record = next_record(observed)
     if record.existing:
-        history = restore_progress.without_retained_restore(observed, record.recovery, release.version)
+        history = recovery_progress.without_retained_restore(observed, record.recovery, release.version)
         record = msgspec.structs.replace(record, version=str(release.version), image=release.image, recovery=history)
-        record = state.with_pending_promotions(
-            record, (s.action.pod for s in outcome.steps if isinstance(s.action, PromoteMember))
-        )
-        record = state.with_pending_removals(
-            record, [s.action.pod for s in outcome.steps if isinstance(s.action, RemoveMember)]
-        )
+        record = with_pending_votes(record, [step.action for step in outcome.steps])
     applies = _apply_steps(
         observed,
-        ClusterObjects(observed, record, state.desired_replicas(observed), release.version, release.image),
+        ClusterObjects(observed, record, desired_replicas(observed), release.version, release.image),
         release.why,
     )
     late_steps = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
@@ -208,10 +187,10 @@ def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Pl
         *applies,
         *state_steps,
         *next_steps,
-        *backup.snapshot_steps(observed),
-        *backup.drill_steps(observed),
+        *snapshots.snapshot_steps(observed),
+        *snapshots.drill_steps(observed),
         *stream.stream_steps(observed),
-        *standby.notification_steps(observed),
+        *promotion.notification_steps(observed),
         *late_steps,
     )
     plan = msgspec.structs.replace(merge_plans([*concurrent, outcome]), steps=steps)
@@ -244,7 +223,7 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
     list was deleted, not that the first reconcile was interrupted.
     """
     members, *rest = objects
-    if storage.immutable_fields_differ(observed):  # recreate_stateful_set must run first
+    if pvcs.immutable_fields_differ(observed):  # recreate_stateful_set must run first
         rest = [o for o in rest if o["kind"] != "StatefulSet"]
     first = observed.stateful_set is None
     why = _CREATED if first else why or "Updating to match the spec"
@@ -256,7 +235,7 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
     return (
         *([Step(ConfirmNothingLeft(), _CREATED, quiet=True)] if starts_over else []),
         *(in_lane("tls", mounted) if observed.is_new and not observed.pods else mounted),
-        *(Step(Apply(manifest, state.replicas_to_confirm(observed, manifest)), why) for manifest in rest),
+        *(Step(Apply(manifest, replicas_to_confirm(observed, manifest)), why) for manifest in rest),
     )
 
 
@@ -278,7 +257,7 @@ def _with_status(observed: Observation, plan: Plan, deferred: Sequence[str] = ()
         status=status.build_status(observed, plan),
         annotations={**plan.annotations, **import_annotations(observed), **upgrade.release_annotation(observed)},
         unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
-        events=plan.events + snapshot_events(observed.snapshots, backup.describe_snapshot),
+        events=plan.events + snapshot_events(observed.snapshots, snapshots.describe_snapshot),
         metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},
         requeue_after=plan.requeue_after if has_activity or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
     )
@@ -289,13 +268,13 @@ def _with_operations(observed: Observation, plan: Plan, deferred: Sequence[str])
     """Add what routine operations report and record."""
     metrics = {
         **plan.metrics,
-        **usage_metrics(volume_growth.volume_usages(observed) if observed.database_bytes else ()),
+        **usage_metrics(growth.volume_usages(observed) if observed.database_bytes else ()),
     }
     plan = msgspec.structs.replace(plan, metrics=metrics)
     if observed.key.kind != v1.KIND.key or observed.spec.paused:
         return plan
-    move = desired_move(observed)
-    moves = moves_annotation({} if move is None else {observed.key.name: move})
+    desired = desired_move(observed)
+    moves = moves_annotation({} if desired is None else {observed.key.name: desired})
     plan = msgspec.structs.replace(plan, annotations={**plan.annotations, **moves})
     if (blocker := hibernation.hibernation_blocker(observed)) is not None:
         plan = with_stop_blocker(plan, blocker)

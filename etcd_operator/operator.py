@@ -29,8 +29,8 @@ from etcd_operator.controllers import restore as restores
 from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
-from etcd_operator.rules.maintenance import SPACE_METRIC_HELP
-from etcd_operator.rules.standby_status import STANDBY_METRIC_HELP
+from etcd_operator.rules.standby.status import STANDBY_METRIC_HELP
+from etcd_operator.rules.storage.maintenance import SPACE_METRIC_HELP
 from etcd_operator.watches import affected
 
 CLUSTER_METRICS.add_gauges(SPACE_METRIC_HELP | STANDBY_METRIC_HELP)

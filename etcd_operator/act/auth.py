@@ -30,7 +30,7 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.login import decode_password_history, encode_password_history, password_text
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observe.auth import auth_digest, read_auth_config_map
-from etcd_operator.rules.auth import diff_auth
+from etcd_operator.rules.security.auth import diff_auth
 
 PASSWORD_KEY = "password"  # noqa: S105 - a Secret key, not a password
 PASSWORD_BYTES = 24

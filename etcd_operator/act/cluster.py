@@ -23,7 +23,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.observe.cluster import observe_live
-from etcd_operator.rules.learners import must_join_as_voter
+from etcd_operator.rules.membership.scaling import must_join_as_voter
 
 MAX_LOG_ENTRIES_PER_CALL = 5000
 """Limits how far one reconcile advances the raft log, so that more urgent rules can run in between."""

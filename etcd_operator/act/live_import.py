@@ -5,7 +5,7 @@ from __future__ import annotations
 from common.control.plan import Call
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.rules.import_checks import promotion_blocker, removal_blocker
+from etcd_operator.rules.live_import.checks import promotion_blocker, removal_blocker
 
 
 def import_blocker(call: Call, observed: Observation) -> str:

@@ -11,11 +11,11 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, holds_last_copy, lost_voters, voters_at_risk
 from etcd_operator.observation.members import NOSPACE, Member, ObservedPvc
-from etcd_operator.rules.remediation import corrupt_members, has_healthy_quorum_without, is_lost
-from etcd_operator.rules.restore_progress import members_stopped, rebuild_is_running
-from etcd_operator.rules.scaling import is_caught_up, may_hold_stale_data
-from etcd_operator.rules.upgrade_checks import health_blocker
-from etcd_operator.rules.volume_move import replacement_blocker
+from etcd_operator.rules.membership.remediation import corrupt_members, has_healthy_quorum_without, is_lost
+from etcd_operator.rules.membership.scaling import is_caught_up, may_hold_stale_data
+from etcd_operator.rules.rollout.upgrade_checks import health_blocker
+from etcd_operator.rules.state.recovery_progress import members_stopped, rebuild_is_running
+from etcd_operator.rules.storage.move import replacement_blocker
 
 
 def is_done(call: Call, observed: Observation) -> bool:

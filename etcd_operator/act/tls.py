@@ -16,7 +16,7 @@ from etcd_operator.objects.names import OPERATOR, Manifest
 from etcd_operator.objects.secrets import certificate_secret, secret_owner
 from etcd_operator.objects.tls import desired_certificates
 from etcd_operator.observe.cluster import observe_live
-from etcd_operator.rules.tls import can_drop_previous_ca
+from etcd_operator.rules.security.tls import can_drop_previous_ca
 
 
 async def act_tls(call: TlsCall, key: Key, resource: CustomResource, world: World, client: Client) -> None:

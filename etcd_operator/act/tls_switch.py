@@ -10,7 +10,7 @@ from etcd_operator.client.cluster import session
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION
 from etcd_operator.observation.tls_calls import RecordPeerTls, TlsSwitchCall, UpdatePeerUrls
-from etcd_operator.rules.tls_switch import next_url_update
+from etcd_operator.rules.security.tls_switch import next_url_update
 
 
 async def act_tls_switch(call: TlsSwitchCall, observed: Observation, world: World, client: Client) -> None:

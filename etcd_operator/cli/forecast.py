@@ -33,9 +33,9 @@ from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.resources import CLUSTER_KINDS, find_cluster
 from etcd_operator.observe.restore import RESTORE_KINDS, pending_requests, target_cluster_name
 from etcd_operator.observe.workload import pod_ordinal
-from etcd_operator.rules.bootstrap import await_garbage_collection
-from etcd_operator.rules.hibernation import hibernation_blocker
-from etcd_operator.rules.restore_progress import awaits_restore
+from etcd_operator.rules.membership.bootstrap import await_garbage_collection
+from etcd_operator.rules.rollout.hibernation import hibernation_blocker
+from etcd_operator.rules.state.recovery_progress import awaits_restore
 
 
 async def forecast(edit: Edit) -> Forecast:

@@ -60,9 +60,9 @@ from etcd_operator.observe.restore import (
     restorable_snapshots,
     target_cluster_name,
 )
-from etcd_operator.rules.backup import undo_advice
-from etcd_operator.rules.restore_progress import can_restore_without, insufficient_space, restored_size
-from etcd_operator.rules.restore_report import describe_recovery
+from etcd_operator.rules.backup.snapshots import undo_advice
+from etcd_operator.rules.restore.report import describe_recovery
+from etcd_operator.rules.state.recovery_progress import can_restore_without, insufficient_space, restored_size
 
 REQUEUE_SECONDS = 2.0
 PENDING_REQUEUE_SECONDS = 10.0  # polls for changes that no watch reports

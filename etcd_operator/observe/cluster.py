@@ -51,7 +51,7 @@ from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
 from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
-from etcd_operator.rules.state import volume_state
+from etcd_operator.rules.state.record import volume_state
 
 POD_MONITOR_CRD = f"{POD_MONITOR.plural}.{POD_MONITOR.group}"
 

@@ -1,1 +1,1 @@
-"""Pure rules for operating etcd, one subject per module. analyze.py defines their order."""
+"""Pure rules for operating etcd, one subject per folder. analyze.py defines their order."""

@@ -7,9 +7,9 @@ from common.control.plan import Plan
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import unverified_voters
-from etcd_operator.rules.auth import warn_operator_denied
-from etcd_operator.rules.quorum import count_lost_voters, quorum_is_lost
-from etcd_operator.rules.tls import handshake_failure
+from etcd_operator.rules.security.auth import warn_operator_denied
+from etcd_operator.rules.security.tls import handshake_failure
+from etcd_operator.rules.state.quorum import count_lost_voters, quorum_is_lost
 
 HEALTH_CHECK_SECONDS = 30.0
 CLUSTER_VERSION_POLL_SECONDS = 4.0

@@ -27,14 +27,14 @@ from etcd_operator.observation.members import Member, ObservedStatefulSet, Volum
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
 from etcd_operator.observation.volume_move import can_move, deployed_volume, desired_move
-from etcd_operator.rules.auth import auth_blocker
-from etcd_operator.rules.backup import volume_sharers
-from etcd_operator.rules.import_status import ignored_import_fields, import_status
-from etcd_operator.rules.restore_report import recovery_status
-from etcd_operator.rules.tls import handshake_failure
-from etcd_operator.rules.tls_switch import ignored_tls_change, plaintext_risks
-from etcd_operator.rules.volume_growth import volume_usages
-from etcd_operator.rules.volume_space import warn_quota_exceeds_volume, warn_volume_full
+from etcd_operator.rules.backup.snapshots import volume_sharers
+from etcd_operator.rules.live_import.status import ignored_import_fields, import_status
+from etcd_operator.rules.restore.report import recovery_status
+from etcd_operator.rules.security.auth import auth_blocker
+from etcd_operator.rules.security.tls import handshake_failure
+from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
+from etcd_operator.rules.state.volume_space import warn_quota_exceeds_volume, warn_volume_full
+from etcd_operator.rules.storage.growth import volume_usages
 
 NEWEST_KNOWN_MINOR = (3, 7)
 _FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})

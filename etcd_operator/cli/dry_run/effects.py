@@ -13,7 +13,7 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedPod
 from etcd_operator.observation.tls_calls import RecordPeerTls
-from etcd_operator.rules.state import holds_removed_member_data
+from etcd_operator.rules.state.record import holds_removed_member_data
 
 MIN_VOTERS_WITHOUT_OUTAGE = 3
 

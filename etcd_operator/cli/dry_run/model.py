@@ -29,7 +29,7 @@ from etcd_operator.observation.members import ClusterProtocol, DataFault, Member
 from etcd_operator.observation.state import INITIAL_CLUSTER, MaintenanceState, decode_record
 from etcd_operator.observation.tls_calls import RecordPeerTls, UpdatePeerUrls
 from etcd_operator.observe.workload import observe_stateful_set, pod_ordinal
-from etcd_operator.rules.rollout import STALL_TIMEOUT_SECONDS
+from etcd_operator.rules.rollout.restarts import STALL_TIMEOUT_SECONDS
 
 
 class Model:

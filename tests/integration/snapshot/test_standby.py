@@ -16,7 +16,7 @@ from common.snapshot.arguments import format_args
 from etcd_operator.jobs.standby.local_copy import MIN_GROWTH_BYTES, LocalCopy
 from etcd_operator.observation.standby import FRESH_PATH, FollowerReport
 from etcd_operator.observation.stream_report import Promotion
-from etcd_operator.rules.standby import common_point
+from etcd_operator.rules.standby.promotion import common_point
 from tests.integration.snapshot.conftest import ROOT
 from tests.integration.snapshot.test_replay_histories import BUMP, Restores
 from tests.support.etcd.history import RandomHistory, etcdutl, running

@@ -24,7 +24,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls import TlsConfig, desired_tls_config
 from etcd_operator.observe.tls import observe_tls
 from etcd_operator.operator import OPERATOR
-from etcd_operator.rules.tls import certificate_steps
+from etcd_operator.rules.security.tls import certificate_steps
 from tests.support.etcd.observations import KEY, cluster
 from tests.support.kube.api_server import ApiServer
 

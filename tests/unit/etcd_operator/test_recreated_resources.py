@@ -19,11 +19,11 @@ from etcd_operator.observation.calls import ConfirmNothingLeft, SetSecretOwner
 from etcd_operator.observation.restore import make_restore_id
 from etcd_operator.observe.restore import pending_requests
 from etcd_operator.observe.workload import observe_stateful_set
-from etcd_operator.rules.state import next_record
+from etcd_operator.rules.state.record import next_record
 from tests.support.etcd.observations import META, applied, cluster, new, reasons
 from tests.support.etcd.resources import CLUSTER, Cluster, kinds, made, success
-from tests.unit.etcd_operator.rules.test_restore import confirmations
-from tests.unit.etcd_operator.rules.test_restore_from import FROM
+from tests.unit.etcd_operator.rules.restore.test_stages import confirmations
+from tests.unit.etcd_operator.rules.restore.test_stages_new_cluster import FROM
 
 KEY = "default/db/20260105T070000Z-100-h.db"
 JANUARY = {"id": make_restore_id("first-life"), "time": "2026-01-05T08:00:00Z", "source": KEY, "snapshot": 100}

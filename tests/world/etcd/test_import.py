@@ -9,7 +9,7 @@ from unittest.mock import patch
 import pytest
 
 from common.kube.resource import CONFIG_MAP, PVC
-from etcd_operator.rules import import_checks, import_start
+from etcd_operator.rules.live_import import checks, start
 from tests.support.simulation.etcd.import_scenario import IMPORT, phase, stage
 from tests.support.simulation.etcd.import_world import ImportWorld
 from tests.support.simulation.faults import destroy
@@ -92,9 +92,9 @@ async def test_second_import_that_started_at_the_same_time_blocks_the_cutover_bu
 @pytest.mark.parametrize(
     ("safeguard", "result", "firewalled", "violation"),
     [
-        (import_checks.has_spare_vote, True, "", "costs the source its majority"),
-        (import_checks.link_problem, "", "follower", "cannot reach"),
-        (import_start._snapshot_key, "", "", "before a snapshot"),
+        (checks.has_spare_vote, True, "", "costs the source its majority"),
+        (checks.link_problem, "", "follower", "cannot reach"),
+        (start._snapshot_key, "", "", "before a snapshot"),
     ],
 )
 async def test_missing_safeguard_is_detected(safeguard, result, firewalled, violation):

@@ -13,7 +13,7 @@ from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, Resource
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, Version
 from etcd_operator.observation import calls
 from etcd_operator.observation.state import ClusterRecord, decode_record
-from etcd_operator.rules.scaling import MAX_LAG_ENTRIES
+from etcd_operator.rules.membership.scaling import MAX_LAG_ENTRIES
 from tests.support.simulation import invariants
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import NAME, Kubernetes, number, set_of

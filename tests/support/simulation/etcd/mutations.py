@@ -26,21 +26,14 @@ from etcd_operator.observation.members import NOSPACE, Member, VolumeState
 from etcd_operator.observation.recovery import ActiveRebuild
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.operator import OPERATOR
-from etcd_operator.rules import (
-    health,
-    maintenance,
-    move_checks,
-    recovery,
-    remediation,
-    rollout,
-    scaling,
-    state,
-    status,
-    storage,
-    volume_move,
-)
+from etcd_operator.rules import health, status
 from etcd_operator.rules.health import await_quorum
-from etcd_operator.rules.remediation import is_lost, replace_lost_member
+from etcd_operator.rules.membership import remediation, scaling
+from etcd_operator.rules.membership.remediation import is_lost, replace_lost_member
+from etcd_operator.rules.restore import quorum_loss
+from etcd_operator.rules.rollout import restarts
+from etcd_operator.rules.state import move_checks, record
+from etcd_operator.rules.storage import maintenance, move, pvcs
 from tests.support.simulation.etcd import world
 from tests.support.simulation.mutations import Mutations, patch_everywhere
 
@@ -64,13 +57,13 @@ def remove_without_asking_for_a_quorum(stack: ExitStack) -> None:
 def restart_without_asking_for_a_quorum(stack: ExitStack) -> None:
     stack.enter_context(patch.object(Observation, "tolerates_restart_of", lambda *_: True))
     patch_everywhere(stack, preconditions.unmet_precondition, _unless(RestartMember, preconditions.unmet_precondition))
-    instead_of(stack, rollout.rolling_restart, lambda observed: _restart_outdated(observed, 1))
+    instead_of(stack, restarts.rolling_restart, lambda observed: _restart_outdated(observed, 1))
 
 
 @mutation
 def restart_two_at_once(stack: ExitStack) -> None:
     patch_everywhere(stack, preconditions.unmet_precondition, _unless(RestartMember, preconditions.unmet_precondition))
-    instead_of(stack, rollout.rolling_restart, lambda observed: _restart_outdated(observed, 2))
+    instead_of(stack, restarts.rolling_restart, lambda observed: _restart_outdated(observed, 2))
 
 
 @mutation
@@ -111,7 +104,7 @@ def delete_claims_of_members_that_are_to_go(stack: ExitStack) -> None:
 
 @mutation
 def scale_the_pods_before_the_members(stack: ExitStack) -> None:
-    patch_everywhere(stack, state.desired_replicas, lambda observed: observed.spec.size)
+    patch_everywhere(stack, record.desired_replicas, lambda observed: observed.spec.size)
 
 
 @mutation
@@ -138,7 +131,7 @@ def let_any_member_start_without_data(stack: ExitStack) -> None:
     def initial(observed: Observation) -> tuple[tuple[str, str], ...]:
         return tuple((m.pod, m.url) for m in sorted(observed.members, key=lambda m: m.ordinal))
 
-    patch_everywhere(stack, state._initial_cluster, initial)
+    patch_everywhere(stack, record._initial_cluster, initial)
 
 
 @mutation
@@ -150,7 +143,7 @@ def form_a_new_cluster_where_the_list_was_lost(stack: ExitStack) -> None:
             )
         return original(observed)
 
-    original = state.next_record
+    original = record.next_record
     patch_everywhere(stack, original, fresh)
 
 
@@ -187,15 +180,15 @@ def rebuild_a_quorum_that_is_only_silent(stack: ExitStack) -> None:
             or not volumes
             or observed.spec.recovery.quorum_loss != "Rebuild"
         ):
-            return recovery.recover_quorum(observed)
+            return quorum_loss.recover_quorum(observed)
         pod, kept = next(iter(volumes.items()))
         one = ActiveRebuild(
             id="x", stage="Stopping", survivor=pod, member=kept.id, volume=kept.volume, before=0, lost=()
         )
         now = msgspec.structs.replace(observed.recovery_state, rebuild=one)
-        return recovery._save_state(observed, now, Reason("Rebuilding", ""))
+        return quorum_loss._save_state(observed, now, Reason("Rebuilding", ""))
 
-    instead_of(stack, recovery.recover_quorum, impatient)
+    instead_of(stack, quorum_loss.recover_quorum, impatient)
 
 
 @mutation
@@ -239,19 +232,19 @@ def let_all_volumes_grow_at_once(stack: ExitStack) -> None:
         return proceed("GrowingVolumes", "", *(GrowClaim(c.name, c.uid, size) for c in small)) if small else None
 
     patch_everywhere(stack, preconditions.unmet_precondition, _unless(GrowClaim, preconditions.unmet_precondition))
-    order = [grow if r is storage.expand_pvcs else r for r in analyze.CONCURRENT_RULES]
+    order = [grow if r is pvcs.expand_pvcs else r for r in analyze.CONCURRENT_RULES]
     stack.enter_context(patch.object(analyze, "CONCURRENT_RULES", tuple(order)))
 
 
 @mutation
 def leave_the_next_volumes_small(stack: ExitStack) -> None:
-    instead_of(stack, storage.recreate_stateful_set, None)
+    instead_of(stack, pvcs.recreate_stateful_set, None)
 
 
 @mutation
 def renew_the_stateful_set_together_with_its_pods(stack: ExitStack) -> None:
     def renew(observed: Observation) -> Plan | None:
-        plan = storage.recreate_stateful_set(observed)
+        plan = pvcs.recreate_stateful_set(observed)
         made = observed.stateful_set
         if plan is None or not plan.steps or made is None:
             return plan
@@ -259,7 +252,7 @@ def renew_the_stateful_set_together_with_its_pods(stack: ExitStack) -> None:
             "Renewing", "", Delete("apps/v1", "StatefulSet", observed.key.namespace, observed.key.name, made.uid)
         )
 
-    instead_of(stack, storage.recreate_stateful_set, renew)
+    instead_of(stack, pvcs.recreate_stateful_set, renew)
 
 
 @mutation
@@ -294,7 +287,7 @@ def create_objects_in_the_middle_of_an_import(stack):
 
 @mutation
 def move_a_volume_without_an_extra_member(stack):
-    patch_everywhere(stack, volume_move.replacement_blocker, lambda observed, leaving: "")
+    patch_everywhere(stack, move.replacement_blocker, lambda observed, leaving: "")
     patch_everywhere(stack, move_checks.desired_size, lambda observed: observed.spec.size)
 
 
@@ -312,7 +305,7 @@ def _restart_outdated(observed: Observation, at_once: int) -> Plan | None:
         (p, m) for p in observed.pods if p.outdated and (m := observed.member_of(p.name)) is not None and not m.leader
     ]
     if not pairs or observed.ephemeral:
-        return rollout.rolling_restart(observed)
+        return restarts.rolling_restart(observed)
     return proceed("Rolling", "", *(RestartMember(p.name, p.uid, m.id) for p, m in pairs[:at_once]))
 
 

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from common.resources.fields import Resources
 from etcd_operator.analyze import analyze
 from tests.support.etcd.observations import applied, cluster
-from tests.unit.etcd_operator.rules.test_restore import under_way, written_by
+from tests.unit.etcd_operator.rules.restore.test_stages import under_way, written_by
 
 RELEASED = {"requests": {"cpu": "50m", "memory": "96Mi"}}
 

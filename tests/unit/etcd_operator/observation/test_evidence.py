@@ -13,10 +13,10 @@ from etcd_operator.observation.members import DataFault, VolumeState
 from etcd_operator.observation.state import decode_record
 from etcd_operator.observe.cluster import _observe_members
 from etcd_operator.observe.pods import last_start_found_no_data
-from etcd_operator.rules.state import holds_removed_member_data, next_record
+from etcd_operator.rules.state.record import holds_removed_member_data, next_record
 from tests.support.etcd.observations import applied, cluster, next_actions, reasons, spec, terminating
-from tests.unit.etcd_operator.rules.test_recovery import ALLOWED, SCHEDULE, A, lost
-from tests.unit.etcd_operator.rules.test_restore import asked, chosen, confirmations
+from tests.unit.etcd_operator.rules.restore.test_quorum_loss import ALLOWED, SCHEDULE, A, lost
+from tests.unit.etcd_operator.rules.restore.test_stages import asked, chosen, confirmations
 
 
 def not_started(observed):

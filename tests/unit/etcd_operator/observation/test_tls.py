@@ -27,7 +27,7 @@ from etcd_operator.observation.tls import (
     effective_tls_config,
     encode_tls_config,
 )
-from etcd_operator.rules.tls import validate_retained_pvc_tls, validate_tls_spec, validate_tls_variables
+from etcd_operator.rules.security.tls import validate_retained_pvc_tls, validate_tls_spec, validate_tls_variables
 from tests.support.etcd.observations import KEY, applied, cluster, new, spec
 
 OWN = {"mode": "Own"}

@@ -10,7 +10,7 @@ import pytest
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.state import V2_LOG_STILL_WRITTEN, decode_record
 from tests.support.etcd.observations import applied, cluster, next_actions
-from tests.unit.etcd_operator.rules.test_upgrade import UP, image, message_of
+from tests.unit.etcd_operator.rules.rollout.test_upgrade import UP, image, message_of
 
 
 def from_3_4(log: int | None, **overrides: Any) -> Observation:

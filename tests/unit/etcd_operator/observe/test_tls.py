@@ -17,7 +17,7 @@ from etcd_operator.objects.backup import observed_source
 from etcd_operator.objects.tls import member_volumes
 from etcd_operator.observation.tls import TLS_OFF, TlsConfig, TlsSwitch
 from etcd_operator.observe.tls import peer_credentials
-from etcd_operator.rules.tls import await_certificates, validate_certificates
+from etcd_operator.rules.security.tls import await_certificates, validate_certificates
 from tests.support.etcd.observations import KEY, applied, new
 from tests.support.etcd.tls import DAY, TlsHarness, tls_harness
 

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from common.certificates.spec import KeyPair
 from common.control.plan import Refused
 from etcd_operator.analyze import analyze
-from etcd_operator.rules.tls import validate_certificates, validate_tls_spec
+from etcd_operator.rules.security.tls import validate_certificates, validate_tls_spec
 from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
 from tests.support.etcd.observations import applied, new, reasons
 from tests.support.etcd.tls import TlsHarness, tls_harness

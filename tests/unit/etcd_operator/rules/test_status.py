@@ -7,8 +7,8 @@ from common.control.plan import Refused
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2
 from tests.support.etcd.observations import cluster, new, terminating
-from tests.unit.etcd_operator.rules.test_recovery import rebuilding
-from tests.unit.etcd_operator.rules.test_restore import under_way
+from tests.unit.etcd_operator.rules.restore.test_quorum_loss import rebuilding
+from tests.unit.etcd_operator.rules.restore.test_stages import under_way
 from tests.unit.etcd_operator.rules.test_validation import condition
 
 RESERVED = {"spec": {"containers": [{"name": "etcd", "env": [{"name": "ETCD_NAME", "value": "mine"}]}]}}

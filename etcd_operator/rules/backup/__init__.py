@@ -1,0 +1,1 @@
+"""Snapshot schedules, drills and continuous backups."""

@@ -1,0 +1,1 @@
+"""Starting, adding, replacing and removing members."""

@@ -1,0 +1,235 @@
+"""Adds members as learners, promotes them, and removes surplus members and their PVCs."""
+
+from __future__ import annotations
+
+from common.control.condition import timestamp
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
+from common.control.plan import Action, Delete, Plan
+from common.operations.moves import MOVING_VOLUMES
+from etcd_operator.api.versions import LEARNERS_SINCE, can_add_member_while_degraded
+from etcd_operator.objects.names import peer_url
+from etcd_operator.observation.calls import AddLearner, MoveLeader, PromoteMember, RemoveMember
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import voters_at_risk
+from etcd_operator.observation.members import Member
+from etcd_operator.rules.membership.bootstrap import delete_pod
+from etcd_operator.rules.state.move_checks import desired_size
+from etcd_operator.rules.state.record import holds_removed_member_data, save_state_after
+from etcd_operator.rules.state.volume_space import is_out_of_space
+
+CATCH_UP_BASE_SECONDS = 900.0
+MIN_SYNC_BYTES_PER_SECOND = 2 << 20
+"""The slowest transfer rate that `catch_up_timeout` allows for."""
+MAX_LAG_ENTRIES = 1000
+"""About what a busy cluster writes between two status requests. etcd also requires 90% of the leader's index."""
+
+
+def start_joining_member(observed: Observation) -> Plan | None:
+    """Recreate a pod that started before its member was added, so that it reads the new member list without backoff.
+
+    An initial voter is left alone: it may have data and just not have reported yet.
+    """
+    record = observed.record
+    if record is None or not record.existing:
+        return None
+    for member in observed.joining:
+        pod = observed.pod(member.pod)
+        if (
+            pod is None
+            or pod.terminating
+            or member.alive
+            or record.may_start_empty(member.pod)
+            or not was_added(observed, member)
+        ):
+            continue
+        return proceed("Joining", f"Recreating pod {pod.name} so that it can join", delete_pod(observed, pod))
+    return None
+
+
+def was_added(observed: Observation, member: Member) -> bool:
+    """Whether the member was added after bootstrap. Before 3.4 the member list cannot show this, so it is assumed."""
+    runs = observed.stateful_set.version if observed.stateful_set is not None else None
+    return member.learner or (runs is not None and runs < LEARNERS_SINCE)
+
+
+def promote_learner(observed: Observation) -> Plan | None:
+    """Promote the learner once it has caught up, or remove it if it is stuck or no longer needed.
+
+    etcd allows one learner, so a stuck one blocks all other changes (etcd-io/etcd-operator #333). It is retried on a
+    cleared volume, with backoff.
+    """
+    learner = observed.learner
+    if learner is None or not learner.pod:
+        return None
+    if learner.ordinal >= desired_size(observed):
+        return proceed("Resizing", f"Removing surplus learner {learner.pod}", RemoveMember(learner.pod, learner.id))
+    if is_out_of_space(observed, learner):  # an empty volume of the same size would fill up again
+        return wait("Joining", f"Waiting for space on the volume of {learner.pod}")
+    if not learner.alive:
+        if learner.unresponsive:
+            return _remove_learner_for_retry(observed, learner, f"{learner.pod} did not start{observed.pod_problems}")
+        return wait("Joining", f"Waiting for {learner.pod} to start{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+    if not is_caught_up(observed, learner):
+        if learner.pod_seconds >= catch_up_timeout(observed):
+            message = f"Removing learner {learner.pod}: it did not catch up in {learner.pod_seconds:.0f} seconds"
+            return _remove_learner_for_retry(observed, learner, message)
+        return wait("Joining", f"Waiting for learner {learner.pod} to catch up", REQUEUE_SOON_SECONDS)
+    return proceed("Joining", f"Promoting {learner.pod}: it has caught up", PromoteMember(learner.pod, learner.id))
+
+
+def _remove_learner_for_retry(observed: Observation, learner: Member, message: str) -> Plan:
+    plan = proceed("Joining", message, RemoveMember(learner.pod, learner.id))
+    return save_state_after(observed, plan, observed.notes.with_attempt(learner.pod, observed.now))
+
+
+def catch_up_timeout(observed: Observation) -> float:
+    """Return the seconds that a learner has to catch up: a base time plus a slow transfer of the database."""
+    return CATCH_UP_BASE_SECONDS + max((m.db_size for m in observed.voters), default=0) / MIN_SYNC_BYTES_PER_SECOND
+
+
+def is_caught_up(observed: Observation, learner: Member) -> bool:
+    """Whether the member's raft index is close to the leader's."""
+    leader = observed.leader
+    return leader is not None and leader.raft_index - learner.raft_index <= MAX_LAG_ENTRIES
+
+
+def add_member(observed: Observation) -> Plan | None:
+    """Add the missing member with the lowest ordinal as a learner, on an empty volume.
+
+    A new voter would count toward the quorum before it has any data. Source: etcd, "Learner".
+    """
+    if observed.protocol.downgrade_to is not None:
+        return None  # etcd rejects new members of either version: "incompatible with current running cluster"
+    ordinal = _first_vacant_ordinal(observed)
+    if ordinal is None:
+        return None
+    pod = observed.pod_name(ordinal)
+    pvc, running = observed.pvc_of(pod), observed.pod(pod)
+    if pvc is not None and pvc.terminating:
+        # A PVC stays while a pod uses it, and an interrupted reconcile may have left the pod behind.
+        if running is not None and not running.terminating:
+            return proceed("Replacing", f"Deleting {pod} to release its old PVC", *_delete_pvc_and_pod(observed, pod))
+        return wait("Joining", f"Waiting for the old PVC of {pod} to be deleted", REQUEUE_SOON_SECONDS)
+    if running is not None and running.terminating:
+        return wait("Joining", f"Waiting for old pod {pod} to terminate{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+    if may_hold_stale_data(observed, pod):
+        return proceed("Replacing", f"Clearing stale member data from {pod}", *_delete_pvc_and_pod(observed, pod))
+    ends = observed.notes.backoff_until(pod, observed.now, free=1)
+    if ends:
+        message = f"{pod} was replaced {observed.notes.tries[pod].count} times{observed.pod_problems}"
+        return wait("LearnerStuck", f"{message}; the next attempt is at {timestamp(ends)}")
+    first = [*observed.joining, *(m for m in observed.members if m.learner)]
+    if first or observed.leader is None:
+        return wait(
+            "Joining", f"Waiting for {join_names({m.pod or m.url for m in first}) or 'a leader'} before adding {pod}"
+        )
+    if down := members_blocking_join(observed):
+        if any(p.outdated for p in observed.pods if p.name in down):
+            return None  # the new template may fix it
+        return wait("Joining", f"Cannot add {pod} until {join_names(down)} responds{observed.pod_problems}")
+    if ordinal >= observed.spec.size:
+        why = f"Adding {pod} for the duration of the volume move, so that there are never fewer copies of the data"
+        return proceed(MOVING_VOLUMES, why, AddLearner(pod, peer_url(observed, ordinal)))
+    replaced = ordinal < _replicas(observed)
+    why = f"Adding {pod} to replace a removed member" if replaced else f"Scaling up to {observed.spec.size} members"
+    return proceed("Replacing" if replaced else "Resizing", why, AddLearner(pod, peer_url(observed, ordinal)))
+
+
+def _first_vacant_ordinal(observed: Observation) -> int | None:
+    return next((i for i in range(desired_size(observed)) if observed.member_of(observed.pod_name(i)) is None), None)
+
+
+def members_blocking_join(observed: Observation) -> list[str]:
+    """Return the members whose absence makes etcd reject any new member ("unhealthy cluster").
+
+    A failing call would also block the steps after it, such as snapshots and PVC expansion. Before 3.5.30 and 3.6.11
+    all voters must be up; later releases need a quorum of the enlarged cluster. A ready pod counts as up, because the
+    leader may reach it even if the operator cannot. Source: etcd-io/etcd #10738, #16798, #21640.
+    """
+    ready = {p.name for p in observed.pods if p.ready}
+    down = [m.pod for m in observed.voters if m.pod and not m.alive and m.pod not in ready]
+    up = len(observed.voters) - len(down)
+    version = observed.leader.version if observed.leader is not None else None
+    enough = (
+        version is not None and can_add_member_while_degraded(version) and up >= (len(observed.voters) + 1) // 2 + 1
+    )
+    return [] if enough else down
+
+
+def scale_down(observed: Observation) -> Plan | None:
+    """Remove the surplus member with the highest ordinal, after transferring its leadership to avoid an election.
+
+    If a downgrade keeps a desired member from joining, it must finish first, and it needs the existing members.
+    """
+    surplus = [m for m in observed.voters if m.ordinal >= desired_size(observed)]
+    if not surplus or (observed.protocol.downgrade_to is not None and _first_vacant_ordinal(observed) is not None):
+        return None
+    member = max(surplus, key=lambda m: m.ordinal)
+    if not observed.has_quorum_without(member):
+        return wait("QuorumAtRisk", f"Cannot remove {member.pod}: the remaining members have no quorum")
+    if endangered := voters_at_risk(observed, member):
+        return wait("QuorumAtRisk", f"Cannot remove {member.pod}: the PVC of {join_names(endangered)} is being deleted")
+    if observed.must_transfer_leadership(member):
+        return transfer_leadership(observed, member, "Resizing")
+    if observed.has_just_started_voter:
+        return wait("Resizing", "Waiting for the members' connections to stabilize", REQUEUE_SOON_SECONDS)
+    message = f"Scaling down to {observed.spec.size} members"
+    return proceed("Resizing", message, RemoveMember(member.pod, member.id))
+
+
+def transfer_leadership(observed: Observation, leader: Member, code: str) -> Plan:
+    """Move the leadership to the most up-to-date healthy voter."""
+    successor = observed.best_successor(leader)
+    if successor is None:
+        return wait(code, f"No member can take over leadership from {leader.pod}")
+    message = f"Moving leadership from {leader.pod} to {successor.pod}"
+    return proceed(code, message, MoveLeader(leader.id, successor.id, successor.pod))
+
+
+def delete_unused_pvcs(observed: Observation) -> Plan | None:
+    """Delete the PVCs of removed members, so that a later member with the same ordinal starts empty."""
+    if observed.stateful_set is None:
+        return None
+    terminating = [
+        p.name for p in observed.pods if p.ordinal >= desired_size(observed) and observed.member_of(p.name) is None
+    ]
+    if terminating:
+        return wait("Resizing", f"Waiting for {join_names(terminating)} to terminate")
+    left = [
+        c
+        for c in observed.claims
+        if c.ordinal >= max(desired_size(observed), observed.stateful_set.replicas)
+        and not c.terminating
+        and observed.member_of(c.pod) is None
+    ]
+    if not left or voters_at_risk(observed):
+        return None
+    actions = (Delete("v1", "PersistentVolumeClaim", observed.key.namespace, c.name, c.uid) for c in left)
+    return proceed("Resizing", f"Deleting the PVC of removed member {join_names([c.pod for c in left])}", *actions)
+
+
+def may_hold_stale_data(observed: Observation, pod: str) -> bool:
+    """Whether the pod's volume may hold another member's data. This includes a PVC that is older than the pod."""
+    pvc = observed.pvc_of(pod)
+    return holds_removed_member_data(observed, pod) or (pvc is not None and pvc.ordinal >= _replicas(observed))
+
+
+def _replicas(observed: Observation) -> int:
+    return observed.stateful_set.replicas if observed.stateful_set is not None else 0
+
+
+def _delete_pvc_and_pod(observed: Observation, pod: str) -> list[Action]:
+    """Delete the PVC and then the pod that uses it. The StatefulSet recreates both."""
+    actions: list[Action] = []
+    pvc, running = observed.pvc_of(pod), observed.pod(pod)
+    if pvc is not None and not pvc.terminating:
+        actions.append(Delete("v1", "PersistentVolumeClaim", observed.key.namespace, pvc.name, pvc.uid))
+    if running is not None and not running.terminating:
+        actions.append(Delete("v1", "Pod", observed.key.namespace, running.name, running.uid))
+    return actions
+
+
+def must_join_as_voter(observed: Observation) -> bool:
+    """Whether a member may run etcd 3.3, which panics when an upgraded leader adds a learner."""
+    line = observed.cluster_minor
+    return line is not None and line < LEARNERS_SINCE.line

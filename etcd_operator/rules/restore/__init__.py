@@ -1,0 +1,1 @@
+"""Restoring a backup, and recovering from a loss of quorum."""

@@ -1,0 +1,44 @@
+"""Reports what a finished restore or rebuild reached and what it lost."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from common.control.plan import Event, Plan
+from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
+from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_data
+from etcd_operator.rules.backup.snapshots import undo_advice
+
+
+def with_loss_event(plan: Plan, done: FinishedRecovery, *, overwritten: bool = True) -> Plan:
+    """Add a Warning event about the lost writes to the plan that finishes a restore or rebuild."""
+    events = (Event("Warning", "DataRolledBack", describe_recovery(done)),) if overwritten else ()
+    return msgspec.structs.replace(plan, events=events)
+
+
+def describe_recovery(done: FinishedRecovery) -> str:
+    """Describe the result of a restore or rebuild, including the lost revisions."""
+    message = f"Rebuilt from {done.source}"
+    if done.snapshot:
+        message = f"Restored from {describe_data(done.source, done.snapshot, done.timeline, done.revision_time)}"
+    if done.after != done.snapshot:
+        message += f"; the cluster continues from revision {done.after}"
+    if done.timeline and done.before < done.snapshot:
+        message += "; later writes are not restored"
+    elif done.before:
+        lost = max(0, done.before - (done.snapshot or done.after))
+        # A difference this large includes the bump of an earlier restore, so it does not count writes.
+        count = "all later" if lost > DEFAULT_REVISION_BUMP // 2 else lost or "no"
+        message += f"; it was at revision {done.before} before, so {count} revisions are lost"
+    return message + f". {done.warning}" * bool(done.warning) + undo_advice(done.safety)
+
+
+def recovery_status(state: RecoveryState) -> dict[str, Any]:
+    """Return the cluster's status field for the last restore or rebuild."""
+    done = next(reversed(state.finished), None)
+    if done is None:
+        return {}
+    status = {"time": done.time, "source": done.source, "revisionBefore": done.before, "revisionAfter": done.after}
+    return {"recovery": status | ({"message": describe_recovery(done)} if done.timeline or done.warning else {})}

@@ -1,0 +1,314 @@
+"""Restores a cluster: verifies the snapshot, stops all members, then starts them all from it.
+
+An unreadable snapshot changes nothing. The record stores the progress and the selected object, so every member restores
+the same snapshot (etcd, "Disaster recovery") and a restarted operator resumes the restore.
+"""
+
+from __future__ import annotations
+
+import msgspec
+
+from common.control.condition import timestamp
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, wait
+from common.control.plan import Action, Apply, Plan, Reason, Step
+from common.snapshot.api import StoredLocation
+from common.snapshot.arguments import key_prefix
+from common.snapshot.backup_volumes import volume_problem
+from common.snapshot.manifest import Owner
+from common.snapshot.search import await_search
+from common.workload.manifests import owner_reference
+from etcd_operator.objects.cluster import auth_config_map, members_config_map
+from etcd_operator.objects.names import peer_url
+from etcd_operator.objects.restore import cleanup_job, cluster_selection_job, ensure_job
+from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
+from etcd_operator.objects.restore_containers import cleans_up_at_start
+from etcd_operator.observation.auth import auth_config_map_name, encode_managed_auth, managed_auth_after_restore
+from etcd_operator.observation.calls import ConfirmNoBackupVolume, ConfirmRestore, ConfirmStopped
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import deletion_releases_data
+from etcd_operator.observation.recovery import (
+    ActiveRestore,
+    FinishedRecovery,
+    RecoveryState,
+    SafetySnapshot,
+    describe_selection,
+)
+from etcd_operator.observation.restore import (
+    RESTORE_FROM_FIELD,
+    RestoreRequest,
+    RestoreSource,
+    build_request,
+    resolve_source,
+    restore_from_id,
+    restore_volume_problem,
+)
+from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.observation.standby import STANDBY_FIELD
+from etcd_operator.observation.state import ClusterRecord
+from etcd_operator.rules.backup.snapshots import safety_destination, safety_snapshot
+from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
+from etcd_operator.rules.state.record import next_record
+from etcd_operator.rules.state.recovery_progress import (
+    awaits_restore,
+    can_restore_without,
+    fits_on_volumes,
+    members_stopped,
+    rebuild_is_running,
+    stuck_pods,
+)
+
+LATE_MEMBER_TIMEOUT_SECONDS = 300.0
+"""How long to wait for the remaining members once the restored cluster has a quorum."""
+
+
+def restore(observed: Observation) -> Plan | None:
+    """Continue the restore in progress, or start a requested one."""
+    state = observed.recovery_state
+    if state.restoring is not None:
+        active = state.restoring
+        return _await_stop(observed, active) if active.stage == "Stopping" else _await_start(observed, active)
+    if rebuild_is_running(observed):
+        return None
+    if awaits_restore(observed):
+        return _restore_new_cluster(observed)
+    return _restore_in_place(observed)
+
+
+def _restore_new_cluster(observed: Observation) -> Plan:
+    """Select the snapshot of a new cluster. No member starts before that."""
+    requested = observed.spec.restore_from
+    assert requested is not None  # noqa: S101 - checked by awaits_restore
+    prefix, selection = f"{observed.key.namespace}/{observed.key.name}", requested
+    if requested.optional:
+        if (found := observed.backup_search.newest) is None:
+            return await_search(observed.backup_search)
+        destination, streamed = found.location.destination, bool(found.backup.timeline)
+        selection = msgspec.structs.replace(requested, optional=False, destination=destination, to_latest=streamed)
+    source = resolve_source(selection, prefix, observed.spec.snapshots, observed.restores.taken)
+    if not isinstance(source, str) and _writes_to(observed, source):
+        owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
+        source = msgspec.structs.replace(source, successor=owner)
+    request = build_request(restore_from_id(observed.meta.uid, requested), RESTORE_FROM_FIELD, source)
+    return _select_snapshot(observed, request)
+
+
+def _writes_to(observed: Observation, source: RestoreSource) -> bool:
+    """Whether a schedule of the cluster stores its snapshots where the restore reads."""
+    prefix = source.key.rpartition("/")[0] if source.key else source.prefix
+    read, key = source.destination.address(prefix), observed.key
+    destinations = (schedule.destination for schedule in observed.spec.snapshots)
+    return any(to.address(key_prefix(to, key.namespace, key.name)) == read for to in destinations)
+
+
+def _restore_in_place(observed: Observation) -> Plan | None:
+    """Start an EtcdRestore once its controller has selected and verified the snapshot.
+
+    All members must stop first. If too many are stuck on dead nodes for that, the others keep serving.
+    """
+    request = next((r for r in observed.restores.requests if not observed.recovery_state.is_finished(r.id)), None)
+    if request is None or observed.record is None:
+        return None
+    if not can_restore_without(stuck_pods(observed), observed.record, observed.spec.size):
+        return None
+    if any(deletion_releases_data(observed, pod.name) for pod in observed.pods):
+        return None
+    run = observed.restores.run(request.id, "choose")
+    if run is None or not run.succeeded or run.outcome.chosen is None:
+        return None
+    if not fits_on_volumes(observed, run.outcome.chosen):
+        return None
+    if request.source is None:
+        return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+    if restore_volume_problem(observed.snapshots.volumes, request.source, observed.spec.size) is not None:
+        return None
+    safety = safety_snapshot(observed, request.id, request.source.destination)
+    if isinstance(safety, Plan):
+        return safety
+    change = _initial_state(observed, request, request.source, run.outcome.chosen, safety)
+    destination = safety_destination(observed, request.source.destination)
+    unsaved = safety.skipped and volume_problem(observed.snapshots.volumes, destination)
+    checks = [ConfirmNoBackupVolume(destination.name)] if unsaved else []
+    return _save_state(observed, change, *checks, ConfirmRestore(request.id))
+
+
+def restore_after_loss(observed: Observation, request: RestoreRequest, confirmation: Action) -> Plan:
+    """Select a snapshot for an automatic restore, which starts only after the live `confirmation`."""
+    return _select_snapshot(observed, request, confirmation)
+
+
+def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmations: Action) -> Plan:
+    if request.source is None:
+        return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+    if (unusable := restore_volume_problem(observed.snapshots.volumes, request.source, observed.spec.size)) is not None:
+        return wait("RestoreFailed", f"{request.asked_by}: {unusable.message}")
+    run = observed.restores.run(request.id, "choose")
+    if run is not None and run.ended and not run.succeeded:
+        return wait("RestoreFailed", f"{request.asked_by}: {run.why}")
+    if run is None or run.outcome.chosen is None:
+        steps = ensure_job(cluster_selection_job(observed, request, request.source), run, "Selecting a snapshot")
+        note = f"; {run.complaint}" if run is not None and run.complaint else ""
+        message = Reason("Verifying", f"Selecting and verifying the snapshot{note}")
+        return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
+    change = _initial_state(observed, request, request.source, run.outcome.chosen)
+    return _save_state(observed, change, ConfirmRestore(request.id), *confirmations)
+
+
+def _initial_state(
+    observed: Observation,
+    request: RestoreRequest,
+    source: RestoreSource,
+    selected: SelectedSnapshot,
+    safety: SafetySnapshot | None = None,
+) -> tuple[RecoveryState, str]:
+    state = observed.recovery_state
+    running = observed.stateful_set is not None and (observed.stateful_set.replicas > 0 or bool(observed.pods))
+    active = ActiveRestore(
+        id=request.id,
+        asked_by=request.asked_by,
+        stage="Stopping",
+        chosen=selected,
+        destination=StoredLocation.of(source.destination),
+        members=tuple(observed.pod_name(i) for i in range(observed.spec.size)),
+        bump=source.bump if source.bump is not None else _revision_bump(observed, selected),
+        safety=safety,
+        before=max((m.revision for m in observed.members), default=0),
+        old_cluster=observed.cluster_id or (observed.record.cluster_id if observed.record else 0),
+    )
+    message = f"{request.asked_by}: restoring {describe_selection(selected)}"
+    message += "; stopping all members" if running else ""
+    state = msgspec.structs.replace(
+        state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0
+    )
+    return state, message
+
+
+def _revision_bump(observed: Observation, selected: SelectedSnapshot) -> int | None:
+    """Return the bump that exceeds every revision that clients have seen, or None if the default does.
+
+    An earlier restore has already used the revisions that the default reaches from data that predates it.
+    """
+    known = [
+        *(member.revision for member in observed.members),
+        *(taken.revision for taken in observed.snapshots.catalogue),
+        *(max(done.before, done.after) for done in observed.recovery_state.finished),
+        selected.replay.highest_revision if selected.replay is not None else 0,
+    ]
+    earlier_bumps = round((max(known) - selected.restored_revision) / DEFAULT_REVISION_BUMP)
+    return (earlier_bumps + 1) * DEFAULT_REVISION_BUMP if earlier_bumps > 0 else None
+
+
+def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
+    """Wait until all members have stopped, so that none accepts writes or runs on old data during the restore."""
+    in_place = active.safety is not None and not observed.ephemeral
+    if in_place and not can_restore_without(stuck_pods(observed), observed.record, len(active.members)):
+        return _postpone(observed, active)
+    if not members_stopped(observed) or not observed.restores.stopped:
+        who = join_names([p.name for p in observed.pods]) or "all members"
+        return wait("Stopping", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+    going = msgspec.structs.replace(active, stage="Restoring", pending=active.members)
+    state = msgspec.structs.replace(observed.recovery_state, restoring=going, last_id=active.id)
+    message = f"All members have stopped; starting them from {describe_selection(active.chosen)}"
+    return start_members(observed, state, message, ConfirmStopped(active.id))
+
+
+def start_members(observed: Observation, state: RecoveryState, message: str, confirmation: Action) -> Plan:
+    """Replace the record with that of the restored cluster, after which its members may start."""
+    return _save_state(observed, (state, message), confirmation, restarted=state.restoring)
+
+
+def _postpone(observed: Observation, active: ActiveRestore) -> Plan:
+    """Start the members again on their data, which is unchanged. The restore restarts when enough pods can stop.
+
+    A dead node shows only when its pod fails to terminate, and releasing that pod may need manual action.
+    """
+    problem = f"{join_names(stuck_pods(observed))} cannot stop{observed.pod_problems}"
+    message = f"{active.asked_by}: postponing the restore and starting the other members again, because {problem}"
+    plan = _save_state(observed, (msgspec.structs.replace(observed.recovery_state, restoring=None), message))
+    return msgspec.structs.replace(plan, reasons=(Reason(active.stage, message),))
+
+
+def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
+    """Wait for the members to start on the restored data, then record the restore as finished."""
+    data, replay = describe_selection(active.chosen), active.chosen.replay
+    if not observed.has_quorum:
+        who = join_names(active.pending) or "all members"
+        return wait("Restoring", f"Starting {who} from {data}{observed.pod_problems}")
+    unresponsive = [m.pod for m in observed.members if not m.alive]
+    if unresponsive and observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS:
+        message = f"Starting {join_names(unresponsive)} from {data}{observed.pod_problems}"
+        return wait("Restoring", message, REQUEUE_SOON_SECONDS)
+    after = max((m.revision for m in observed.members), default=0)
+    done = FinishedRecovery(
+        id=active.id,
+        asked_by=active.asked_by,
+        time=timestamp(observed.now),
+        source=active.chosen.key,
+        before=active.before,
+        after=after,
+        snapshot=active.chosen.restored_revision,
+        safety=active.safety,
+        timeline=replay.timeline if replay is not None else "",
+        revision_time=replay.time if replay is not None else "",
+        warning=active.chosen.warning,
+    )
+    state = observed.recovery_state
+    ended = msgspec.structs.replace(
+        state,
+        restoring=None,
+        lasting=active if observed.ephemeral else None,
+        leftovers=() if observed.ephemeral else active.members,
+        finished=state.with_finished(done),
+    )
+    plan = _save_state(observed, (ended, describe_recovery(done)))
+    return with_loss_event(plan, done, overwritten=active.asked_by not in (RESTORE_FROM_FIELD, STANDBY_FIELD))
+
+
+def _save_state(
+    observed: Observation,
+    change: tuple[RecoveryState, str],
+    *confirmations: Action,
+    restarted: ActiveRestore | None = None,
+) -> Plan:
+    """Return the plan that stores the new state after the live confirmations succeed."""
+    progress, message = change
+    record = msgspec.structs.replace(next_record(observed), recovery=progress)
+    steps = tuple(Step(confirmation, message, quiet=True) for confirmation in confirmations)
+    if restarted is not None:
+        steps += _invalidate_passwords(observed, message)
+        # List no member under its pod name, so that a pod without restored data cannot start empty.
+        initial = tuple((f"restored-{i}", peer_url(observed, i)) for i in range(len(restarted.members)))
+        record = ClusterRecord(initial, True, recovery=progress)
+    return Plan(
+        steps=(*steps, Step(Apply(members_config_map(observed, record)), message)),
+        reasons=(Reason(progress.phase or "Restored", message),),
+        requeue_after=REQUEUE_SOON_SECONDS,
+    )
+
+
+def _invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ...]:
+    """Mark all passwords as outdated, because the snapshot may predate the current values in the Secrets."""
+    if not observed.auth.managed.passwords:
+        return ()
+    data = encode_managed_auth(managed_auth_after_restore(observed.auth.managed), "")
+    owner = owner_reference(observed.resource, observed.meta)
+    written = auth_config_map(observed.key, owner, auth_config_map_name(observed.key.name), data)
+    return (Step(Apply(written), message, alone=True, quiet=True),)
+
+
+def clean_up_old_data(observed: Observation) -> Plan | None:
+    """Delete the old data once every member is ready and runs without the restore containers.
+
+    Each member needs a Job on its own node, because only a pod that mounts the volume can delete from it.
+    """
+    left = observed.recovery_state.leftovers
+    unsettled = any(p.outdated or not p.ready for p in observed.pods)
+    if not left or cleans_up_at_start(observed, observed.recovery_state) or unsettled:
+        return None
+    runs = {pod: observed.restores.run(observed.recovery_state.last_id, "tidy", pod) for pod in left}
+    failed = [f"{pod}: {run.why}" for pod, run in runs.items() if run is not None and run.ended and not run.succeeded]
+    message = f"Deleting the pre-restore data from the volumes of {join_names(left)}"
+    if failed:
+        return wait("TidyingFailed", f"{message}; {'; '.join(failed)}", 60.0)
+    steps = tuple(step for pod, run in runs.items() for step in ensure_job(cleanup_job(observed, pod), run, message))
+    problems = "".join(f"; {pod}: {run.complaint}" for pod, run in runs.items() if run is not None and run.complaint)
+    return Plan(steps=steps, reasons=(Reason("TidyingUp", message + problems),), requeue_after=REQUEUE_WAIT_SECONDS)

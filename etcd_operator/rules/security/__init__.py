@@ -1,0 +1,1 @@
+"""Certificates, users and roles, and the Secrets that hold them."""

@@ -1,0 +1,140 @@
+"""A standby cluster: validates it, keeps its followers current, and promotes it.
+
+A promotion is a restore whose members start from their own copies. The operator only chooses the revision.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
+from common.control.plan import Plan, Refused, Step
+from common.snapshot.api import StoredLocation
+from common.snapshot.arguments import key_prefix
+from etcd_operator.api.versions import parse_version
+from etcd_operator.objects.restore import ensure_job, notification_job
+from etcd_operator.objects.standby import source_prefix
+from etcd_operator.observation.calls import ConfirmRestore
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
+from etcd_operator.observation.restore import make_restore_id
+from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.observation.standby import STANDBY_FIELD, FollowerReport
+from etcd_operator.rules.backup.stream import STREAMING_SINCE
+from etcd_operator.rules.membership.bootstrap import delete_pod
+from etcd_operator.rules.restore.stages import start_members
+
+PROMOTING = "Promoting"
+UNREACHABLE_SECONDS = 30.0
+"""How long the members must have been unable to read the backup before they are promoted with what they have."""
+POLL_SECONDS = 10.0
+
+
+def validate_standby(observed: Observation) -> None:
+    """Reject a spec that would start an empty or outdated cluster, or write into the primary's backup."""
+    spec, standby = observed.spec, observed.spec.standby
+    if standby is None:
+        if observed.is_standby:
+            raise Refused(
+                "InvalidSpec", f"{STANDBY_FIELD}: this cluster is a standby; put it back, and set promote in it"
+            )
+        return
+    if observed.is_new and standby.promote and spec.restore_from is None:
+        remedy = "Remove it to follow the backup first. If this cluster was promoted before, set spec.restoreFrom"
+        raise Refused("InvalidSpec", f"{STANDBY_FIELD}.promote: a new cluster has no data to promote. {remedy}")
+    if not observed.is_standby:
+        return
+    version = parse_version(spec.version)
+    conflicts = {
+        "spec.restoreFrom": observed.is_new and spec.restore_from is not None and not spec.restore_from.optional,
+        "spec.importFrom": spec.import_from is not None,
+        "spec.storage.ephemeral": spec.storage.ephemeral,
+        f"a spec.version before {STREAMING_SINCE}": version is not None and version < STREAMING_SINCE,
+    }
+    for name, applies in conflicts.items():
+        if applies:
+            raise Refused("InvalidSpec", f"{STANDBY_FIELD} cannot be combined with {name}; change one of them")
+    source = standby.destination.address(source_prefix(observed, standby))
+    for index, to in enumerate(schedule.destination for schedule in spec.snapshots):
+        if to.address(key_prefix(to, observed.key.namespace, observed.key.name)) == source:
+            remedy = "Choose another prefix, because the primary may still write there after a promotion"
+            raise Refused("InvalidSpec", f"spec.snapshots[{index}].destination is the primary's backup. {remedy}")
+
+
+def plan_standby(observed: Observation) -> Plan:
+    """Return the next step of a cluster that is a standby."""
+    standby, live = observed.spec.standby, observed.stateful_set
+    if standby is None or live is None or not live.settled:
+        return Plan(requeue_after=REQUEUE_SOON_SECONDS)
+    if outdated := [pod for pod in observed.pods if pod.outdated and not pod.terminating]:
+        message = f"Restarting {join_names(pod.name for pod in outdated)} with the new pod template"
+        return proceed("Rolling", message, *(delete_pod(observed, pod) for pod in outdated))
+    if not standby.promote:
+        return Plan(requeue_after=POLL_SECONDS if len(observed.followers) >= observed.spec.size else POLL_SECONDS / 5)
+    if (selected := promotion_point(observed)) is None:
+        problems = "".join(f"; {pod}: {r.message}" for pod, r in sorted(observed.followers.items()) if r.message)
+        message = f"Waiting for a majority of the members to reach the end of the backup{problems}"
+        return wait(PROMOTING, message[:1000] + observed.pod_problems, REQUEUE_SOON_SECONDS)
+    members = tuple(map(observed.pod_name, range(observed.spec.size)))
+    active = ActiveRestore(
+        id=make_restore_id(observed.meta.uid),
+        asked_by=STANDBY_FIELD,
+        stage="Restoring",
+        chosen=selected,
+        destination=StoredLocation.of(standby.destination),
+        members=members,
+        pending=members,
+    )
+    primary = selected.replay.cluster_id if selected.replay is not None else ""
+    state = RecoveryState(restoring=active, last_id=active.id, unnotified=primary)
+    message = f"Promoting the standby at revision {selected.restored_revision}"
+    return start_members(observed, state, message, ConfirmRestore(active.id))
+
+
+def promotion_point(observed: Observation) -> SelectedSnapshot | None:
+    """Return the newest revision that a majority has, once it can get no newer one.
+
+    That is when it has just read the backup to its end, or when no member can read the backup any more.
+    """
+    reports = list(observed.followers.values())
+    if fresh := [report for report in reports if report.fresh]:
+        return common_point(fresh, observed.spec.size)
+    if any(report.stalled_seconds < UNREACHABLE_SECONDS for report in reports):
+        return None
+    cause = next((report.message for report in reports if report.message), "it does not respond")
+    warning = f"The backup could not be read to its end, so it may have later revisions: {cause}"
+    selected = common_point(reports, observed.spec.size)
+    return None if selected is None else replace(selected, warning=warning)
+
+
+def common_point(reports: Sequence[FollowerReport], size: int) -> SelectedSnapshot | None:
+    """Return the data of the most advanced member that a majority can start from without the backup."""
+
+    def provides(report: FollowerReport, wanted: SelectedSnapshot) -> bool:
+        own, other = report.data and report.data.replay, wanted.replay
+        if not own or other is None or (own.timeline, own.settings_digest) != (other.timeline, other.settings_digest):
+            return False
+        return report.floor <= other.revision <= own.revision
+
+    candidates = (report.data for report in reports if report.data is not None)
+    shared = [data for data in candidates if sum(provides(report, data) for report in reports) > size // 2]
+    return max(shared, key=lambda data: data.restored_revision, default=None)
+
+
+def replace_followers(observed: Observation) -> Plan | None:
+    """Delete the pods that still follow after a promotion. Their successors start etcd."""
+    pods = [pod for pod in observed.pods if pod.follows and pod.outdated and not pod.terminating]
+    message = f"Stopping the followers in {join_names(pod.name for pod in pods)}"
+    return proceed(PROMOTING, message, *(delete_pod(observed, pod) for pod in pods)) if pods else None
+
+
+def notification_steps(observed: Observation) -> tuple[Step, ...]:
+    """Run the Job that records a finished promotion in the primary's backup, until one has succeeded."""
+    state, standby = observed.recovery_state, observed.spec.standby
+    done = next((entry for entry in state.finished if entry.asked_by == STANDBY_FIELD), None)
+    if done is None or not state.unnotified or standby is None or not standby.notify_primary:
+        return ()
+    job = notification_job(observed, standby.destination, source_prefix(observed, standby), done)
+    return ensure_job(job, observed.restores.run(done.id, "notify"), "Recording the promotion in the primary's backup")

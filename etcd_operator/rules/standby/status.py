@@ -1,0 +1,99 @@
+"""Reports a standby's lag, and a promotion on both the promoted cluster and its former primary."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec.structs import replace
+
+from common.control.plan import Condition, Plan
+from common.control.verdict import STANDBY
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.standby import STANDBY_FIELD
+from etcd_operator.rules.standby.promotion import common_point
+
+MAX_LAG_SECONDS = 30
+IGNORE_PROMOTION = "triad.dev/ignore-promotion"
+STANDBY_METRIC_HELP = {
+    "etcd_standby_lag_seconds": "Seconds since a majority of a standby's members had everything in the backup.",
+    "etcd_standby_healthy": "1 while all members of a standby are current.",
+    "etcd_superseded": "1 if a standby of this cluster was promoted.",
+}
+
+
+def with_standby_status(observed: Observation, plan: Plan) -> Plan:
+    """Replace the health in the plan of a standby, which has no etcd members."""
+    status = _standby_status(observed)
+    state, code, message = _state(observed, plan, status)
+    health = {
+        "Available": Condition("Available", "False", STANDBY, "A standby serves no clients until it is promoted"),
+        "Degraded": Condition("Degraded", "True" if state == "Degraded" else "False", code, message),
+    }
+    if state == "Progressing":
+        health[state] = Condition(state, "True", code, message)
+    own = Condition(STANDBY, "True" if state == STANDBY else "False", code, message)
+    lag = {"etcd_standby_lag_seconds": status["lagSeconds"]} if "lagSeconds" in status else {}
+    return replace(
+        plan,
+        conditions=(*(health.get(condition.type, condition) for condition in plan.conditions), own),
+        status={**plan.status, "phase": STANDBY, "standby": status},
+        metrics={**plan.metrics, **lag, "etcd_standby_healthy": float(state == STANDBY)},
+    )
+
+
+def _standby_status(observed: Observation) -> dict[str, Any]:
+    reports, size = list(observed.followers.values()), observed.spec.size
+    shared = common_point(reports, size)
+    if shared is None or shared.replay is None:
+        return {}
+    lags = sorted(report.lag_seconds for report in reports if report.lag_seconds is not None)
+    lag = {"lagSeconds": int(lags[size // 2])} if len(lags) > size // 2 else {}
+    return {"timeline": shared.replay.timeline, "revision": shared.replay.revision, "time": shared.replay.time, **lag}
+
+
+def _state(observed: Observation, plan: Plan, status: dict[str, Any]) -> tuple[str, str, str]:
+    """Return the type of the condition that is True, with its reason and message."""
+    if plan.reasons:
+        return "Progressing", plan.reasons[0].code, plan.reasons[0].message
+    reports = {pod: observed.followers.get(pod) for pod in map(observed.pod_name, range(observed.spec.size))}
+    for pod, report in reports.items():
+        if report is not None and report.reason and (report.lag_seconds or MAX_LAG_SECONDS) >= MAX_LAG_SECONDS:
+            return "Degraded", report.reason, f"{pod} cannot follow the backup: {report.message}"
+    for pod, report in reports.items():
+        if report is None:
+            state = "Degraded" if observed.pod_problems else "Progressing"
+            return state, "FollowerNotResponding", f"No report from {pod}{observed.pod_problems}"
+        if report.lag_seconds is None or report.lag_seconds >= MAX_LAG_SECONDS:
+            if report.stalled_seconds >= MAX_LAG_SECONDS:
+                return "Degraded", "StandbyBehind", f"{pod} has read nothing from the backup for {MAX_LAG_SECONDS} s"
+            return (
+                "Progressing",
+                "StandbyCatchingUp",
+                f"{pod} is {'loading a snapshot' if report.loading else 'catching up'}",
+            )
+    if not status:
+        return "Progressing", "StandbyCatchingUp", "The members are switching to another snapshot"
+    return STANDBY, "Following", f"Following timeline {status['timeline']}. To promote it, set {STANDBY_FIELD}.promote"
+
+
+def with_promotion_status(observed: Observation, plan: Plan) -> Plan:
+    """Report a primary that could not be notified, or that a standby of this cluster was promoted."""
+    state, standby = observed.recovery_state, observed.spec.standby
+    failed = next((run for run in observed.restores.runs if run.part == "notify" and not run.succeeded), None)
+    if failed is not None and state.unnotified and standby is not None and standby.notify_primary:
+        cause = failed.why or failed.complaint or "The Job is running"
+        message = f"The former primary is not told of the promotion yet, so make sure that no client uses it. {cause}"
+        plan = replace(
+            plan, conditions=(*plan.conditions, Condition("PrimaryNotified", "False", "NotNotified", message))
+        )
+    promotions = (s.report.promotion for s in observed.streams.streamers if s.report is not None)
+    found = next(filter(None, promotions), None)
+    if found is None or observed.meta.annotations.get(IGNORE_PROMOTION) == found.time:
+        return plan
+    message = (
+        f"Standby {found.cluster[:100]} was promoted at revision {found.revision}, and lacks all later writes to this "
+        "cluster. Move the clients there and hibernate this one, or annotate it with "
+        f"{IGNORE_PROMOTION}={found.time[:40]}"
+    )
+    superseded = Condition("Superseded", "True", "StandbyPromoted", message)
+    return replace(plan, conditions=(*plan.conditions, superseded), metrics={**plan.metrics, "etcd_superseded": 1.0})

@@ -1,0 +1,1 @@
+"""Expanding and replacing volumes, and reclaiming space in the database."""

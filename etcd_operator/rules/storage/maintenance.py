@@ -1,0 +1,194 @@
+"""Reclaims space after a NOSPACE alarm, and defragments members."""
+
+from __future__ import annotations
+
+import msgspec
+
+from common.control.condition import timestamp
+from common.control.outcome import join_names, proceed
+from common.control.plan import Plan, Reason
+from common.kube.quantity import to_bytes
+from common.operations.window import defer
+from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
+from etcd_operator.api.versions import may_lose_data
+from etcd_operator.objects.quota import ETCD_QUOTA_BYTES
+from etcd_operator.observation.calls import Compact, Defragment, Disarm
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm, Member
+from etcd_operator.observation.state import DISARM_ATTEMPT, RECLAIM_ATTEMPT
+from etcd_operator.rules.membership.scaling import transfer_leadership
+from etcd_operator.rules.state.record import save_state_after, save_state_before
+from etcd_operator.rules.state.volume_space import (
+    default_quota,
+    has_room_to_defragment,
+    quota_in_effect,
+    size_field,
+    warn_quota_exceeds_volume,
+)
+
+QUOTA_MARGIN_BYTES = 16 << 20
+"""This far below the quota no single request can raise the alarm: by default etcd accepts at most 1.5 MiB."""
+DEFRAGMENT_INTERVAL_SECONDS = 3600.0
+"""The minimum time between defragmentations of a member, which serves no requests during one."""
+_MEBIBYTE = 1 << 20
+
+
+def reclaim_space(observed: Observation) -> Plan | None:
+    """Clear a NOSPACE alarm, which blocks all writes: compact, defragment each responding member, then disarm.
+
+    Disarming comes last because a full member would raise the alarm again. If it returns anyway, the data itself is too
+    large, and retries back off. Progress is persisted, so an interrupted run resumes. Each defragmentation is recorded
+    before it starts, so that a member that the kubelet kills during one is not asked again forever. Source: etcd,
+    "Maintenance: space quota".
+    """
+    alarms = [a for a in observed.alarms if a.name == NOSPACE]
+    if not alarms or not observed.spec.maintenance.heal_no_space:
+        return None
+    if (
+        not observed.notes.space_since
+        and not observed.notes.backoff_until(DISARM_ATTEMPT, observed.now)
+        and _is_below_quota(observed, alarms)
+    ):
+        tries = {what: entry for what, entry in observed.notes.tries.items() if what != RECLAIM_ATTEMPT}
+        plan = proceed("MakingRoom", "Database is below the quota; disarming NOSPACE", *(Disarm(a) for a in alarms))
+        return save_state_after(
+            observed,
+            plan,
+            msgspec.structs.replace(observed.notes, tries=tries).with_attempt(DISARM_ATTEMPT, observed.now),
+        )
+    if observed.notes.backoff_until(RECLAIM_ATTEMPT, observed.now):
+        return None
+    if not observed.notes.space_since:
+        state = msgspec.structs.replace(observed.notes, space_since=observed.now)
+        revision = max(m.revision for m in observed.members)
+        plan = proceed("MakingRoom", f"Quota exceeded; compacting to revision {revision}", Compact(revision))
+        return save_state_after(observed, plan, state)
+    full = [
+        m
+        for m in observed.members
+        if m.alive
+        and has_room_to_defragment(observed, m)
+        and observed.notes.defragmented.get(m.pod, 0.0) < observed.notes.space_since
+    ]
+    if full:
+        return _defragment_next(observed, full, "MakingRoom", "Quota exceeded")
+    state = msgspec.structs.replace(observed.notes.with_attempt(RECLAIM_ATTEMPT, observed.now), space_since=0.0)
+    plan = proceed("MakingRoom", "Disarming NOSPACE after defragmentation", *(Disarm(a) for a in alarms))
+    return save_state_after(observed, plan, state)
+
+
+def _is_below_quota(observed: Observation, alarms: list[Alarm]) -> bool:
+    """Whether the alarm is stale, because the quota was raised or space was freed. etcd never clears it by itself.
+
+    This spares the user the backoff of up to an hour. If the alarm returns, the real quota is not the one in the spec
+    (`envFrom`, a webhook), and space is reclaimed as usual.
+    """
+    stateful_set, raised = observed.stateful_set, {a.member for a in alarms}
+    if stateful_set is None or not stateful_set.settled or any(p.outdated for p in observed.pods):
+        return False  # members that have not restarted still have the old quota
+    if any(m.id in raised and not m.alive for m in observed.members):
+        return False
+    requested = observed.spec.etcd.max_request
+    slack = QUOTA_MARGIN_BYTES if requested is None else max(QUOTA_MARGIN_BYTES, 2 * to_bytes(requested))
+    return 0 < max(m.db_size for m in observed.members) < quota_in_effect(observed) - slack
+
+
+def warn_no_space(observed: Observation) -> Reason | None:
+    """Report a NOSPACE alarm that the operator is not acting on."""
+    if not any(a.name == NOSPACE for a in observed.alarms):
+        return None
+    what = "Raise spec.etcd.quotaBackend or delete keys"
+    if (small := warn_quota_exceeds_volume(observed)) is not None:
+        what = f"{small.message}. Otherwise delete keys"
+    elif (
+        observed.spec.etcd.quota_backend is None
+        and quota_in_effect(observed) == default_quota(observed) < ETCD_QUOTA_BYTES
+    ):
+        what = f"Delete keys, or increase {size_field(observed)}, which the quota follows"
+    if not observed.spec.maintenance.heal_no_space:
+        clear = "then clear the alarm (etcdctl alarm disarm)"
+        return Reason("NoSpace", f"The backend quota is exceeded and maintenance.healNoSpace is off. {what}, {clear}")
+    ends = observed.notes.backoff_until(RECLAIM_ATTEMPT, observed.now)
+    if not ends:
+        return None
+    in_use = max((m.db_size_in_use for m in observed.members), default=0) // _MEBIBYTE
+    return Reason(
+        "NoSpace",
+        f"The backend quota is exceeded again after compaction and defragmentation; {in_use} MiB are in use. "
+        f"{what}. The next attempt is at {timestamp(ends)}",
+    )
+
+
+SPACE_METRIC_HELP = {
+    "etcd_alarms_nospace": "Number of members with a NOSPACE alarm.",
+    "etcd_alarms_corrupt": "Number of members with a CORRUPT alarm.",
+    "etcd_database_bytes": "Size of the largest member database, in bytes.",
+    "etcd_database_in_use_bytes": "Largest in-use size of a member database, in bytes.",
+}
+
+
+def space_metrics(observed: Observation) -> dict[str, float]:
+    """Return the alarm and database size metrics, or none without a quorum."""
+    if not observed.has_quorum:
+        return {}
+    raised = [a.name for a in observed.alarms]
+    return {
+        "etcd_alarms_nospace": float(raised.count(NOSPACE)),
+        "etcd_alarms_corrupt": float(raised.count(CORRUPT)),
+        "etcd_database_bytes": float(max(m.db_size for m in observed.members)),
+        "etcd_database_in_use_bytes": float(max(m.db_size_in_use for m in observed.members)),
+    }
+
+
+def defragment(observed: Observation) -> Plan | None:
+    """Defragment one member at a time, the leader last, and only while all are healthy.
+
+    Compaction never shrinks the database file, which counts toward the quota and the size of snapshots. The attempt is
+    recorded first, so that one that times out is not repeated in every reconcile. Source: etcd, "Maintenance".
+    """
+    if not observed.members or not all(m.alive and not m.learner for m in observed.members) or observed.alarms:
+        return None
+    if not all(p.ready and not p.terminating for p in observed.pods) or observed.leader is None:
+        return None
+    roomy = [m for m in observed.members if has_room_to_defragment(observed, m)]
+    due = [m for m in roomy if _is_fragmented(observed, m) or _is_scheduled(observed, m)]
+    if due and observed.operations.window.is_closed:
+        return defer(f"defragmenting {join_names(m.pod for m in due)}")
+    return _defragment_next(observed, due, "Defragmenting", "") if due else None
+
+
+def _is_fragmented(observed: Observation, member: Member) -> bool:
+    """Whether defragmenting frees enough. Never for 3.5.0 to 3.5.5, where a crash during it corrupts (etcd #14685)."""
+    policy = observed.spec.maintenance.defragmentation
+    if member.version is not None and member.version.line == (3, 5) and may_lose_data(member.version):
+        return False
+    if (
+        policy.mode != "WhenItPays"
+        or observed.now - observed.notes.defragmented.get(member.pod, 0.0) < DEFRAGMENT_INTERVAL_SECONDS
+    ):
+        return False
+    free = member.db_size - member.db_size_in_use
+    return free >= policy.min_free_mebibytes * _MEBIBYTE and free * 100 >= member.db_size * policy.min_free_percent
+
+
+def _is_scheduled(observed: Observation, member: Member) -> bool:
+    """Whether a scheduled defragmentation is due. Without maintenance windows, one that is an hour late is skipped."""
+    policy = observed.spec.maintenance.defragmentation
+    last = observed.notes.defragmented.get(member.pod, observed.created_at)
+    if policy.mode != "Schedule" or policy.schedule is None or schedule_error(policy.schedule):
+        return False
+    if observed.spec.maintenance_windows and every_seconds(policy.schedule) is None:
+        return not is_never_due(policy.schedule) and next_due(policy.schedule, last) <= observed.now
+    return is_due(policy.schedule, observed.now, last, DEFRAGMENT_INTERVAL_SECONDS)
+
+
+def _defragment_next(observed: Observation, due: list[Member], code: str, why: str) -> Plan:
+    member = min(due, key=lambda m: (m.leader, m.ordinal))
+    if observed.must_transfer_leadership(member) and observed.best_successor(member) is not None:
+        return transfer_leadership(observed, member, code)
+    free = (member.db_size - member.db_size_in_use) // _MEBIBYTE
+    message = f"{why}. " * bool(why) + f"Defragmenting {member.pod} to free {free} MiB"
+    defragmented = {**observed.notes.defragmented, member.pod: observed.now}
+    state = msgspec.structs.replace(observed.notes, defragmented=defragmented)
+    plan = proceed(code, message, Defragment(member.pod, member.id))
+    return save_state_before(observed, state, plan)

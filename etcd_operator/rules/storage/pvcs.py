@@ -1,0 +1,152 @@
+"""Expands PVCs, and recreates the StatefulSet or unbound PVCs when immutable fields change."""
+
+from __future__ import annotations
+
+import msgspec
+
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
+from common.control.plan import Delete, Plan, Reason
+from common.control.storage import (
+    await_expansion,
+    expansion_unsupported,
+    orphan_stateful_set,
+    start_expansion,
+)
+from etcd_operator.api.v1 import pvc_spec
+from etcd_operator.objects.cluster import ClusterObjects, is_superset, pvc_size
+from etcd_operator.observation.calls import ConfirmNoVolume
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import ObservedStatefulSet
+from etcd_operator.observation.volume_move import desired_move, pvcs_to_replace
+from etcd_operator.rules.membership.bootstrap import delete_pod
+from etcd_operator.rules.rollout.upgrade import UPGRADE_REFUSED, target_release
+from etcd_operator.rules.state.record import desired_replicas, next_record
+from etcd_operator.rules.validation import requested_bytes
+
+_RECREATE_PVCS_MESSAGE = "Recreating the PVCs from the current spec: none was ever bound"
+
+
+def expand_pvcs(observed: Observation) -> Plan | None:
+    """Expand the PVCs one at a time, full ones first. This needs no quorum, which full volumes may have taken."""
+    desired = requested_bytes(observed)
+    if desired is None or observed.ephemeral:
+        return None
+    if growing := [c for c in observed.claims if c.is_expanding_within(desired)]:
+        return await_expansion(growing, REQUEUE_WAIT_SECONDS)
+    full, leaving = {pod.name for pod in observed.pods if pod.volume_is_full}, pvcs_to_replace(observed)
+    candidates = (c for c in observed.claims if c.may_grow(desired) and (c.pod in full or c not in leaving))
+    small = min(candidates, key=lambda c: (c.pod not in full, c.ordinal), default=None)
+    if small is None or observed.expandable is False:
+        return None
+    size = pvc_spec(observed.spec.storage)["resources"]["requests"]["storage"]
+    return start_expansion(small, str(size), REQUEUE_SOON_SECONDS)
+
+
+def warn_expansion_unsupported(observed: Observation) -> Reason | None:
+    """Report PVCs that are too small and whose StorageClass does not allow expansion."""
+    desired = requested_bytes(observed)
+    staying = (c for c in observed.claims if c not in pvcs_to_replace(observed))
+    small = [c for c in staying if desired is not None and c.requested < desired]
+    return expansion_unsupported("spec.storage.size", small[0]) if small and observed.expandable is False else None
+
+
+def recreate_stateful_set(observed: Observation) -> Plan | None:
+    """Recreate the StatefulSet to change an immutable field. Its pods keep running and are adopted (orphan deletion).
+
+    This is only done for fields that an older release set differently, and for a PVC template with the old size. The
+    latter waits for a stable cluster: during the gap no pod is recreated, and the pod template is lost.
+    """
+    stateful_set = observed.stateful_set
+    if stateful_set is None:
+        return None
+    message = f"Recreating StatefulSet {observed.key.name}; its pods keep running"
+    if stateful_set.terminating:
+        return wait("RenewingStatefulSet", message, REQUEUE_SOON_SECONDS)
+    if observed.leader is None or not (
+        immutable_fields_differ(observed) or (_pvc_template_is_smaller(observed) and _is_stable(observed))
+    ):
+        return None
+    return proceed("RenewingStatefulSet", message, orphan_delete(observed, stateful_set))
+
+
+def orphan_delete(observed: Observation, stateful_set: ObservedStatefulSet) -> Delete:
+    """Delete the StatefulSet but not its pods, provided that the API server would accept its replacement."""
+    after, release = msgspec.structs.replace(observed, stateful_set=None), target_release(observed)
+    objects = ClusterObjects(after, next_record(after), desired_replicas(after), release.version, release.image)
+    key, successor = observed.key, objects.stateful_set()
+    return orphan_stateful_set(key.namespace, key.name, stateful_set.uid, stateful_set.resource_version, successor)
+
+
+def immutable_fields_differ(observed: Observation) -> bool:
+    """Whether the API server would reject every update of the StatefulSet until it is recreated."""
+    stateful_set = observed.stateful_set
+    return stateful_set is not None and (
+        stateful_set.service_name not in ("", observed.key.name) or stateful_set.pod_management not in ("", "Parallel")
+    )
+
+
+def _pvc_template_is_smaller(observed: Observation) -> bool:
+    """Whether the PVC template has the old size although all existing PVCs request the new one."""
+    stateful_set, desired = observed.stateful_set, requested_bytes(observed)
+    if stateful_set is None or stateful_set.claim_spec is None or desired is None or observed.spec.storage.ephemeral:
+        return False
+    if desired_move(observed) is not None:
+        return False  # the move recreates it
+    before = pvc_size(stateful_set.claim_spec)
+    return before is not None and before < desired and all(c.requested >= desired for c in observed.claims)
+
+
+def _is_stable(observed: Observation) -> bool:
+    """Whether nothing else is in progress, and the template has the target version.
+
+    A refused upgrade does not count: it lasts until the spec is edited, and the record keeps the current version.
+    """
+    stateful_set, release = observed.stateful_set, target_release(observed)
+    if stateful_set is None or not stateful_set.settled or release.version != stateful_set.version:
+        return False
+    if release.blocked_by is not None and release.blocked_by.code != UPGRADE_REFUSED:
+        return False
+    if any(p.outdated or p.terminating or not p.ready for p in observed.pods):
+        return False
+    return all(m.alive and not m.learner for m in observed.members)
+
+
+def recreate_unbound_pvcs(observed: Observation) -> Plan | None:
+    """Recreate PVCs that were never bound, after their StorageClass or size was corrected.
+
+    Unbound PVCs and the PVC template are immutable, so the StatefulSet is deleted first, then the pods and PVCs. Each
+    is deleted only if unchanged, so a PVC that ever had a volume stays. Unbound PVCs that a deleted resource left
+    behind are removed too.
+    """
+    if not observed.never_had_volumes:
+        return None
+    stateful_set = observed.stateful_set
+    if stateful_set is not None:
+        if not _pvc_spec_changed(observed, stateful_set):
+            return None
+        if stateful_set.terminating:
+            return wait("Creating", _RECREATE_PVCS_MESSAGE, REQUEUE_SOON_SECONDS)
+        return proceed(
+            "Creating", _RECREATE_PVCS_MESSAGE, ConfirmNoVolume(stateful_set.uid), orphan_delete(observed, stateful_set)
+        )
+    if not observed.claims:
+        return None
+    pods = [delete_pod(observed, p) for p in observed.pods if not p.terminating]
+    pvcs = [
+        Delete("v1", "PersistentVolumeClaim", observed.key.namespace, c.name, c.uid, c.resource_version or None)
+        for c in observed.claims
+        if not c.terminating
+    ]
+    if not pods and not pvcs:
+        return wait("Creating", _RECREATE_PVCS_MESSAGE, REQUEUE_SOON_SECONDS)
+    return proceed("Creating", _RECREATE_PVCS_MESSAGE, ConfirmNoVolume(""), *pods, *pvcs)
+
+
+def _pvc_spec_changed(observed: Observation, stateful_set: ObservedStatefulSet) -> bool:
+    """Compare with the original request, not with the live template, which a webhook may have changed."""
+    if stateful_set.claim_spec is None or stateful_set.asked is None:
+        return False
+    if observed.spec.storage.ephemeral:
+        return True
+    desired = pvc_spec(observed.spec.storage)
+    return not (is_superset(stateful_set.asked, desired) and is_superset(desired, stateful_set.asked))

@@ -1,0 +1,79 @@
+"""A failed TLS handshake reaches the status, whatever else the cluster is doing."""
+
+from __future__ import annotations
+
+import pytest
+from msgspec.structs import replace
+
+from common.certificates.handshake_error import Cause, HandshakeError
+from common.certificates.observation import ObservedCertificate
+from etcd_operator.analyze import analyze
+from etcd_operator.observation.tls import TlsConfig, TlsObservation
+from etcd_operator.rules.state.quorum import quorum_is_lost
+from tests.support.etcd.observations import cluster, new, next_actions, terminating
+
+EXPIRED = HandshakeError(Cause.EXPIRED, "its certificate was not accepted (certificate has expired)")
+REJECTED = HandshakeError(Cause.REJECTED, "it rejected the client certificate (unknown ca)")
+TLS = TlsObservation(
+    config=TlsConfig(mode="Secrets", server="servers", client="mine"),
+    leaves={"server": ObservedCertificate(trust="new")},
+)
+BLIND = cluster("abc", known=False)
+
+
+def failing(observed, error, *pods, trust="new"):
+    started = tuple(replace(pod, trust=trust) for pod in observed.pods)
+    return replace(observed, tls=TLS, pods=started, handshake_errors=dict.fromkeys(pods, error))
+
+
+def conditions(observed):
+    return {condition.type: condition for condition in analyze(observed).conditions}
+
+
+@pytest.mark.parametrize(
+    "observed",
+    [
+        pytest.param(BLIND, id="no quorum"),
+        pytest.param(cluster("abc", down="b"), id="quorum"),
+        pytest.param(replace(new(), pods=BLIND.pods), id="first start"),
+        pytest.param(replace(BLIND, spec=replace(BLIND.spec, paused=True)), id="paused"),
+        pytest.param(replace(BLIND, spec=replace(BLIND.spec, version="2.0.0")), id="rejected spec"),
+    ],
+)
+def test_status_names_the_member_the_error_and_the_remedy(observed):
+    found = conditions(failing(observed, EXPIRED, "db-1"))
+    assert (found["Degraded"].status, found["Degraded"].reason) == ("True", "HandshakeFailed")
+    assert found["HandshakeFailed"].message == (
+        "TLS handshake with db-1 failed: its certificate was not accepted (certificate has expired). Renew the server "
+        "certificate or its CA, and check the clocks of the nodes. The certificates are in mine, servers"
+    )
+
+
+def test_cluster_that_cannot_be_reached_is_not_reported_as_waiting_for_members():
+    assert conditions(failing(BLIND, EXPIRED, "db-0"))["Available"].reason == "HandshakeFailed"
+
+
+@pytest.mark.parametrize(
+    ("observed", "trust", "remedy"),
+    [
+        (BLIND, "new", "Use a valid client certificate"),
+        (BLIND, "old", "delete the pods db-0, db-1"),
+        (cluster("abc", known=False, ephemeral=True), "old", "would lose their data"),
+        (terminating(BLIND, "a"), "old", "would lose their data"),
+    ],
+)
+def test_deleting_pods_is_advised_only_for_a_new_ca_and_if_it_keeps_the_data(observed, trust, remedy):
+    assert remedy in conditions(failing(observed, REJECTED, "db-0", "db-1", trust=trust))["Degraded"].message
+
+
+def test_outdated_member_that_fails_the_handshake_restarts_first():
+    observed = cluster("abc", down="b", outdated="abc")
+    observed = replace(observed, pods=tuple(replace(pod, ready=True) for pod in observed.pods))
+    assert next_actions(observed) == []
+    assert next_actions(failing(observed, REJECTED, "db-1")) == ["RestartMember db-1"]
+
+
+def test_quorum_is_not_declared_lost_while_a_member_cannot_be_asked():
+    observed = cluster("abc", lost="bc", known=False)
+    assert quorum_is_lost(observed)
+    assert not quorum_is_lost(failing(observed, EXPIRED, "db-0"))

@@ -68,7 +68,7 @@ async def _check_and_act(call: Call, observed: Observation, world: World, client
     if isinstance(call, calls.RestartMember):
         await client.delete(POD, observed.key.namespace, call.pod, uid=call.uid)
         return
-    if isinstance(call, calls.CareCall | GrowClaim):
+    if isinstance(call, calls.MaintenanceCall | GrowClaim):
         await act_maintenance(call, observed, client, world.store(PVC))
         return
     try:

@@ -20,7 +20,7 @@ log = logging.getLogger(__name__)
 
 
 async def act_maintenance(
-    call: calls.CareCall | GrowClaim, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
+    call: calls.MaintenanceCall | GrowClaim, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
 ) -> None:
     """Execute one call. Raises EtcdError if the member that it concerns has no running pod."""
     credentials = observed.credentials

@@ -38,14 +38,14 @@ def is_done(call: Call, observed: Observation) -> bool:
             return observed.protocol.downgrade_to == (major, minor) or observed.protocol.line == (major, minor)
         case calls.CancelDowngrade():
             return observed.leader is not None and observed.protocol.downgrade_to is None
-        case calls.CareCall() | GrowClaim():
+        case calls.MaintenanceCall() | GrowClaim():
             return _is_maintenance_done(call, observed)
     raise TypeError(f"Unknown call {type(call).__name__}")
 
 
 def unmet_precondition(call: Call, observed: Observation) -> str:
     """Return why the call cannot run now, or "" if it can."""
-    if isinstance(call, calls.CareCall | GrowClaim):
+    if isinstance(call, calls.MaintenanceCall | GrowClaim):
         return _maintenance_blocker(call, observed)
     if observed.leader is None:
         return "the cluster has no quorum"
@@ -124,7 +124,7 @@ def _member_by_id(observed: Observation, member_id: int) -> Member | None:
     return next((m for m in observed.members if m.id == member_id), None)
 
 
-def _is_maintenance_done(call: calls.CareCall | GrowClaim, observed: Observation) -> bool:
+def _is_maintenance_done(call: calls.MaintenanceCall | GrowClaim, observed: Observation) -> bool:
     match call:
         case calls.Disarm(alarm=alarm):
             return observed.has_quorum and alarm not in observed.alarms
@@ -134,7 +134,7 @@ def _is_maintenance_done(call: calls.CareCall | GrowClaim, observed: Observation
     return False
 
 
-def _maintenance_blocker(call: calls.CareCall | GrowClaim, observed: Observation) -> str:
+def _maintenance_blocker(call: calls.MaintenanceCall | GrowClaim, observed: Observation) -> str:
     if isinstance(call, GrowClaim):
         return _pvc_expansion_blocker(call, observed)
     if isinstance(call, calls.ConfirmNoVolume):

@@ -70,16 +70,16 @@ async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
     if observed.importing:
         return forecast_import(observed, None if before is None else before.spec)
     if live is None and not awaits_restore(observed) and (created := edit.created_pods()):
-        return Forecast(added=created, messages=tuple(_creation_notes(observed)))
+        return Forecast(added=created, messages=tuple(_creation_messages(observed)))
     if edit.after.secrets is None:
         observed = reported.with_presumed_secrets(observed, {} if live is None else live.metadata.annotations)
     out_of_reach = reported.is_out_of_reach(observed, report)
     current = reported.with_reported_members(observed, report) if out_of_reach else observed
     result = dry_run(_without_waits(current), await read_templates(before or observed, edit.before))
-    messages = [*_creation_notes(observed), *result.messages]
+    messages = [*_creation_messages(observed), *result.messages]
     losses = list(result.data_loss)
     if before is not None:
-        messages += _spec_notes(before, observed)
+        messages += _spec_messages(before, observed)
         losses += retention_losses(
             observed.resource.kind, edit.key.name, before.spec.snapshots, observed.spec.snapshots
         )
@@ -132,8 +132,8 @@ def _standby(observed: Observation, accepted: EtcdClusterSpec | None) -> Forecas
         removed=tuple(name for name in reversed(running) if name not in names),
     )
     if observed.spec.standby is None or not observed.spec.standby.promote:
-        note = "The pods follow the primary's backup, and serve no clients until spec.standby.promote is set."
-        return changes if observed.spec == accepted else replace(changes, messages=(note,))
+        message = "The pods follow the primary's backup, and serve no clients until spec.standby.promote is set."
+        return changes if observed.spec == accepted else replace(changes, messages=(message,))
     waves = ("etcd starts on the standby's copy", "The restore containers are removed, one member at a time")
     return replace(
         changes,
@@ -149,7 +149,7 @@ def _interruption(observed: Observation, report: reported.Report) -> Forecast | 
     recovering = observed.recovery_state.in_progress and not awaits_restore(observed)
     if recovering or observed.restores.requests:
         return Forecast(unknown=("A restore or rebuild is pending or in progress. Plan again when it has finished.",))
-    if not (report.says("QuorumLost") or report.says("DataLost")) or observed.has_quorum:
+    if not (report.has_condition("QuorumLost") or report.has_condition("DataLost")) or observed.has_quorum:
         return None
     if observed.spec.recovery.quorum_loss != "Rebuild":
         return Forecast(blocked=Reason("QuorumLost", "Most members lost their data; restore or rebuild the cluster"))
@@ -177,7 +177,7 @@ def _missing_snapshot(observed: Observation, world: World) -> Reason | None:
     return Reason("RestoreFailed", f"{RESTORE_FROM_FIELD}: {source}") if isinstance(source, str) else None
 
 
-def _creation_notes(observed: Observation) -> Iterator[str]:
+def _creation_messages(observed: Observation) -> Iterator[str]:
     if awaits_restore(observed):
         optional = observed.spec.restore_from is not None and observed.spec.restore_from.optional
         required = "The members start from a snapshot, once a Job has selected and verified it."
@@ -189,7 +189,7 @@ def _creation_notes(observed: Observation) -> Iterator[str]:
         yield f"No pod starts until cert-manager has issued {', '.join(observed.tls.pending)}."
 
 
-def _tls_notes(before: TlsConfig, after: TlsObservation) -> Iterator[str]:
+def _tls_messages(before: TlsConfig, after: TlsObservation) -> Iterator[str]:
     target = after.config.target
     if after.config.stage == "Issuing" and after.pending:
         yield f"No member restarts for TLS until cert-manager has issued {', '.join(after.pending)}."
@@ -200,8 +200,8 @@ def _tls_notes(before: TlsConfig, after: TlsObservation) -> Iterator[str]:
         yield "Clients may connect with or without TLS until spec.tls.plaintextClients is Deny."
 
 
-def _spec_notes(before: Observation, after: Observation) -> Iterator[str]:
-    yield from _tls_notes(before.tls.config, after.tls)
+def _spec_messages(before: Observation, after: Observation) -> Iterator[str]:
+    yield from _tls_messages(before.tls.config, after.tls)
     policy = after.spec.storage.when_deleted
     if policy != before.spec.storage.when_deleted and not after.ephemeral:
         yield f"Deleting the resource will {'delete' if policy == 'Delete' else 'keep'} its PVCs."

@@ -36,8 +36,8 @@ def verify(storage: Storage, request: ListRequest, snapshots: Sequence[StoredSna
         name, bases = f"timeline {timeline}", store.bases(timeline)
         if store.timeline(timeline) is None:
             yield Check(name, "Failed", "Its record is unreadable")
-        elif wanted := [base for base in bases if whole or base.manifest.key in keys]:
-            yield _check_timeline(store, name, wanted)
+        elif selected := [base for base in bases if whole or base.manifest.key in keys]:
+            yield _check_timeline(store, name, selected)
         elif whole:
             newest = timeline == timelines[-1]
             yield Check(name, "Failed" if newest else "Skipped", "It has no full snapshot to start from")

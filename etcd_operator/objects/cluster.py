@@ -162,7 +162,7 @@ class ClusterObjects:
             template=self._pod_template(),
             claim=None if self._observed.ephemeral else self._pvc_template(),
             when_deleted=storage.when_deleted,
-            claim_notes=self._pvc_annotations(),
+            claim_annotations=self._pvc_annotations(),
         )
 
     def _pvc_annotations(self) -> dict[str, str]:
@@ -224,7 +224,7 @@ class ClusterObjects:
             peer_scheme=observed.tls.config.peer_scheme,
             listen_client_urls=tls_objects.client_urls(tls, "0.0.0.0"),  # noqa: S104 - the pod's own addresses
             advertise_client_urls=tls_objects.client_urls(tls, f"$(POD_NAME).{domain}"),
-            notes=tls_objects.member_annotations(observed.tls),
+            annotations=tls_objects.member_annotations(observed.tls),
             mounts=tls_objects.member_mounts(observed.tls),
             volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
             health=flags.health_endpoints(self._version, secured=bool(tls.server)),

@@ -81,47 +81,47 @@ class SetSecretOwner(Call, frozen=True):
     owned: bool
 
 
-class CareCall(Call, frozen=True):
+class MaintenanceCall(Call, frozen=True):
     """Base class of the remediation and maintenance calls."""
 
 
-class Compact(CareCall, frozen=True):
+class Compact(MaintenanceCall, frozen=True):
     """Compact the history before a revision to free space."""
 
     revision: int
 
 
-class Defragment(CareCall, frozen=True):
+class Defragment(MaintenanceCall, frozen=True):
     """Defragment one member, which serves no requests meanwhile."""
 
     pod: str
     id: int
 
 
-class VerifyCopies(CareCall, frozen=True):
+class VerifyCopies(MaintenanceCall, frozen=True):
     """Confirm that enough other members are healthy and have the same data as this one, which is removed next."""
 
     id: int
 
 
-class ConfirmNoVolume(CareCall, frozen=True):
+class ConfirmNoVolume(MaintenanceCall, frozen=True):
     """Confirm by a live read that no member ever had a volume."""
 
     stateful_set: str
     """The StatefulSet's UID; empty if it must not exist."""
 
 
-class ConfirmNothingLeft(CareCall, frozen=True):
+class ConfirmNothingLeft(MaintenanceCall, frozen=True):
     """Confirm by a live read that no member list, StatefulSet or PVC of an earlier cluster exists."""
 
 
-class ConfirmClaimsStay(CareCall, frozen=True):
+class ConfirmClaimsStay(MaintenanceCall, frozen=True):
     """Confirm by a live read that the PVCs of these pods are not being deleted."""
 
     pods: tuple[str, ...]
 
 
-class Disarm(CareCall, frozen=True):
+class Disarm(MaintenanceCall, frozen=True):
     """Disarm an alarm whose cause is fixed."""
 
     alarm: Alarm

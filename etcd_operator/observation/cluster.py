@@ -82,6 +82,7 @@ class Observation(Struct, frozen=True, kw_only=True):
     alike: tuple[int, ...] = ()
     """During a CORRUPT alarm, the members of that majority."""
     notes: MaintenanceState = MaintenanceState()
+    """The released name of `maintenance_state`."""
     expandable: bool | None = None
     """Whether undersized PVCs can be expanded; None if there are none or it is unknown."""
     missing_secrets: tuple[str, ...] = ()
@@ -132,6 +133,11 @@ class Observation(Struct, frozen=True, kw_only=True):
     def recovery_state(self) -> RecoveryState:
         """The progress of restores and rebuilds."""
         return self.record.recovery if self.record is not None else RecoveryState()
+
+    @property
+    def maintenance_state(self) -> MaintenanceState:
+        """The progress and backoffs of remediation and maintenance."""
+        return self.notes
 
     @property
     def is_standby(self) -> bool:

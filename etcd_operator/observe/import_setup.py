@@ -80,20 +80,22 @@ async def find_conflicts(observed: Observation, requested: ImportFrom, lookup: L
     hosts = [(urlsplit(url).hostname or "").split(".") for url in requested.endpoints]
     conflicts = []
     try:
-        for kind, wanted in needed:
-            found = await lookup.get(kind, namespace, wanted, RawObject if kind == SERVICE else Object)
+        for kind, candidate in needed:
+            found = await lookup.get(kind, namespace, candidate, RawObject if kind == SERVICE else Object)
             if found is not None and found.metadata.labels.get(MANAGED_BY) != OPERATOR:
                 conflicts.append(
-                    f"{kind.kind} {wanted} already exists, and an import never adopts an object; create the "
+                    f"{kind.kind} {candidate} already exists, and an import never adopts an object; create the "
                     "EtcdCluster under another name"
                 )
-        for wanted in sorted({label for labels in hosts for label in labels[:2] if label} - {name, f"{name}-client"}):
-            service = await lookup.get(SERVICE, namespace, wanted, RawObject)
+        for candidate in sorted(
+            {label for labels in hosts for label in labels[:2] if label} - {name, f"{name}-client"}
+        ):
+            service = await lookup.get(SERVICE, namespace, candidate, RawObject)
             if isinstance(service, RawObject) and not isinstance(service.spec, UnsetType):
                 selector = msgspec.json.decode(service.spec, type=_ServiceSpec).selector
                 if selector and selector.items() <= pod_labels(observed).items():
                     conflicts.append(
-                        f"Service {wanted} would also select the new pods and send clients to a learner; narrow its "
+                        f"Service {candidate} would also select the new pods and send clients to a learner; narrow its "
                         "selector, or create the EtcdCluster under another name or in another namespace"
                     )
     except LookupForbidden as forbidden:

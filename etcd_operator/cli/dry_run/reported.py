@@ -43,7 +43,7 @@ class Report(Struct, rename="camel", frozen=True):
         except msgspec.ValidationError:
             return cls()
 
-    def says(self, condition: str) -> bool:
+    def has_condition(self, condition: str) -> bool:
         """Whether the condition is True."""
         return _Condition(condition, "True") in self.conditions
 
@@ -79,7 +79,7 @@ def recorded_members(observed: Observation) -> tuple[Member, ...]:
 
 def is_out_of_reach(observed: Observation, report: Report) -> bool:
     """Whether a member that the kubelet and the operator see as healthy gave this process no response at all."""
-    if observed.denying or observed.handshake_errors or observed.foreign or not report.says("Available"):
+    if observed.denying or observed.handshake_errors or observed.foreign or not report.has_condition("Available"):
         return False
     responding = {m.pod for m in observed.members if m.alive}
     return any(_is_healthy(observed, report, pod.name) and pod.name not in responding for pod in observed.pods)

@@ -198,8 +198,8 @@ class ContinuousBackup:
             for revision in read_revisions(self._store, base, target.revision, with_events=growth is not None):
                 if target.time is not None and revision.observed > target.time:
                     if target.time - max(observed, revision.not_before) > MAX_UNCERTAINTY_MILLISECONDS:
-                        seen = f"Revision {revision.number} was only recorded at {format_time(revision.observed)}"
-                        warning = f"{seen} and is not restored, but may be older; use toRevision to include it"
+                        recorded = f"Revision {revision.number} was only recorded at {format_time(revision.observed)}"
+                        warning = f"{recorded} and is not restored, but may be older; use toRevision to include it"
                     break
                 reached, digest, observed = revision.number, revision.digest, revision.observed
                 if growth is not None:

@@ -165,10 +165,10 @@ def last_changes(history: Callable[[], Iterable[Element]], target: int) -> Itera
             last[key] = index
     kept = iter(sorted(last.values()))
     last.clear()
-    wanted = next(kept, None)
+    next_index = next(kept, None)
     for index, element in enumerate(history()):
-        if index == wanted:
-            wanted = next(kept, None)
+        if index == next_index:
+            next_index = next(kept, None)
             yield element
 
 

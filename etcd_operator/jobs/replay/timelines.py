@@ -90,12 +90,12 @@ def ends_in_gap(timelines: Sequence[StoredTimeline], timeline: StoredTimeline) -
 def not_recoverable(timelines: Sequence[StoredTimeline], target: Target) -> Failure:
     """Return the failure for a target outside the windows."""
     if target.time is not None:
-        wanted = f"The time {format_time(target.time)}"
+        subject = f"The time {format_time(target.time)}"
     else:
-        wanted = "The latest revision" if target.revision is None else f"Revision {target.revision}"
-    wanted += f" of timeline {target.timeline}" if target.timeline else ""
-    wanted += f" from snapshot {target.base_key}" if target.base_key else ""
-    return Failure(TARGET_NOT_RECOVERABLE, f"{wanted} is not in a recoverable window: {_describe_windows(timelines)}")
+        subject = "The latest revision" if target.revision is None else f"Revision {target.revision}"
+    subject += f" of timeline {target.timeline}" if target.timeline else ""
+    subject += f" from snapshot {target.base_key}" if target.base_key else ""
+    return Failure(TARGET_NOT_RECOVERABLE, f"{subject} is not in a recoverable window: {_describe_windows(timelines)}")
 
 
 def _describe_windows(timelines: Sequence[StoredTimeline]) -> str:

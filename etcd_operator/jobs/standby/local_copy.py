@@ -164,7 +164,7 @@ class LocalCopy:
         # The second pass copies what arrived during the first, and nothing may arrive during it.
         for during in (tick, lambda: None):
             source = self.log
-            log, copied = log.append(_noting_leases(source.elements(copied), leases, during)), source.pages
+            log, copied = log.append(_collecting_leases(source.elements(copied), leases, during)), source.pages
         generation, head = self.current()
         ttls = {lease: head.ttls[lease] for lease in leases if lease in head.ttls}
         self._switch(
@@ -212,20 +212,20 @@ def _write_compacted(
 
     def kept() -> Iterator[Element]:
         for revision, encoded in last_changes(ticking, floor):
-            note_lease(leased, revision, encoded)
+            track_lease(leased, revision, encoded)
             yield revision, encoded
 
     return log.append(kept()), leased
 
 
-def _noting_leases(history: Iterable[Element], leases: set[int], tick: Tick) -> Iterator[Element]:
+def _collecting_leases(history: Iterable[Element], leases: set[int], tick: Tick) -> Iterator[Element]:
     for revision, encoded in history:
         tick()
         leases.add(rpc.KeyValue.FromString(encoded).lease)
         yield revision, encoded
 
 
-def note_lease(leased: dict[bytes, int], revision: bytes, encoded: bytes) -> None:
+def track_lease(leased: dict[bytes, int], revision: bytes, encoded: bytes) -> None:
     """Update the leases by key with the next entry of a history."""
     key_value = rpc.KeyValue.FromString(encoded)
     if key_value.lease and not is_tombstone(revision):

@@ -18,7 +18,7 @@ from etcd_operator.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.jobs.replay.database import lease_bucket, main_revision, revision_key
 from etcd_operator.jobs.restore_volume import MemberDataDir, fsync_path, remove
 from etcd_operator.jobs.snapshot_file import COMPACT_REVISION_KEYS, BoltReader, translate_format_errors
-from etcd_operator.jobs.standby.local_copy import LocalCopy, note_lease
+from etcd_operator.jobs.standby.local_copy import LocalCopy, track_lease
 from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.observation.restore_result import Replay
 from etcd_operator.observation.stream_report import CHAIN_BROKEN
@@ -74,7 +74,7 @@ def _leases_at(copy: LocalCopy, open_bucket: Callable[[], Storage], target: Repl
     leased, digest = dict(generation.leased), target.digest
     for revision, encoded in copy.log.elements(generation.floor_pages):
         if main_revision(revision) <= target.revision:
-            note_lease(leased, revision, encoded)
+            track_lease(leased, revision, encoded)
         else:
             digest = zlib.crc32(encoded, digest)
     return leased if digest == head.digest else None

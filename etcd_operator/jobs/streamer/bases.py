@@ -93,7 +93,7 @@ class BaseKeeper:
         """Whether a snapshot may become a base soon."""
         return bool(self._pending)
 
-    def note_auth(self, auth: str) -> None:
+    def record_auth(self, auth: str) -> None:
         """Note the cluster's current auth state."""
         if auth != self._auth:
             self._auth, self._auth_since = auth, time.time()

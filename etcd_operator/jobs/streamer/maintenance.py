@@ -69,7 +69,7 @@ class Maintenance:
             return float(self._options.survey_interval)
         self._progress.promotion = self._store.promotion(session.timeline.cluster_id)
         auth = session.etcd.auth_state()
-        self._keeper.note_auth(auth)
+        self._keeper.record_auth(auth)
         self._keeper.find(snapshots, self._streamer.sessions[0].etcd.opened)
         self._adopt(session)
         contents = (timelines, snapshots, self._store.base_records(timeline))

@@ -120,8 +120,8 @@ class Streamer:
                 time.sleep(FIRST_RETRY_SECONDS)
 
         wait_while(lambda session: session.etcd.confirmed < began)
-        wanted = self.session.etcd.revision if self.session else 0
-        wait_while(lambda session: session.received < wanted)
+        newest = self.session.etcd.revision if self.session else 0
+        wait_while(lambda session: session.received < newest)
         self._stopping = True
         if session := self.session:
             session.etcd.close()

@@ -182,8 +182,8 @@ def link_problem(observed: Observation, learner: Member) -> str:
     source = observed.source
     if unreached := [m.url for m in observed.source_members if m.id in source.unreached]:
         return f"{learner.pod} has not reached {join_names(unreached)}"
-    if unheard := [m.label for m in observed.source_members if m.id in source.not_reached_by]:
-        return f"{join_names(unheard)} of the source has not reached {learner.url}"
+    if not_reached_by := [m.label for m in observed.source_members if m.id in source.not_reached_by]:
+        return f"{join_names(not_reached_by)} of the source has not reached {learner.url}"
     return ""
 
 

@@ -41,7 +41,7 @@ def replace_corrupt_member(observed: Observation) -> Plan | None:
         successor = max(healthy, key=lambda m: (m.raft_index, -m.ordinal))
         return proceed("Replacing", f"{message}; moving leadership", MoveLeader(member.id, successor.id, successor.pod))
     plan = proceed("Replacing", message, RemoveMember(member.pod, member.id, spoiled=True))
-    return save_state_after(observed, plan, observed.notes.with_attempt(member.pod, observed.now))
+    return save_state_after(observed, plan, observed.maintenance_state.with_attempt(member.pod, observed.now))
 
 
 def corrupt_members(observed: Observation) -> Mapping[int, str]:
@@ -103,7 +103,7 @@ def replace_lost_member(observed: Observation) -> Plan | None:
         return wait("QuorumAtRisk", f"{message}. Cannot replace it: the remaining members have no quorum")
     plan = proceed("Replacing", message, RemoveMember(lost.pod, lost.id, lost=True))
     return (
-        save_state_after(observed, plan, observed.notes.with_attempt(lost.pod, observed.now))
+        save_state_after(observed, plan, observed.maintenance_state.with_attempt(lost.pod, observed.now))
         if lost.volume is VolumeState.UNKNOWN
         else plan
     )
@@ -120,12 +120,11 @@ def is_lost(member: Member) -> bool:
 
 def track_unmanaged_members(observed: Observation) -> Plan | None:
     """Record when each unmanaged member was first observed unstarted, which etcd does not report."""
-    ids = {_hex_id(m) for m in _unmanaged_members(observed) if not m.started}
-    known = {i: at for i, at in observed.notes.unstarted.items() if i in ids}
-    if not observed.has_quorum or ids == observed.notes.unstarted.keys():
+    state, ids = observed.maintenance_state, {_hex_id(m) for m in _unmanaged_members(observed) if not m.started}
+    if not observed.has_quorum or ids == state.unstarted.keys():
         return None
-    state = msgspec.structs.replace(observed.notes, unstarted={**dict.fromkeys(sorted(ids), observed.now), **known})
-    return save_state_after(observed, Plan(), state)
+    unstarted = {id_: state.unstarted.get(id_, observed.now) for id_ in sorted(ids)}
+    return save_state_after(observed, Plan(), msgspec.structs.replace(state, unstarted=unstarted))
 
 
 def remove_unstarted_unmanaged_member(observed: Observation) -> Plan | None:
@@ -134,7 +133,7 @@ def remove_unstarted_unmanaged_member(observed: Observation) -> Plan | None:
     It has no data. One that has started may, so it is never removed (compare coreos/etcd-operator #567).
     """
     for member in _unmanaged_members(observed):
-        since = observed.notes.unstarted.get(_hex_id(member))
+        since = observed.maintenance_state.unstarted.get(_hex_id(member))
         if member.started or since is None or observed.now - since < UNSTARTED_TIMEOUT_SECONDS:
             continue
         if member.learner or observed.has_quorum_without(member):
@@ -153,7 +152,8 @@ def _describe_unmanaged(observed: Observation, member: Member) -> str:
     who = f"Member {_hex_id(member)} ({member.url}) was not added by the operator"
     if member.started:
         return f"{who} and is not managed; if it is not needed, run etcdctl member remove {_hex_id(member)}"
-    ends = timestamp(observed.notes.unstarted.get(_hex_id(member), observed.now) + UNSTARTED_TIMEOUT_SECONDS)
+    since = observed.maintenance_state.unstarted.get(_hex_id(member), observed.now)
+    ends = timestamp(since + UNSTARTED_TIMEOUT_SECONDS)
     return f"{who} and has not started, so no other member can join; it will be removed at {ends}"
 
 

@@ -79,7 +79,7 @@ def promote_learner(observed: Observation) -> Plan | None:
 
 def _remove_learner_for_retry(observed: Observation, learner: Member, message: str) -> Plan:
     plan = proceed("Joining", message, RemoveMember(learner.pod, learner.id))
-    return save_state_after(observed, plan, observed.notes.with_attempt(learner.pod, observed.now))
+    return save_state_after(observed, plan, observed.maintenance_state.with_attempt(learner.pod, observed.now))
 
 
 def catch_up_timeout(observed: Observation) -> float:
@@ -114,9 +114,9 @@ def add_member(observed: Observation) -> Plan | None:
         return wait("Joining", f"Waiting for old pod {pod} to terminate{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     if may_hold_stale_data(observed, pod):
         return proceed("Replacing", f"Clearing stale member data from {pod}", *_delete_pvc_and_pod(observed, pod))
-    ends = observed.notes.backoff_until(pod, observed.now, free=1)
+    ends = observed.maintenance_state.backoff_until(pod, observed.now, free=1)
     if ends:
-        message = f"{pod} was replaced {observed.notes.tries[pod].count} times{observed.pod_problems}"
+        message = f"{pod} was replaced {observed.maintenance_state.tries[pod].count} times{observed.pod_problems}"
         return wait("LearnerStuck", f"{message}; the next attempt is at {timestamp(ends)}")
     first = [*observed.joining, *(m for m in observed.members if m.learner)]
     if first or observed.leader is None:

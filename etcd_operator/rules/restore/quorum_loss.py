@@ -212,9 +212,9 @@ def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:
         kept = f"if there was enough space, its original data is in before-{rebuild.id} on its volume"
         return wait("RebuildFailed", f"Rebuilding {rebuild.survivor} failed: {run.why}; {kept}")
     message = f"Rebuilding {rebuild.survivor} as a single-member cluster"
-    note = f"; {run.complaint}" if run is not None and run.complaint else ""
+    detail = f"; {run.complaint}" if run is not None and run.complaint else ""
     steps = ensure_job(rebuild_job(observed, rebuild), run, message)
-    return Plan(steps=steps, reasons=(Reason("Rebuilding", message + note),), requeue_after=REQUEUE_WAIT_SECONDS)
+    return Plan(steps=steps, reasons=(Reason("Rebuilding", message + detail),), requeue_after=REQUEUE_WAIT_SECONDS)
 
 
 def _cancel(observed: Observation, rebuild: ActiveRebuild) -> Plan:

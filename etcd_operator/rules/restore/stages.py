@@ -146,8 +146,8 @@ def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmati
         return wait("RestoreFailed", f"{request.asked_by}: {run.why}")
     if run is None or run.outcome.chosen is None:
         steps = ensure_job(cluster_selection_job(observed, request, request.source), run, "Selecting a snapshot")
-        note = f"; {run.complaint}" if run is not None and run.complaint else ""
-        message = Reason("Verifying", f"Selecting and verifying the snapshot{note}")
+        detail = f"; {run.complaint}" if run is not None and run.complaint else ""
+        message = Reason("Verifying", f"Selecting and verifying the snapshot{detail}")
         return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
     change = _initial_state(observed, request, request.source, run.outcome.chosen)
     return _save_state(observed, change, ConfirmRestore(request.id), *confirmations)

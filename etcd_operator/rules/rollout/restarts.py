@@ -105,7 +105,7 @@ def _is_urgent(observed: Observation) -> bool:
 
 def _needs_raised_quota(observed: Observation) -> bool:
     """Whether a member started before the volumes last grew, so that its quota may be nearly reached."""
-    last = max((expansion.time for expansion in observed.notes.expanded.values()), default=0.0)
+    last = max((expansion.time for expansion in observed.maintenance_state.expanded.values()), default=0.0)
     outdated = (m for m in observed.own_members if (pod := observed.pod(m.pod)) is not None and pod.outdated)
     return quota.follows_volume(observed.spec) and any(observed.now - m.pod_seconds < last for m in outdated)
 

@@ -230,13 +230,13 @@ def _imminent(current: TargetRelease, code: str, message: str, first: Prerequisi
     return replace(_blocked(current, code, message, first), imminent=True)
 
 
-def _with_change_message(target: TargetRelease, current: TargetRelease, note: str = "") -> TargetRelease:
+def _with_change_message(target: TargetRelease, current: TargetRelease, detail: str = "") -> TargetRelease:
     if target.version == current.version:
         return target
     return TargetRelease(
         version=target.version,
         image=target.image,
-        why=f"Updating the members from {current.version} to {target.version}{note}",
+        why=f"Updating the members from {current.version} to {target.version}{detail}",
     )
 
 

@@ -112,8 +112,8 @@ def promotion_point(observed: Observation) -> SelectedSnapshot | None:
 def common_point(reports: Sequence[FollowerReport], size: int) -> SelectedSnapshot | None:
     """Return the data of the most advanced member that a majority can start from without the backup."""
 
-    def provides(report: FollowerReport, wanted: SelectedSnapshot) -> bool:
-        own, other = report.data and report.data.replay, wanted.replay
+    def provides(report: FollowerReport, point: SelectedSnapshot) -> bool:
+        own, other = report.data and report.data.replay, point.replay
         if not own or other is None or (own.timeline, own.settings_digest) != (other.timeline, other.settings_digest):
             return False
         return report.floor <= other.revision <= own.revision

@@ -40,7 +40,7 @@ def volume_usages(observed: Observation) -> list[VolumeUsage]:
 
 
 def _is_full(observed: Observation, pvc: ObservedPvc) -> bool:
-    pod, last = observed.pod(pvc.pod), observed.notes.expanded.get(pvc.pod)
+    pod, last = observed.pod(pvc.pod), observed.maintenance_state.expanded.get(pvc.pod)
     just_grown = last is not None and last.size < pvc.capacity and observed.now - last.time < RESTART_TIMEOUT_SECONDS
     return pod is not None and pod.volume_is_full and not just_grown
 
@@ -59,8 +59,8 @@ def grow_full_volume(observed: Observation) -> Plan | None:
 
 def _with_record(observed: Observation, pvc: ObservedPvc, plan: Plan) -> Plan:
     """Record the expansion first, unless this is a retry: a write in each reconcile would defeat the backoff."""
-    last = observed.notes.expanded.get(pvc.pod)
+    last = observed.maintenance_state.expanded.get(pvc.pod)
     if last is not None and last.size == pvc.capacity and observed.now - last.time < RETRY_SECONDS:
         return plan
-    expanded = {**observed.notes.expanded, pvc.pod: Expansion(pvc.capacity, observed.now)}
-    return save_state_before(observed, replace(observed.notes, expanded=expanded), plan)
+    expanded = {**observed.maintenance_state.expanded, pvc.pod: Expansion(pvc.capacity, observed.now)}
+    return save_state_before(observed, replace(observed.maintenance_state, expanded=expanded), plan)

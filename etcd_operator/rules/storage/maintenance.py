@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.control.outcome import join_names, proceed
@@ -44,37 +44,22 @@ def reclaim_space(observed: Observation) -> Plan | None:
     alarms = [a for a in observed.alarms if a.name == NOSPACE]
     if not alarms or not observed.spec.maintenance.heal_no_space:
         return None
-    if (
-        not observed.notes.space_since
-        and not observed.notes.backoff_until(DISARM_ATTEMPT, observed.now)
-        and _is_below_quota(observed, alarms)
-    ):
-        tries = {what: entry for what, entry in observed.notes.tries.items() if what != RECLAIM_ATTEMPT}
-        plan = proceed("MakingRoom", "Database is below the quota; disarming NOSPACE", *(Disarm(a) for a in alarms))
-        return save_state_after(
-            observed,
-            plan,
-            msgspec.structs.replace(observed.notes, tries=tries).with_attempt(DISARM_ATTEMPT, observed.now),
-        )
-    if observed.notes.backoff_until(RECLAIM_ATTEMPT, observed.now):
+    state, now, disarm = observed.maintenance_state, observed.now, [Disarm(a) for a in alarms]
+    if not state.space_since and not state.backoff_until(DISARM_ATTEMPT, now) and _is_below_quota(observed, alarms):
+        tries = {what: entry for what, entry in state.tries.items() if what != RECLAIM_ATTEMPT}
+        plan = proceed("MakingRoom", "Database is below the quota; disarming NOSPACE", *disarm)
+        return save_state_after(observed, plan, replace(state, tries=tries).with_attempt(DISARM_ATTEMPT, now))
+    if state.backoff_until(RECLAIM_ATTEMPT, now):
         return None
-    if not observed.notes.space_since:
-        state = msgspec.structs.replace(observed.notes, space_since=observed.now)
+    if not state.space_since:
         revision = max(m.revision for m in observed.members)
         plan = proceed("MakingRoom", f"Quota exceeded; compacting to revision {revision}", Compact(revision))
-        return save_state_after(observed, plan, state)
-    full = [
-        m
-        for m in observed.members
-        if m.alive
-        and has_room_to_defragment(observed, m)
-        and observed.notes.defragmented.get(m.pod, 0.0) < observed.notes.space_since
-    ]
-    if full:
+        return save_state_after(observed, plan, replace(state, space_since=now))
+    roomy = (m for m in observed.members if m.alive and has_room_to_defragment(observed, m))
+    if full := [m for m in roomy if state.defragmented.get(m.pod, 0.0) < state.space_since]:
         return _defragment_next(observed, full, "MakingRoom", "Quota exceeded")
-    state = msgspec.structs.replace(observed.notes.with_attempt(RECLAIM_ATTEMPT, observed.now), space_since=0.0)
-    plan = proceed("MakingRoom", "Disarming NOSPACE after defragmentation", *(Disarm(a) for a in alarms))
-    return save_state_after(observed, plan, state)
+    plan = proceed("MakingRoom", "Disarming NOSPACE after defragmentation", *disarm)
+    return save_state_after(observed, plan, replace(state.with_attempt(RECLAIM_ATTEMPT, now), space_since=0.0))
 
 
 def _is_below_quota(observed: Observation, alarms: list[Alarm]) -> bool:
@@ -108,7 +93,7 @@ def warn_no_space(observed: Observation) -> Reason | None:
     if not observed.spec.maintenance.heal_no_space:
         clear = "then clear the alarm (etcdctl alarm disarm)"
         return Reason("NoSpace", f"The backend quota is exceeded and maintenance.healNoSpace is off. {what}, {clear}")
-    ends = observed.notes.backoff_until(RECLAIM_ATTEMPT, observed.now)
+    ends = observed.maintenance_state.backoff_until(RECLAIM_ATTEMPT, observed.now)
     if not ends:
         return None
     in_use = max((m.db_size_in_use for m in observed.members), default=0) // _MEBIBYTE
@@ -162,10 +147,8 @@ def _is_fragmented(observed: Observation, member: Member) -> bool:
     policy = observed.spec.maintenance.defragmentation
     if member.version is not None and member.version.line == (3, 5) and may_lose_data(member.version):
         return False
-    if (
-        policy.mode != "WhenItPays"
-        or observed.now - observed.notes.defragmented.get(member.pod, 0.0) < DEFRAGMENT_INTERVAL_SECONDS
-    ):
+    last = observed.maintenance_state.defragmented.get(member.pod, 0.0)
+    if policy.mode != "WhenItPays" or observed.now - last < DEFRAGMENT_INTERVAL_SECONDS:
         return False
     free = member.db_size - member.db_size_in_use
     return free >= policy.min_free_mebibytes * _MEBIBYTE and free * 100 >= member.db_size * policy.min_free_percent
@@ -174,7 +157,7 @@ def _is_fragmented(observed: Observation, member: Member) -> bool:
 def _is_scheduled(observed: Observation, member: Member) -> bool:
     """Whether a scheduled defragmentation is due. Without maintenance windows, one that is an hour late is skipped."""
     policy = observed.spec.maintenance.defragmentation
-    last = observed.notes.defragmented.get(member.pod, observed.created_at)
+    last = observed.maintenance_state.defragmented.get(member.pod, observed.created_at)
     if policy.mode != "Schedule" or policy.schedule is None or schedule_error(policy.schedule):
         return False
     if observed.spec.maintenance_windows and every_seconds(policy.schedule) is None:
@@ -188,7 +171,7 @@ def _defragment_next(observed: Observation, due: list[Member], code: str, why: s
         return transfer_leadership(observed, member, code)
     free = (member.db_size - member.db_size_in_use) // _MEBIBYTE
     message = f"{why}. " * bool(why) + f"Defragmenting {member.pod} to free {free} MiB"
-    defragmented = {**observed.notes.defragmented, member.pod: observed.now}
-    state = msgspec.structs.replace(observed.notes, defragmented=defragmented)
+    defragmented = {**observed.maintenance_state.defragmented, member.pod: observed.now}
+    state = replace(observed.maintenance_state, defragmented=defragmented)
     plan = proceed(code, message, Defragment(member.pod, member.id))
     return save_state_before(observed, state, plan)

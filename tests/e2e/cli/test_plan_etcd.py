@@ -66,7 +66,7 @@ def restarts(planned):
     return [restart["pod"] for restart in planned["restarts"]]
 
 
-def notes(planned):
+def messages(planned):
     return " ".join(planned["notes"])
 
 
@@ -78,8 +78,8 @@ def test_edits_of_a_cluster_with_tls(predictions, triad_as):
     from_status = db.plan(triad_as("view"), etcd={"logLevel": "warn"})
     rollout = db.check(etcd={"logLevel": "warn"})
     assert restarts(rollout) == restarts(from_status)
-    assert "from the status" in notes(from_status)
-    assert "from the status" not in notes(rollout)
+    assert "from the status" in messages(from_status)
+    assert "from the status" not in messages(rollout)
 
     grown = db.check(size=5, resources={"requests": {"cpu": "50m"}})
     assert (grown["added"], len(restarts(grown))) == (["db-3", "db-4"], 3)
@@ -87,10 +87,10 @@ def test_edits_of_a_cluster_with_tls(predictions, triad_as):
     shrunk = db.check(size=3, storage={"size": "2Gi"})
     assert (shrunk["removed"], len(shrunk["dataLoss"])) == (["db-4", "db-3"], 2)
     assert len(restarts(shrunk)) == 3, "the default quota grows with the volumes"
-    assert "Recreating StatefulSet" in notes(shrunk)
+    assert "Recreating StatefulSet" in messages(shrunk)
 
     secured = db.check(tls={"names": ["db.example"]}, auth={"users": [{"name": "app"}]})
-    assert (restarts(secured), "AddUser app" in notes(secured)) == ([], True)
+    assert (restarts(secured), "AddUser app" in messages(secured)) == ([], True)
 
     db.check_blocked("UpgradeRefused", version="3.7.3")
     assert len(restarts(db.check(version=NEW))) == 3

@@ -151,9 +151,9 @@ def operator(
         return
     process = OutsideOperator("etcd_operator", kubeconfig, namespace)
     try:
-        beside = LocalOperator(process)
-        beside.reinstall()
-        yield beside
+        local = LocalOperator(process)
+        local.reinstall()
+        yield local
     finally:
         process.stop()
 

@@ -100,7 +100,7 @@ def remove(etcd: Etcd, pod: str) -> None:
 def corrupt(etcd: Etcd, pod: str) -> None:
     """Overwrite all but the first two pages of a member's database."""
     pages = "$(($(stat -c %s $f) / 4096 - 2))"
-    _run_beside(etcd, pod, f"dd if=/dev/urandom of=$f bs=4096 seek=2 count={pages} conv=notrunc")
+    _run_on_volume(etcd, pod, f"dd if=/dev/urandom of=$f bs=4096 seek=2 count={pages} conv=notrunc")
 
 
 def flip(etcd: Etcd, pod: str, word: str) -> None:
@@ -108,10 +108,10 @@ def flip(etcd: Etcd, pod: str, word: str) -> None:
     find = f"""{{o = $1; sub(/^ *[0-9]+ /, ""); i = index($0, "{word}"); if (i) print o + i + {len(word) - 2}}}"""
     each = "printf B | dd of=$f bs=1 seek=$o conv=notrunc; n=$((n + 1))"
     script = f"n=0; for o in $(strings -t d $f | awk '{find}'); do {each}; done; test $n -gt 0"
-    _run_beside(etcd, pod, script)
+    _run_on_volume(etcd, pod, script)
 
 
-def _run_beside(etcd: Etcd, pod: str, script: str) -> None:
+def _run_on_volume(etcd: Etcd, pod: str, script: str) -> None:
     """Run a script in a second pod that mounts a member's volume. $f is the member's database."""
     script = f"f=/spoiled/data/member/snap/db; {script}"
     name = f"spoil-{pod}"

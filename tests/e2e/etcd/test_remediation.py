@@ -48,9 +48,9 @@ def test_unmanaged_member_is_reported_and_not_removed(etcd: Etcd) -> None:
 
     eventually(reported, 90)
     assert etcd.member_ids() == first
-    notes = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, "db-care")
-    assert notes is not None
-    assert f"{unmanaged:x}" in notes["data"]["notes"]
+    state = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, "db-care")
+    assert state is not None
+    assert f"{unmanaged:x}" in state["data"]["notes"]
     members.ask(etcd, members.leader(etcd), lambda member: member.remove(unmanaged))
     etcd.settle(3)
     assert etcd.condition("Degraded")["status"] == "False"

@@ -76,7 +76,7 @@ def order(etcd: Etcd, goes: str) -> list[str]:
     return [note.split()[1] for _, note in recorded]
 
 
-def notes(etcd: Etcd, reason: str) -> list[str]:
+def event_messages(etcd: Etcd, reason: str) -> list[str]:
     return [e["note"] for e in etcd.cluster.list_("events.k8s.io/v1", "Event", etcd.namespace) if e["reason"] == reason]
 
 
@@ -103,7 +103,7 @@ def test_full_upgrade_path_up_and_down_under_load(etcd: Etcd) -> None:
             assert downgrade_is_closed(etcd)
             at = version
     assert etcd.member_ids() == first
-    assert any("3.4.23 to 3.5.35; no snapshot was taken first" in note for note in notes(etcd, "Applied"))
+    assert any("3.4.23 to 3.5.35; no snapshot was taken first" in note for note in event_messages(etcd, "Applied"))
     figures = load.figures.summary()
     print(figures)
     assert figures["failed_after_retry"] <= FAILED * figures["requests"]
@@ -175,7 +175,7 @@ def test_downgrade_is_reverted_after_its_first_member(etcd: Etcd) -> None:
         etcd.settle(3, lambda: images(etcd) == {NEW} and etcd.ready() == 3)
     assert reported_versions(etcd) == {(NEW, "3.6")}
     assert downgrade_is_closed(etcd)
-    assert notes(etcd, "CancelDowngrade") == ["Cancelling the downgrade"]
+    assert event_messages(etcd, "CancelDowngrade") == ["Cancelling the downgrade"]
     assert etcd.member_ids() == first
 
 
@@ -189,7 +189,7 @@ def test_snapshot_precedes_each_minor_upgrade_if_a_destination_is_set(etcd: Etcd
     etcd.edit(version=OLD)
     etcd.settle(1, is_at_version(etcd, OLD))
     assert [m["version"] for m in bucket.manifests()] == [OLD, NEW]
-    assert not any("no snapshot was taken" in note for note in notes(etcd, "Applied"))
+    assert not any("no snapshot was taken" in note for note in event_messages(etcd, "Applied"))
 
 
 @pytest.mark.long

@@ -96,8 +96,8 @@ class EtcdHarness(ClusterHarness):
     async def keys(self) -> list[str]:
         """Return all keys."""
         everything = rpc.RangeRequest(key=b"\0", range_end=b"\0", keys_only=True)
-        said = await asyncio.to_thread(self._call, lambda kv: kv.Range(everything, timeout=10))
-        return [pair.key.decode() for pair in said.kvs]
+        response = await asyncio.to_thread(self._call, lambda kv: kv.Range(everything, timeout=10))
+        return [pair.key.decode() for pair in response.kvs]
 
     def _call(self, call: Callable[[Any], Any]) -> Any:
         address = self.kubelet.addresses.of(f"{NAME}-0", NAME)

@@ -89,9 +89,9 @@ class TlsHarness:
         for pod in pods or self.trusts:
             self.trusts[pod] = self.template
 
-    def annotate(self, **notes: str) -> None:
-        meta = msgspec.structs.replace(self.resource.metadata, annotations={f"triad.dev/{k.replace('_', '-')}": v
-                                                                            for k, v in notes.items()})  # fmt: skip
+    def annotate(self, **annotations: str) -> None:
+        prefixed = {f"triad.dev/{k.replace('_', '-')}": v for k, v in annotations.items()}
+        meta = msgspec.structs.replace(self.resource.metadata, annotations=prefixed)
         self.resource.metadata = meta
 
     async def secret(self, name: str) -> Secret:

@@ -58,7 +58,7 @@ def snapshot_condition(world: Observation) -> Condition | None:
     return rules.snapshot_condition(world.snapshots, world.spec.snapshots, world.now)
 
 
-def snapshot_news(world: Observation) -> tuple[Event, ...]:
+def events_of(world: Observation) -> tuple[Event, ...]:
     return rules.snapshot_events(world.snapshots, describe_snapshot)
 
 
@@ -149,38 +149,38 @@ def test_nothing_is_reported_without_a_schedule() -> None:
 
 
 def test_each_finished_run_is_reported_once() -> None:
-    events = snapshot_news(observation(schedule(), runs=(good(ONE), bad())))
+    events = events_of(observation(schedule(), runs=(good(ONE), bad())))
     assert [(n.level, n.reason) for n in events] == [("Warning", "SnapshotFailed"), ("Normal", "SnapshotTaken")]
-    told = observation(schedule(), runs=(good(ONE), bad()), told=(taken(ONE),))
-    assert snapshot_news(told) == ()
+    reported = observation(schedule(), runs=(good(ONE), bad()), told=(taken(ONE),))
+    assert events_of(reported) == ()
 
 
 def test_failure_is_reported_once_until_a_success() -> None:
     first = observation(schedule(), runs=(bad(ONE), bad()))
     condition = snapshot_condition(first)
     assert condition is not None
-    assert len(snapshot_news(first)) == 2
+    assert len(events_of(first)) == 2
     names = frozenset({"db-hourly-13", "db-hourly-12"})
     assert all(name in condition.message for name in names)
-    assert snapshot_news(observation(schedule(), runs=(bad(ONE), bad()), told_failures=names)) == ()
+    assert events_of(observation(schedule(), runs=(bad(ONE), bad()), told_failures=names)) == ()
 
 
 def test_snapshot_deleted_by_retention_is_not_reported_again() -> None:
-    assert snapshot_news(observation(schedule(), runs=(good(ONE), good()), told=(taken(ONE),))) == ()
+    assert events_of(observation(schedule(), runs=(good(ONE), good()), told=(taken(ONE),))) == ()
 
 
 def test_snapshot_dropped_from_a_full_status_is_not_reported_again() -> None:
     """Twenty snapshots of a frequent schedule displace those of a daily one, whose Jobs remain for days."""
     often = tuple(taken(f"2026-11-25T13:{i:02}:00Z", name="often") for i in range(MAX_LISTED_SNAPSHOTS))
     runs = (good("2026-11-25T11:00:00Z", "daily"), bad("2026-11-25T10:00:00Z", name="daily"))
-    assert snapshot_news(observation(schedule("daily"), schedule("often"), runs=runs, told=often)) == ()
+    assert events_of(observation(schedule("daily"), schedule("often"), runs=runs, told=often)) == ()
     late = good("2026-11-25T14:00:00Z", "daily")
-    assert len(snapshot_news(observation(schedule("daily"), schedule("often"), runs=(late, *runs), told=often))) == 1
+    assert len(events_of(observation(schedule("daily"), schedule("often"), runs=(late, *runs), told=often))) == 1
 
 
 def test_failure_after_the_upload_is_a_warning() -> None:
     run = msgspec.structs.replace(good(), said=SnapshotOutcome(warning="StorageError: no"))
-    assert [n.reason for n in snapshot_news(observation(schedule(), runs=(run,)))] == [
+    assert [n.reason for n in events_of(observation(schedule(), runs=(run,)))] == [
         "SnapshotTaken",
         "RetentionFailed",
     ]

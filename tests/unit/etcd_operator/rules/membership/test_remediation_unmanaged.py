@@ -25,8 +25,8 @@ def with_unmanaged(*, started: bool, learner: bool = False, since: float | None 
     """A cluster with a member that the operator did not add."""
     observed = cluster("abc", **rest)
     unmanaged = Member(id=0x1F, pod="", url=URL, learner=learner, started=started)
-    notes = MaintenanceState() if since is None else MaintenanceState(unstarted={"1f": NOW - since})
-    return msgspec.structs.replace(observed, members=(*observed.members, unmanaged), notes=notes, now=NOW)
+    state = MaintenanceState() if since is None else MaintenanceState(unstarted={"1f": NOW - since})
+    return msgspec.structs.replace(observed, members=(*observed.members, unmanaged), notes=state, now=NOW)
 
 
 def saved_state(observed: Observation) -> MaintenanceState | None:
@@ -111,9 +111,9 @@ def lagging(seconds: float, db_size: int = 0) -> Observation:
 def test_learner_that_never_catches_up_is_retried() -> None:
     assert next_actions(lagging(CATCH_UP_BASE_SECONDS - 1)) == []
     assert next_actions(lagging(CATCH_UP_BASE_SECONDS)) == ["RemoveMember db-3"]
-    notes = saved_state(lagging(CATCH_UP_BASE_SECONDS))
-    assert notes is not None
-    assert notes.tries == {"db-3": Attempts(1, NOW)}
+    state = saved_state(lagging(CATCH_UP_BASE_SECONDS))
+    assert state is not None
+    assert state.tries == {"db-3": Attempts(1, NOW)}
 
 
 def test_large_database_gets_a_longer_timeout() -> None:
@@ -125,6 +125,6 @@ def test_large_database_gets_a_longer_timeout() -> None:
 
 def test_failed_learner_start_is_recorded() -> None:
     observed = msgspec.structs.replace(cluster("abcd", learner="d", silent="d"), now=NOW)
-    notes = saved_state(observed)
-    assert notes is not None
-    assert notes.tries == {"db-3": Attempts(1, NOW)}
+    state = saved_state(observed)
+    assert state is not None
+    assert state.tries == {"db-3": Attempts(1, NOW)}

@@ -10,7 +10,7 @@ from common.control.plan import Apply, Delete
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from etcd_operator.act.preconditions import unmet_restore_precondition
 from etcd_operator.analyze import analyze
-from etcd_operator.observation.calls import ConfirmLoss, ConfirmStopped, ConfirmVolume
+from etcd_operator.observation.calls import ConfirmLoss, ConfirmStopped, ConfirmVolume, PromoteMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import DataFault
 from etcd_operator.observation.recovery import ActiveRebuild, RecoveryState
@@ -18,7 +18,7 @@ from etcd_operator.observation.restore import ObservedRestoreJob, RestoreObserva
 from etcd_operator.observation.restore_result import RestoreResult
 from etcd_operator.observation.state import ClusterRecord, MemberVolume, decode_record, encode_record
 from etcd_operator.rules.state.quorum import count_lost_voters, loss_is_certain, quorum_is_lost
-from etcd_operator.rules.state.record import UNKNOWN_MEMBER_ID, desired_replicas, next_record, with_pending_promotions
+from etcd_operator.rules.state.record import UNKNOWN_MEMBER_ID, desired_replicas, next_record, with_pending_votes
 from tests.support.etcd.observations import applied, cluster, reasons, spec
 from tests.unit.etcd_operator.rules.restore.test_stages import chosen, confirmations, written_by
 
@@ -103,7 +103,7 @@ def test_loss_that_depends_on_an_uncertain_vote_waits_for_all_others() -> None:
 
 def test_uncertain_vote_is_recorded_until_the_member_list_settles_it() -> None:
     observed = cluster("abc", learner="c")
-    record = with_pending_promotions(next_record(observed), ["db-2"])
+    record = with_pending_votes(next_record(observed), [PromoteMember("db-2", 0x102)])
     assert record.volumes["db-2"].vote_uncertain
     assert decode_record(encode_record(record)).volumes == record.volumes
     again = next_record(msgspec.structs.replace(cluster("abc", down="c"), record=record))

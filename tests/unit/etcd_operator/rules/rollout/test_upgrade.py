@@ -362,8 +362,8 @@ def test_cluster_version_is_recorded_for_outages() -> None:
         return decode_record(dict(applied(observed, "ConfigMap")["data"])).line
 
     assert line(cluster(spoken="3.5")) == (3, 5)
-    untold = msgspec.structs.replace(cluster("abc", made="3.3.27", version="3.3.27"), protocol=ClusterProtocol())
-    assert line(untold) == (3, 3)
+    unreported = msgspec.structs.replace(cluster("abc", made="3.3.27", version="3.3.27"), protocol=ClusterProtocol())
+    assert line(unreported) == (3, 3)
     down = msgspec.structs.replace(
         cluster("abc", made="3.4.34", version="3.4.34", down="c"), protocol=ClusterProtocol()
     )

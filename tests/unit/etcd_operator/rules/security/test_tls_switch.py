@@ -89,7 +89,7 @@ def test_https_url_is_added_before_the_restart_and_http_is_removed_after_it():
     assert next_url_update(at("Encrypting", BOTH)).urls == next_url_update(at(None, BOTH)).urls == urls[1:]
 
 
-def test_joining_member_is_told_every_peer_url():
+def test_joining_member_gets_every_peer_url():
     assert len(saved(at("Encrypting", BOTH, outdated="abc")).initial_cluster) == 6
 
 

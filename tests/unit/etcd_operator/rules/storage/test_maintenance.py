@@ -31,13 +31,13 @@ NOTHING = MaintenanceState()
 
 
 def full(
-    members: str = "abc", notes: MaintenanceState = NOTHING, raised: tuple[int, ...] = (0x101,), **rest: Any
+    members: str = "abc", state: MaintenanceState = NOTHING, raised: tuple[int, ...] = (0x101,), **rest: Any
 ) -> Observation:
     """A cluster that has reached its quota."""
     observed = cluster(members, **rest)
     alarms = tuple(Alarm(member, NOSPACE) for member in raised)
     grown = tuple(msgspec.structs.replace(m, revision=500) for m in observed.members)
-    return msgspec.structs.replace(observed, alarms=alarms, notes=notes, now=NOW, members=grown)
+    return msgspec.structs.replace(observed, alarms=alarms, notes=state, now=NOW, members=grown)
 
 
 def saved_state(observed: Observation) -> MaintenanceState:
@@ -48,7 +48,7 @@ def saved_state(observed: Observation) -> MaintenanceState:
 
 
 def fragmented(
-    size: int = 400, used: int = 100, notes: MaintenanceState = NOTHING, which: str = "abc", **rest: Any
+    size: int = 400, used: int = 100, state: MaintenanceState = NOTHING, which: str = "abc", **rest: Any
 ) -> Observation:
     """A cluster with fragmented databases. Sizes are in MiB."""
     observed = cluster("abc", **rest)
@@ -57,7 +57,7 @@ def fragmented(
         msgspec.structs.replace(m, db_size=size * MIB, db_size_in_use=used * MIB) if m.id in ids else m
         for m in observed.members
     )
-    return msgspec.structs.replace(observed, members=holes, notes=notes, now=NOW)
+    return msgspec.structs.replace(observed, members=holes, notes=state, now=NOW)
 
 
 def test_nospace_remediation_compacts_first_and_records_its_start() -> None:
@@ -68,23 +68,23 @@ def test_nospace_remediation_compacts_first_and_records_its_start() -> None:
 
 def test_nospace_remediation_defragments_followers_before_the_leader() -> None:
     began = MaintenanceState(space_since=NOW - 10)
-    assert next_actions(full(notes=began)) == ["Defragment db-1"]
+    assert next_actions(full(state=began)) == ["Defragment db-1"]
     one = MaintenanceState(space_since=NOW - 10, defragmented={"db-1": NOW - 5})
-    assert next_actions(full(notes=one)) == ["Defragment db-2"]
-    assert saved_state(full(notes=one)).defragmented == {"db-1": NOW - 5, "db-2": NOW}
+    assert next_actions(full(state=one)) == ["Defragment db-2"]
+    assert saved_state(full(state=one)).defragmented == {"db-1": NOW - 5, "db-2": NOW}
     two = MaintenanceState(space_since=NOW - 10, defragmented={"db-1": NOW - 5, "db-2": NOW - 4})
-    assert next_actions(full(notes=two)) == ["MoveLeader db-1"]
-    assert next_actions(full(notes=two, leader="b")) == ["Defragment db-0"]
+    assert next_actions(full(state=two)) == ["MoveLeader db-1"]
+    assert next_actions(full(state=two, leader="b")) == ["Defragment db-0"]
 
 
 def test_earlier_defragmentation_does_not_count_for_nospace() -> None:
     before = MaintenanceState(space_since=NOW - 10, defragmented={f"db-{i}": NOW - 100 for i in range(3)})
-    assert next_actions(full(notes=before)) == ["Defragment db-1"]
+    assert next_actions(full(state=before)) == ["Defragment db-1"]
 
 
 def test_alarms_are_disarmed_once_all_responding_members_are_defragmented() -> None:
-    notes = MaintenanceState(space_since=NOW - 10, defragmented={"db-0": NOW - 3, "db-1": NOW - 5})
-    observed = full(notes=notes, raised=(0x100, 0x101), down="c")
+    state = MaintenanceState(space_since=NOW - 10, defragmented={"db-0": NOW - 3, "db-1": NOW - 5})
+    observed = full(state=state, raised=(0x100, 0x101), down="c")
     assert [s.action for s in non_apply_steps(analyze(observed))] == [
         Disarm(Alarm(0x100, NOSPACE)),
         Disarm(Alarm(0x101, NOSPACE)),
@@ -98,13 +98,13 @@ def test_single_member_is_defragmented_without_a_leadership_transfer() -> None:
 
 
 def test_recurring_alarm_backs_off_and_gives_advice() -> None:
-    observed = full(notes=MaintenanceState(tries={RECLAIM_ATTEMPT: Attempts(3, NOW - 200)}))
+    observed = full(state=MaintenanceState(tries={RECLAIM_ATTEMPT: Attempts(3, NOW - 200)}))
     assert next_actions(observed) == []
     assert reasons(observed) == ["NoSpace"]
     degraded = next(c for c in analyze(observed).conditions if c.type == "Degraded")
     assert (degraded.status, degraded.reason) == ("True", "NoSpace")
     assert "spec.etcd.quotaBackend" in degraded.message
-    assert next_actions(full(notes=MaintenanceState(tries={RECLAIM_ATTEMPT: Attempts(3, NOW - 241)}))) == ["Compact"]
+    assert next_actions(full(state=MaintenanceState(tries={RECLAIM_ATTEMPT: Attempts(3, NOW - 241)}))) == ["Compact"]
 
 
 def with_size(observed: Observation, mebibytes: int) -> Observation:
@@ -116,11 +116,11 @@ def with_size(observed: Observation, mebibytes: int) -> Observation:
 def test_raised_quota_disarms_without_waiting_for_the_backoff() -> None:
     """etcd keeps the alarm, and the next attempt may be an hour away."""
     tried = MaintenanceState(tries={RECLAIM_ATTEMPT: Attempts(9, NOW - 60)})
-    at_the_old_one = with_size(full(notes=tried), 2048)
+    at_the_old_one = with_size(full(state=tried), 2048)
     assert next_actions(at_the_old_one) == []
     raised: dict[str, Any] = {"etcd": {"quotaBackend": "4Gi"}}
-    assert next_actions(with_size(full(notes=tried, outdated="c", **raised), 2048)) == ["RestartMember db-2"]
-    observed = with_size(full(notes=tried, **raised), 2048)
+    assert next_actions(with_size(full(state=tried, outdated="c", **raised), 2048)) == ["RestartMember db-2"]
+    observed = with_size(full(state=tried, **raised), 2048)
     assert [s.action for s in non_apply_steps(analyze(observed))] == [Disarm(Alarm(0x101, NOSPACE))]
     assert saved_state(observed).tries == {DISARM_ATTEMPT: Attempts(1, NOW)}
 
@@ -135,7 +135,7 @@ def test_alarm_that_returns_immediately_is_not_disarmed_in_a_loop() -> None:
 def test_quota_of_legacy_types_comes_from_the_environment() -> None:
     given = [{"name": "etcd", "env": [{"name": "ETCD_QUOTA_BACKEND_BYTES", "value": str(4 << 30)}]}]
     observed = full(
-        notes=MaintenanceState(tries={RECLAIM_ATTEMPT: Attempts(9, NOW - 60)}),
+        state=MaintenanceState(tries={RECLAIM_ATTEMPT: Attempts(9, NOW - 60)}),
         podTemplate={"spec": {"containers": given}},
     )
     assert next_actions(with_size(observed, 2048)) == ["Disarm"]
@@ -144,8 +144,8 @@ def test_quota_of_legacy_types_comes_from_the_environment() -> None:
 
 def test_member_killed_during_defragmentation_is_not_retried_in_a_loop() -> None:
     """The kubelet kills a member that is unresponsive for a minute. Retrying would block the others and the alarm."""
-    *_, note, call = (s.action for s in analyze(full(notes=MaintenanceState(space_since=NOW - 10))).steps)
-    assert isinstance(note, Apply)
+    *_, saved, call = (s.action for s in analyze(full(state=MaintenanceState(space_since=NOW - 10))).steps)
+    assert isinstance(saved, Apply)
     assert call == Defragment("db-1", 0x101)
 
 
@@ -170,22 +170,22 @@ def test_alarms_and_sizes_are_exported_as_metrics() -> None:
 
 
 def test_backoff_doubles_up_to_an_hour_and_resets() -> None:
-    notes = MaintenanceState()
+    state = MaintenanceState()
     ends = []
     for _ in range(9):
-        notes = notes.with_attempt("db-1", NOW)
-        ends.append(notes.backoff_until("db-1", NOW) - NOW)
+        state = state.with_attempt("db-1", NOW)
+        ends.append(state.backoff_until("db-1", NOW) - NOW)
     assert ends[:4] == [60, 120, 240, 480]
     assert ends[-1] == MAX_BACKOFF_SECONDS
-    assert notes.with_attempt("db-1", NOW + BACKOFF_RESET_SECONDS + 1).tries["db-1"].count == 1
-    assert notes.backoff_until("db-1", NOW + MAX_BACKOFF_SECONDS + 1) == 0
+    assert state.with_attempt("db-1", NOW + BACKOFF_RESET_SECONDS + 1).tries["db-1"].count == 1
+    assert state.backoff_until("db-1", NOW + MAX_BACKOFF_SECONDS + 1) == 0
 
 
 def test_maintenance_state_round_trips_and_ignores_corrupt_data() -> None:
-    notes = MaintenanceState(
+    state = MaintenanceState(
         defragmented={"db-0": 5.0}, space_since=7.0, tries={"db-1": Attempts(2, 3.0)}, unstarted={"1f": 1.0}
     )
-    assert decode_maintenance_state(encode_maintenance_state(notes)) == notes
+    assert decode_maintenance_state(encode_maintenance_state(state)) == state
     assert (
         decode_maintenance_state({"notes": '{"spaceSince": "soon"}'})
         == decode_maintenance_state({"notes": "{"})
@@ -202,9 +202,9 @@ def test_members_are_defragmented_one_at_a_time_with_the_leader_last() -> None:
 
 def test_defragmentation_is_recorded_before_the_call() -> None:
     steps = [s.action for s in analyze(fragmented()).steps]
-    *_, note, call = steps
-    assert isinstance(note, Apply)
-    assert note.object["metadata"]["name"] == "db-care"
+    *_, saved, call = steps
+    assert isinstance(saved, Apply)
+    assert saved.object["metadata"]["name"] == "db-care"
     assert call == Defragment("db-1", 0x101)
 
 
@@ -214,7 +214,7 @@ def test_defragmentation_is_recorded_before_the_call() -> None:
         fragmented(size=400, used=201),  # less than half is free
         fragmented(size=190, used=91),  # less than 100 MiB are free
         fragmented(maintenance={"defragmentation": {"mode": "Never"}}),
-        fragmented(which="b", notes=MaintenanceState(defragmented={"db-1": NOW - 3599})),
+        fragmented(which="b", state=MaintenanceState(defragmented={"db-1": NOW - 3599})),
         fragmented(made="3.5.5", version="3.5.5"),  # a crash during defragmentation would make members diverge
     ],
 )
@@ -252,10 +252,10 @@ def test_sizes_in_the_status_are_rounded() -> None:
     assert members[0]["dbSizeInUse"] == 47_000_000
 
 
-def scheduled(schedule: str, now: float, notes: MaintenanceState = NOTHING) -> Observation:
+def scheduled(schedule: str, now: float, state: MaintenanceState = NOTHING) -> Observation:
     """A cluster with a defragmentation schedule."""
     policy = {"defragmentation": {"mode": "Schedule", "schedule": schedule}}
-    return msgspec.structs.replace(cluster("abc", maintenance=policy), now=now, notes=notes)
+    return msgspec.structs.replace(cluster("abc", maintenance=policy), now=now, notes=state)
 
 
 def test_schedule_defragments_every_member_once_regardless_of_free_space() -> None:

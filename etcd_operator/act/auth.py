@@ -87,15 +87,16 @@ class AuthExecutor:
                 passwords = await self._passwords(desired)
                 states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
                 if logs_in:
-                    root_password = password_text(passwords[auth_state.ROOT][1])
+                    root_password = passwords[auth_state.ROOT][1]
                     await self._remember_root_password(root_password)
                     if enabled and live.enabled and auth_state.ROOT not in managed.passwords:
                         managed = await _adopted(member, managed, root_password, states[auth_state.ROOT])
                 changes = diff_auth(desired, live, managed, states, enabled=enabled)
             managed = _managed_before_changes(managed, changes)
             await self._write(managed, "")
+            texts = {user: text for user, (_, text) in passwords.items()}
             for change in changes:
-                await apply_auth_change(member, change, lambda user: _password_text(passwords.get(user)))
+                await apply_auth_change(member, change, texts.get)
             managed = managed_after_changes(managed, changes, states)
             revision = (await read_auth_status(member)).revision
             await self._write(managed, f"{auth_digest(desired, states, enabled, logs_in=logs_in)} {revision}")
@@ -113,7 +114,7 @@ class AuthExecutor:
         data = {k: base64.b64encode(v).decode() for k, v in encode_password_history([password, *earlier]).items()}
         await write_object(password_secret(self._key, owner, name, data), OPERATOR, self._world, self._client)
 
-    async def _passwords(self, desired: auth_state.DesiredAuth) -> dict[str, tuple[Secret, bytes]]:
+    async def _passwords(self, desired: auth_state.DesiredAuth) -> dict[str, tuple[Secret, str]]:
         found = {}
         for name, user in desired.users.items():
             if user.password is None:
@@ -122,16 +123,11 @@ class AuthExecutor:
             value = secret.data.get(user.password.key) if secret is not None else None
             if secret is None or not value:
                 raise Conflict(409, "Unmet", f"Secret {user.password.name} has no key {user.password.key}")
-            found[name] = (secret, value)
+            found[name] = (secret, password_text(value))
         return found
 
     async def _write(self, managed: auth_state.ManagedAuth, settled: str) -> None:
-        manifest = auth_config_map(
-            self._key,
-            self._owner,
-            auth_state.auth_config_map_name(self._key.name),
-            auth_state.encode_managed_auth(managed, settled),
-        )
+        manifest = auth_config_map(self._key, self._owner, managed, settled)
         await write_object(manifest, OPERATOR, self._world, self._client)
 
 
@@ -144,10 +140,6 @@ async def _adopted(
     """
     known = {auth_state.ROOT: version} if await member.accepts(auth_state.ROOT, root_password) else {}
     return msgspec.structs.replace(managed, enabled=True, passwords={**managed.passwords, **known})
-
-
-def _password_text(password: tuple[Secret, bytes] | None) -> str | None:
-    return None if password is None else password_text(password[1])
 
 
 def refresh_managed_users(managed: auth_state.ManagedAuth, live: auth_state.LiveAuth) -> auth_state.ManagedAuth:

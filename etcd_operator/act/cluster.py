@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from common.certificates.calls import TlsCall
 from common.control.key import Key
 from common.control.operator import World
@@ -12,16 +14,14 @@ from common.kube.client import Client
 from common.kube.resource import POD, PVC
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.maintenance import act_maintenance
-from etcd_operator.act.membership import add_member
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
-from etcd_operator.act.tls import act_tls
-from etcd_operator.act.tls_switch import act_tls_switch
+from etcd_operator.act.tls import act_tls, act_tls_switch
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation import calls
+from etcd_operator.observation.calls import TlsSwitchCall
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import SourceAddress
-from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.observe.cluster import observe_live
 from etcd_operator.rules.membership.scaling import must_join_as_voter
 
@@ -111,3 +111,20 @@ def _leader_address(observed: Observation) -> str:
     if pod is None or not pod.address:
         raise PreconditionError("the leader has no running pod")
     return pod.address
+
+
+async def add_member(url: str, voters: Sequence[SourceAddress], *, learner: bool) -> None:
+    """Ask the voters in order. Raises UnhealthyClusterError if all of them refuse.
+
+    A voter judges by its own connections. After one failed request to a peer, it considers that peer disconnected until
+    a new connection succeeds, which may be never while the existing ones work. Source: etcd, rafthttp, peerStatus.
+    """
+    for position, voter in enumerate(voters, 1):
+        try:
+            async with session(voter.host, voter.port, voter.credentials) as member:
+                await (member.add_learner(url) if learner else member.add_voter(url))
+        except UnhealthyClusterError:
+            if position == len(voters):
+                raise
+        else:
+            return

@@ -23,13 +23,13 @@ async def act_maintenance(
     call: calls.MaintenanceCall | GrowClaim, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
 ) -> None:
     """Execute one call. Raises EtcdError if the member that it concerns has no running pod."""
-    credentials = observed.credentials
+    credentials, leader_pod = observed.credentials, observed.leader.pod if observed.leader is not None else ""
     match call:
         case calls.Compact(revision=revision):
-            async with session(_pod_address(observed, _leader_pod(observed)), credentials=credentials) as leader:
+            async with session(_pod_address(observed, leader_pod), credentials=credentials) as leader:
                 await leader.compact(revision)
         case calls.Disarm(alarm=alarm):
-            async with session(_pod_address(observed, _leader_pod(observed)), credentials=credentials) as leader:
+            async with session(_pod_address(observed, leader_pod), credentials=credentials) as leader:
                 await leader.disarm(alarm)
         case calls.ConfirmNoVolume() | calls.ConfirmClaimsStay() | calls.ConfirmNothingLeft():
             return
@@ -60,10 +60,6 @@ async def _compare_hashes(observed: Observation) -> None:
     if len(set(hashes)) > 1:
         found = ", ".join(f"{pod} has {hash_:x}" for pod, (hash_, _) in zip(pods, hashes, strict=True))
         raise EtcdError(f"No volume is replaced, because the members' hashes differ at revision {revision}: {found}")
-
-
-def _leader_pod(observed: Observation) -> str:
-    return observed.leader.pod if observed.leader is not None else ""
 
 
 def _pod_address(observed: Observation, pod: str) -> str:

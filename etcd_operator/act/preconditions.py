@@ -6,11 +6,11 @@ from common.control.plan import Call
 from common.control.storage import GrowClaim
 from common.kube.errors import Conflict
 from common.kube.quantity import to_bytes
-from etcd_operator.act.live_import import import_blocker
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, holds_last_copy, lost_voters, voters_at_risk
 from etcd_operator.observation.members import NOSPACE, Member, ObservedPvc
+from etcd_operator.rules.live_import.checks import promotion_blocker, removal_blocker
 from etcd_operator.rules.membership.remediation import corrupt_members, has_healthy_quorum_without, is_lost
 from etcd_operator.rules.membership.scaling import is_caught_up, may_hold_stale_data
 from etcd_operator.rules.rollout.upgrade_checks import health_blocker
@@ -38,8 +38,13 @@ def is_done(call: Call, observed: Observation) -> bool:
             return observed.protocol.downgrade_to == (major, minor) or observed.protocol.line == (major, minor)
         case calls.CancelDowngrade():
             return observed.leader is not None and observed.protocol.downgrade_to is None
-        case calls.MaintenanceCall() | GrowClaim():
-            return _is_maintenance_done(call, observed)
+        case calls.Disarm(alarm=alarm):
+            return observed.has_quorum and alarm not in observed.alarms
+        case GrowClaim(size=size):
+            pvc = _target_pvc(call, observed)
+            return pvc is not None and pvc.requested >= to_bytes(size)
+        case calls.MaintenanceCall():
+            return False
     raise TypeError(f"Unknown call {type(call).__name__}")
 
 
@@ -124,16 +129,6 @@ def _member_by_id(observed: Observation, member_id: int) -> Member | None:
     return next((m for m in observed.members if m.id == member_id), None)
 
 
-def _is_maintenance_done(call: calls.MaintenanceCall | GrowClaim, observed: Observation) -> bool:
-    match call:
-        case calls.Disarm(alarm=alarm):
-            return observed.has_quorum and alarm not in observed.alarms
-        case GrowClaim(size=size):
-            pvc = _target_pvc(call, observed)
-            return pvc is not None and pvc.requested >= to_bytes(size)
-    return False
-
-
 def _maintenance_blocker(call: calls.MaintenanceCall | GrowClaim, observed: Observation) -> str:
     if isinstance(call, GrowClaim):
         return _pvc_expansion_blocker(call, observed)
@@ -153,7 +148,7 @@ def _maintenance_blocker(call: calls.MaintenanceCall | GrowClaim, observed: Obse
         case calls.Compact():
             return "" if any(a.name == NOSPACE for a in observed.alarms) else "the NOSPACE alarm was cleared"
         case calls.Defragment(pod=pod, id=id_):
-            member = next((m for m in observed.members if m.id == id_), None)
+            member = _member_by_id(observed, id_)
             return f"member {id_:x} not found" if member is None else _defragment_blocker(pod, member, observed)
         case calls.VerifyCopies(id=id_):
             member = _member_by_id(observed, id_)
@@ -193,7 +188,7 @@ def unmet_restore_precondition(call: calls.RestoreCall, observed: Observation) -
         case calls.ConfirmNoBackupVolume(pvc=pvc):
             return "" if observed.snapshots.volumes.get(pvc) == "missing" else f"PVC {pvc} can take a safety snapshot"
         case calls.ConfirmStopped():
-            return "" if members_stopped(observed) and _is_scaled_to_zero(observed) else "pods are still running"
+            return "" if members_stopped(observed) and not observed.replicas else "pods are still running"
         case calls.ConfirmLoss(lost=lost):
             return _loss_blocker(observed, lost)
         case calls.ConfirmVolume(pod=pod, uid=uid):
@@ -210,10 +205,6 @@ def _restore_blocker(observed: Observation, id_: str) -> str:
     if known.restoring is not None or rebuild_is_running(observed):
         return "another restore or rebuild is in progress"
     return _terminating_pvc_blocker(observed)
-
-
-def _is_scaled_to_zero(observed: Observation) -> bool:
-    return observed.stateful_set is None or observed.stateful_set.replicas == 0
 
 
 def _loss_blocker(observed: Observation, lost: tuple[str, ...]) -> str:
@@ -236,3 +227,19 @@ class PreconditionError(Conflict):
 
     def __init__(self, message: str) -> None:
         super().__init__(409, "Unmet", message)
+
+
+def import_blocker(call: Call, observed: Observation) -> str:
+    """Return why the live state of the import forbids the call, or "" if it does not."""
+    state = observed.import_state
+    if state is None or not state.active:
+        return ""
+    if isinstance(call, calls.AddLearner) and state.stage not in ("Joining", "Promoting", "Removing"):
+        return f"the import is {state.stage.lower()}"
+    if isinstance(call, calls.PromoteMember | calls.RemoveMember):
+        member = _member_by_id(observed, call.id)
+        if member is not None and isinstance(call, calls.PromoteMember):
+            return promotion_blocker(observed, member)
+        if member is not None and not member.pod:
+            return removal_blocker(observed, member)
+    return ""

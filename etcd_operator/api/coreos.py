@@ -8,7 +8,7 @@ from typing import Any
 from msgspec import Struct
 
 from common.control.plan import Refused
-from common.resources.kind import CustomResource, LegacyAPI
+from common.resources.kind import AGE, Column, CustomResource, LegacyAPI
 from etcd_operator.api.v1_security import TLS
 
 
@@ -27,6 +27,13 @@ class LegacyPodPolicy(Struct, frozen=True, kw_only=True):
 
 
 CLUSTER_API = LegacyAPI(without_rollout=frozenset({"size", "paused", "backup", "restore"}))
+CLUSTER_COLUMNS = (
+    Column("Size", ".spec.size", "integer"),
+    Column("Version", ".status.currentVersion"),
+    Column("Phase", ".status.phase"),
+    Column("Available", '.status.conditions[?(@.type=="Available")].status'),
+    AGE,
+)
 NO_TLS = TLS(mode="Off")
 """The legacy kinds default to plaintext."""
 

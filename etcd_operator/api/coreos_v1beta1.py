@@ -10,11 +10,12 @@ from msgspec import Struct, field
 from common.control.plan import Refused
 from common.kube.resource import Resource
 from common.resources.fields import SCHEMALESS, Embedded, EmbeddedList, Image, ObjectName, Resources, Text, doc
-from common.resources.kind import AGE, Column, CustomResource, Kind
+from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import Destination, Retention
 from common.snapshot.job_settings import JobSettings
 from etcd_operator.api.coreos import (
     CLUSTER_API,
+    CLUSTER_COLUMNS,
     NO_TLS,
     LegacyPodPolicy,
     ignored_fields,
@@ -279,13 +280,7 @@ KIND = Kind(
     status=None,
     singular="cluster",
     categories=("triad",),
-    columns=(
-        Column("Size", ".spec.size", "integer"),
-        Column("Version", ".status.currentVersion"),
-        Column("Phase", ".status.phase"),
-        Column("Available", '.status.conditions[?(@.type=="Available")].status'),
-        AGE,
-    ),
+    columns=CLUSTER_COLUMNS,
     to_hub=to_hub,
     preserve_unknown=True,
     legacy=CLUSTER_API,

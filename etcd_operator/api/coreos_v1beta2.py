@@ -19,9 +19,10 @@ from common.resources.fields import (
     doc,
     matching,
 )
-from common.resources.kind import AGE, Column, CustomResource, Kind
+from common.resources.kind import CustomResource, Kind
 from etcd_operator.api.coreos import (
     CLUSTER_API,
+    CLUSTER_COLUMNS,
     LegacyPodPolicy,
     ignored_fields,
     ignored_tls_fields,
@@ -172,13 +173,7 @@ KIND = Kind(
     singular="etcdcluster",
     short_names=("etcd",),
     categories=("triad",),
-    columns=(
-        Column("Size", ".spec.size", "integer"),
-        Column("Version", ".status.currentVersion"),
-        Column("Phase", ".status.phase"),
-        Column("Available", '.status.conditions[?(@.type=="Available")].status'),
-        AGE,
-    ),
+    columns=CLUSTER_COLUMNS,
     to_hub=to_hub,
     revision=4,
     preserve_unknown=True,

@@ -9,7 +9,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Condition, Delete, Event, Plan, Reason, Refused, Step
 from common.resources.kind import CustomResource
-from common.snapshot.api import Destination, Retention
+from common.snapshot.api import Retention
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.observation import OnDemandObservation
@@ -24,7 +24,6 @@ from etcd_operator.api.coreos_v1beta2_backup import (
     PERIODIC,
     BackupPolicy,
     BackupSpec,
-    S3Source,
     rejection_condition,
 )
 from etcd_operator.api.hub import spec_of
@@ -33,6 +32,7 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.backup import DEFAULT_TIMEOUT_SECONDS, SnapshotOptions, SnapshotSource, snapshot_task
 from etcd_operator.objects.names import OPERATOR
 from etcd_operator.observation.backup import BackupObservation, ObservedSnapshotJob
+from etcd_operator.observation.restore import s3_destination
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 from etcd_operator.observe.resources import effective_spec, find_cluster
 
@@ -73,13 +73,6 @@ def local_cluster_name(spec: BackupSpec, namespace: str) -> str | None:
         return spec.cluster_name
     service, _, domain = spec.etcd_endpoints[0].rpartition("//")[2].partition(":")[0].partition(".")
     return service.removesuffix("-client") if domain.partition(".")[0] in ("", namespace) else None
-
-
-def s3_destination(s3: S3Source, bucket: str, prefix: str | None = None) -> Destination:
-    """Return the v1 form of an S3 source, given the parts of its path."""
-    return Destination(
-        bucket=bucket, prefix=prefix, endpoint=s3.url, path_style=s3.force_path_style, secret_name=s3.aws_secret
-    )
 
 
 def _managed_cluster(key: Key, spec: BackupSpec, world: World) -> EtcdClusterSpec | None:

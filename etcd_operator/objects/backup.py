@@ -32,7 +32,6 @@ from common.snapshot.jobs import (
 )
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names
-from common.workload.manifests import owner_reference
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -176,9 +175,8 @@ def key_style(key: Key) -> KeyStyle:
 
 def observed_source(observed: Observation) -> SnapshotSource:
     """Return how a Job reaches the observed cluster."""
-    owner, image = owner_reference(observed.resource, observed.meta), observed.snapshots.image
-    key, uid = observed.key, observed.meta.uid
-    source = cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, owner)
+    key, uid, image = observed.key, observed.meta.uid, observed.snapshots.image
+    source = cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, observed.owner)
     return replace(source, password=observed.auth.login)
 
 

@@ -11,7 +11,7 @@ from common.control.key import Key
 from common.control.pvc_protection import template_annotations
 from common.kube.quantity import QuantityError, parse, to_bytes
 from common.snapshot.job_pods import container_user, with_job_access
-from common.workload.manifests import container_security, disruption_budget, owner_reference, pod_security
+from common.workload.manifests import container_security, disruption_budget, pod_security
 from common.workload.pod_template import merge_pod_template
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import pvc_spec
@@ -23,14 +23,20 @@ from etcd_operator.objects.environment import with_metrics_listener
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.resources import restore_resources, spec_resources
 from etcd_operator.objects.standby import follower_pod
+from etcd_operator.observation.auth import ManagedAuth, auth_config_map_name, encode_managed_auth
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
 from etcd_operator.observation.recovery import ActiveRestore
-from etcd_operator.observation.state import ClusterRecord, MaintenanceState, encode_maintenance_state, encode_record
+from etcd_operator.observation.state import (
+    ClusterRecord,
+    MaintenanceState,
+    encode_maintenance_state,
+    encode_record,
+    maintenance_config_map_name,
+)
 from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, TLS_OFF, encode_tls_config
 from etcd_operator.observation.v2_log import with_frequent_snapshots
 
-"""Without requests, members on a busy node miss heartbeats and are restarted by their probes."""
 _EMPTY_DIR = {"name": names.DATA_VOLUME, "emptyDir": {}}
 
 
@@ -42,29 +48,24 @@ def members_config_map(observed: Observation, record: ClusterRecord) -> names.Ma
     config, live = observed.tls.config, observed.stateful_set
     switching = config.switch is not None or (live is not None and live.terms.switch is not None)
     record = msgspec.structs.replace(record, tls=config if switching else None)
-    return names.TEMPLATES.render("members", **_template_values(observed), data=encode_record(record))
+    return _config_map(observed.key, observed.owner, f"{observed.key.name}-members", encode_record(record))
 
 
 def maintenance_config_map(observed: Observation, state: MaintenanceState) -> names.Manifest:
     """Return the ConfigMap that holds the remediation and maintenance state."""
-    return names.TEMPLATES.render("notes", **_template_values(observed), data=encode_maintenance_state(state))
+    name = maintenance_config_map_name(observed.key.name)
+    return _config_map(observed.key, observed.owner, name, encode_maintenance_state(state))
 
 
-def auth_config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> names.Manifest:
+def auth_config_map(key: Key, owner: Mapping[str, Any], managed: ManagedAuth, settled: str) -> names.Manifest:
     """Return the ConfigMap that records the managed users and roles."""
+    return _config_map(key, owner, auth_config_map_name(key.name), encode_managed_auth(managed, settled))
+
+
+def _config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> names.Manifest:
     return names.TEMPLATES.render(
-        "auth", name=name, namespace=key.namespace, labels=names.object_labels(key), owner=owner, data=data
+        "config_map", name=name, namespace=key.namespace, labels=names.object_labels(key), owner=owner, data=data
     )
-
-
-def _template_values(observed: Observation) -> dict[str, Any]:
-    return {
-        "name": observed.key.name,
-        "namespace": observed.key.namespace,
-        "labels": names.pod_labels(observed),
-        "selector": names.pod_selector(observed),
-        "owner": owner_reference(observed.resource, observed.meta),
-    }
 
 
 def pvc_size(pvc: Mapping[str, Any]) -> int | None:
@@ -86,11 +87,22 @@ class ClusterObjects:
         self._replicas = replicas
         self._version = version
         self._image = image
-        self._values = _template_values(observed)
+        self._metadata = {
+            "namespace": observed.key.namespace,
+            "labels": names.object_labels(observed.key),
+            "ownerReferences": [observed.owner],
+        }
+        self._values = {
+            "name": observed.key.name,
+            "namespace": observed.key.namespace,
+            "labels": names.object_labels(observed.key),
+            "selector": names.pod_selector(observed),
+            "owner": observed.owner,
+        }
 
     def __iter__(self) -> Iterator[names.Manifest]:
-        yield self.members()
-        yield self.headless_service()
+        yield members_config_map(self._observed, self._record)
+        yield names.TEMPLATES.render("headless_service", **self._values)
         yield self.client_service()
         yield self.budget()
         yield from self.certificates()
@@ -100,22 +112,12 @@ class ClusterObjects:
         if self._observed.monitored:
             yield self.pod_monitor()
 
-    def members(self) -> names.Manifest:
-        """Return the members ConfigMap."""
-        return members_config_map(self._observed, self._record)
-
     def certificates(self) -> Iterator[names.Manifest]:
         """Yield the cert-manager Certificates, if the cluster uses cert-manager."""
         observed = self._observed
         target = observed.tls.config.target
         if target.mode == "CertManager" and observed.tls.cert_manager_installed:
-            metadata = {k: self._values[k] for k in ("namespace", "labels")}
-            metadata["ownerReferences"] = [self._values["owner"]]
-            yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, target, metadata)
-
-    def headless_service(self) -> names.Manifest:
-        """Return the Service that gives each member a DNS name."""
-        return names.TEMPLATES.render("headless_service", **self._values)
+            yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, target, self._metadata)
 
     def client_service(self) -> names.Manifest:
         """Return the Service that clients connect to."""
@@ -127,13 +129,8 @@ class ClusterObjects:
         if self._replicas == 1 and not self._observed.ephemeral:
             spare = 1
         pinned = any(holds_last_copy(self._observed, pod.name) for pod in self._observed.pods)
-        metadata = {
-            "name": self._observed.key.name,
-            "namespace": self._observed.key.namespace,
-            "labels": self._values["labels"],
-            "ownerReferences": [self._values["owner"]],
-        }
-        budget = disruption_budget(metadata, self._values["selector"], 0 if pinned else spare)
+        metadata = {"name": self._observed.key.name, **self._metadata}
+        budget = disruption_budget(metadata, names.pod_selector(self._observed), 0 if pinned else spare)
         if self._observed.ephemeral or pinned:
             # A pod that is not ready still holds the only copy of its member's data.
             del budget["spec"]["unhealthyPodEvictionPolicy"]

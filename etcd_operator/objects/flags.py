@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from common.kube.quantity import to_bytes
 from common.resources.fields import duration_seconds, go_duration
+from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT
 from etcd_operator.api.v1 import EtcdOptions
 from etcd_operator.api.versions import Version
@@ -165,13 +166,6 @@ def _compaction_flags(version: Version, options: EtcdOptions, env: frozenset[str
 
 def etcd_env(pod_template: Mapping[str, Any]) -> dict[str, str]:
     """Return the variables that the user sets on the etcd container. Those that use `valueFrom` have an empty value."""
-    spec = pod_template.get("spec")
-    containers = spec.get("containers") if isinstance(spec, Mapping) else None
-    found = {}
-    for container in containers if isinstance(containers, list) else []:
-        if isinstance(container, Mapping) and container.get("name") == "etcd":
-            variables = container.get("env")
-            for variable in variables if isinstance(variables, list) else []:
-                if isinstance(variable, Mapping) and isinstance(variable.get("name"), str):
-                    found[variable["name"]] = str(variable.get("value", ""))
-    return found
+    containers = as_mappings(as_mapping(pod_template.get("spec")).get("containers"))
+    variables = (v for c in containers if c.get("name") == "etcd" for v in as_mappings(c.get("env")))
+    return {v["name"]: str(v.get("value", "")) for v in variables if isinstance(v.get("name"), str)}

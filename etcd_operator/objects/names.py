@@ -46,11 +46,6 @@ def image_for_version(spec: EtcdClusterSpec, version: Version) -> str:
     return spec.image or f"{spec.repository}:v{version}"
 
 
-def pod_labels(observed: Observation) -> dict[str, str]:
-    """Return the labels of the member pods."""
-    return object_labels(observed.key)
-
-
 def object_labels(key: Key) -> dict[str, str]:
     """Return the standard labels and the two coreos/etcd-operator labels that users' selectors rely on."""
     return {**labels(OPERATOR, APPLICATION, key.kind, key.name), **_legacy_labels(key)}

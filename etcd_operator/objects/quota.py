@@ -8,13 +8,12 @@ Source: etcd, wal.SegmentSizeBytes, embed.DefaultMaxWALs, backend.defrag.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
 
 import msgspec
 
 from common.kube.quantity import QuantityError, to_bytes
+from common.workload.pod_template import as_mapping, as_mappings, find_container
 from etcd_operator.api.v1 import EtcdClusterSpec, EtcdOptions
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.names import CONTAINER, DATA_VOLUME
@@ -56,7 +55,7 @@ def volume_for_database(size: int) -> int:
 def follows_volume(spec: EtcdClusterSpec) -> bool:
     """Whether the user leaves the quota to the operator."""
     given = spec.etcd.quota_backend is not None or "ETCD_QUOTA_BACKEND_BYTES" in etcd_env(spec.pod_template)
-    return not given and not _entry(spec, "containers", CONTAINER).get("envFrom")
+    return not given and not find_container(spec.pod_template, CONTAINER).get("envFrom")
 
 
 def volume_for_quota(spec: EtcdClusterSpec, derived: int, quota: int) -> int:
@@ -79,7 +78,7 @@ def is_derived(spec: EtcdClusterSpec, derived: int) -> bool:
 
     `envFrom` may hold the same settings, and etcd exits if one is given both as a flag and as a variable.
     """
-    return 0 < derived < ETCD_QUOTA_BYTES and not _entry(spec, "containers", CONTAINER).get("envFrom")
+    return 0 < derived < ETCD_QUOTA_BYTES and not find_container(spec.pod_template, CONTAINER).get("envFrom")
 
 
 def with_derived_quota(spec: EtcdClusterSpec, derived: int) -> EtcdOptions:
@@ -104,24 +103,12 @@ def wal_flags(spec: EtcdClusterSpec, derived: int) -> list[str]:
 
 def empty_dir_limit(spec: EtcdClusterSpec) -> int:
     """Return the bytes in the emptyDir at which the kubelet evicts a member, or 0 if there is no limit."""
-    limits = (
-        _field(_entry(spec, "volumes", DATA_VOLUME), "emptyDir", "sizeLimit"),
-        _field(_entry(spec, "containers", CONTAINER), "resources", "limits", "ephemeral-storage")
-        or (spec.resources.limits or {}).get("ephemeral-storage"),
-    )
+    volumes = as_mappings(as_mapping(spec.pod_template.get("spec")).get("volumes"))
+    volume = as_mapping(next((v.get("emptyDir") for v in volumes if v.get("name") == DATA_VOLUME), None))
+    own = as_mapping(as_mapping(find_container(spec.pod_template, CONTAINER).get("resources")).get("limits"))
+    storage = own.get("ephemeral-storage") or (spec.resources.limits or {}).get("ephemeral-storage")
     sizes = []
-    for limit in filter(None, limits):
+    for limit in filter(None, (volume.get("sizeLimit"), storage)):
         with suppress(QuantityError):  # the API server rejects the pod template
             sizes.append(to_bytes(limit))
     return min((size for size in sizes if size > 0), default=0)
-
-
-def _entry(spec: EtcdClusterSpec, field: str, name: str) -> Mapping[str, Any]:
-    entries = _field(spec.pod_template, "spec", field)
-    return next((e for e in entries if _field(e, "name") == name), {}) if isinstance(entries, list) else {}
-
-
-def _field(value: Any, *path: str) -> Any:
-    for key in path:
-        value = value.get(key) if isinstance(value, Mapping) else None
-    return value

@@ -13,6 +13,7 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import CONTAINER
 
 DEFAULT_RESOURCES = Resources(requests={"cpu": "100m", "memory": "128Mi"})
+"""Without requests, members on a busy node miss heartbeats and are restarted by their probes."""
 HELPER_RESOURCES = {"requests": {"cpu": "50m", "memory": "96Mi"}}
 MIN_RESTORE_MEMORY = "256Mi"  # the limit of the snapshot Jobs, which run the same program
 

@@ -18,7 +18,7 @@ from common.snapshot.jobs import drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.snapshot.target import RecoveryTarget
 from common.workload import names
-from common.workload.manifests import container_security, owner_reference, pod_security
+from common.workload.manifests import container_security, pod_security
 from common.workload.registry import Registry
 from common.workload.schedule import DEFAULT_TIME_ZONE, cron_job_schedule
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
@@ -37,14 +37,13 @@ from etcd_operator.objects.resources import HELPER_RESOURCES, job_etcd_resources
 from etcd_operator.objects.restore_args import (
     DATA_DIR,
     bucket_args,
-    check_args,
     choose_args,
     drill_args,
     drill_restore_args,
-    keep_args,
     restore_command,
     standalone_etcd_args,
     subcommand_args,
+    volume_args,
 )
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery
@@ -83,62 +82,35 @@ class JobContext(Struct, frozen=True):
 
 def job_context(observed: Observation) -> JobContext:
     """Return the context for Jobs that the cluster owns."""
-    owner = owner_reference(observed.resource, observed.meta)
-    key, spec, restores = observed.key, observed.spec, observed.restores
+    key, spec, restores, owner = observed.key, observed.spec, observed.restores, observed.owner
     return JobContext(
         key.kind, key.namespace, key.name, restores.image, owner, spec.pod_template, restores.registry, spec.jobs,
         job_etcd_resources(spec),
     )  # fmt: skip
 
 
-def cluster_selection_job(observed: Observation, request: RestoreRequest, source: RestoreSource) -> Manifest:
-    """Return a selection Job that the cluster owns."""
-    return selection_job(job_context(observed), request, source, member_version(observed))
-
-
 def member_version(observed: Observation) -> str:
     """Return the etcd version that performs a restore: the deployed one, or else the spec's."""
-    stateful_set = observed.stateful_set
-    if stateful_set is not None and stateful_set.version is not None:
-        return str(stateful_set.version)
-    return observed.spec.version.removeprefix("v")
+    return str(observed.deployed_version or observed.spec.version.removeprefix("v"))
 
 
 def selection_job(context: JobContext, request: RestoreRequest, source: RestoreSource, version: str) -> Manifest:
     """Return the Job that selects and verifies a snapshot."""
-    secret = source.destination.secret_name
-    return _job(
-        context,
-        request.id,
-        "choose",
-        resource_name=request.resource_name,
-        location=source.destination,
-        arguments=choose_args(source, version),
-        mounts=[_S3_MOUNT] if secret else [],
-        volumes=[_s3_volume(secret)] if secret else [],
-    )
+    name, arguments = request.resource_name, choose_args(source, version)
+    return _job(context, request.id, "choose", resource_name=name, location=source.destination, arguments=arguments)
 
 
 def notification_job(observed: Observation, destination: Destination, prefix: str, done: FinishedRecovery) -> Manifest:
     """Return the Job that records a promotion in the former primary's backup."""
-    cluster, secret = f"{observed.key.namespace}/{observed.key.name}", destination.secret_name
-    record = msgspec.json.encode(
-        Promotion(cluster=cluster, timeline=done.timeline, revision=done.snapshot, time=done.time)
-    )
+    cluster = f"{observed.key.namespace}/{observed.key.name}"
+    promotion = Promotion(cluster=cluster, timeline=done.timeline, revision=done.snapshot, time=done.time)
     options = (
         f"--prefix={prefix}",
         f"--primary={observed.recovery_state.unnotified}",
-        f"--promotion={record.decode()}",
+        f"--promotion={msgspec.json.encode(promotion).decode()}",
     )
-    return _job(
-        job_context(observed),
-        done.id,
-        "notify",
-        location=destination,
-        arguments=subcommand_args("notify", *bucket_args(destination), *options),
-        mounts=[_S3_MOUNT] if secret else [],
-        volumes=[_s3_volume(secret)] if secret else [],
-    )
+    arguments = subcommand_args("notify", *bucket_args(destination), *options)
+    return _job(job_context(observed), done.id, "notify", location=destination, arguments=arguments)
 
 
 def ensure_job(manifest: Manifest, run: ObservedRestoreJob | None, why: str) -> tuple[Step, ...]:
@@ -169,24 +141,22 @@ def cleanup_job(observed: Observation, pod: str) -> Manifest:
         member=pod,
         neighbor=pod,
         arguments=subcommand_args("tidy", f"--folder={DATA_DIR}"),
-        mounts=[_DATA_MOUNT],
-        volumes=[_pvc_volume(pod)],
+        data=_pvc_source(pod),
     )
 
 
 def rebuild_job(observed: Observation, active: ActiveRebuild) -> Manifest:
     """Return the Job that backs up the survivor's data and turns it into a single-member cluster."""
     forced = ("--force-new-cluster", f"--name={active.survivor}")
-    keep = {"name": "keep", "image": observed.restores.image, "command": [], "arguments": keep_args(active.id)}
+    keep = {"name": "keep", "image": observed.restores.image, "arguments": volume_args("keep", active.id)}
     return _job(
         job_context(observed),
         active.id,
         "rebuild",
         steps=[keep],
         etcd={"image": member_image(observed), "arguments": standalone_etcd_args(f"{DATA_DIR}/data", *forced)},
-        arguments=check_args(active.id, active.member),
-        mounts=[_DATA_MOUNT],
-        volumes=[_pvc_volume(active.survivor)],
+        arguments=volume_args("check", active.id, f"--member={active.member:x}"),
+        data=_pvc_source(active.survivor),
     )
 
 
@@ -196,13 +166,13 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
     version = member_version(observed)
     parsed = parse_version(version)
     assert parsed is not None  # noqa: S101 - validated by an earlier rule
-    image, secret = member_image(observed), schedule.destination.secret_name
+    image = member_image(observed)
     prefix = key_prefix(schedule.destination, context.namespace, context.cluster)
     target = RecoveryTarget() if streaming_schedules([schedule]) else None
     source = RestoreSource(destination=schedule.destination, prefix=prefix, target=target)
     labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_PART_LABEL: "drill", SCHEDULE_LABEL: schedule.name}
-    bring = {"name": "bring", "image": context.image, "command": [], "arguments": drill_args(source, version)}
+    bring = {"name": "bring", "image": context.image, "arguments": drill_args(source, version)}
     put = {"name": "put", "image": image, "command": restore_command(parsed), "arguments": drill_restore_args()}
     template = _pod_template(
         context,
@@ -211,8 +181,7 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
         steps=[bring, put],
         etcd={"image": image, "arguments": standalone_etcd_args(f"{DATA_DIR}/data")},
         arguments=subcommand_args("compare", f"--folder={DATA_DIR}"),
-        mounts=[_DATA_MOUNT, *([_S3_MOUNT] if secret else [])],
-        volumes=[{"name": "data", "emptyDir": {}}, *([_s3_volume(secret)] if secret else [])],
+        data={"emptyDir": {}},
     )
     return TEMPLATES.render(
         "drill_cron_job",
@@ -237,13 +206,25 @@ def member_image(observed: Observation) -> str:
 
 
 def _pod_template(
-    context: JobContext, labels: Mapping[str, str], location: StorageLocation | None = None, **pod: Any
+    context: JobContext,
+    labels: Mapping[str, str],
+    location: StorageLocation | None = None,
+    data: Mapping[str, object] | None = None,
+    **pod: object,
 ) -> Manifest:
+    """`data` is the source of the data volume, if the pod has one."""
+    mounts: list[object] = [] if data is None else [{"name": "data", "mountPath": DATA_DIR}]
+    volumes: list[object] = [] if data is None else [{"name": "data", **data}]
+    if location is not None and location.secret_name:
+        mounts.append({"name": "s3", "mountPath": S3_CREDENTIALS_DIRECTORY, "readOnly": True})
+        volumes.append({"name": "s3", "secret": {"secretName": location.secret_name, "defaultMode": 0o440}})
     generated = TEMPLATES.render(
         "restore_pod",
         labels=labels,
         image=context.image,
         **({"neighbor": "", "etcd": None, "steps": []} | pod),
+        mounts=mounts,
+        volumes=volumes,
         resources=HELPER_RESOURCES,
         etcd_resources=context.etcd_resources,
         pod_security=pod_security(RUN_AS_USER),
@@ -275,13 +256,5 @@ def _job(
     )
 
 
-_DATA_MOUNT = {"name": "data", "mountPath": DATA_DIR}
-_S3_MOUNT = {"name": "s3", "mountPath": S3_CREDENTIALS_DIRECTORY, "readOnly": True}
-
-
-def _pvc_volume(pod: str) -> Manifest:
-    return {"name": "data", "persistentVolumeClaim": {"claimName": f"{DATA_VOLUME}-{pod}"}}
-
-
-def _s3_volume(secret: str) -> Manifest:
-    return {"name": "s3", "secret": {"secretName": secret, "defaultMode": 0o440}}
+def _pvc_source(pod: str) -> dict[str, object]:
+    return {"persistentVolumeClaim": {"claimName": f"{DATA_VOLUME}-{pod}"}}

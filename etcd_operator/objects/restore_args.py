@@ -62,19 +62,9 @@ def fetch_args(active: ActiveRestore) -> list[str]:
     )  # fmt: skip
 
 
-def swap_args(active: ActiveRestore) -> list[str]:
-    """Return the arguments that replace the old data with the restored data."""
-    return subcommand_args("swap", f"--folder={DATA_DIR}", f"--id={active.id}")
-
-
-def keep_args(id_: str) -> list[str]:
-    """Return the arguments that back up the data before a rebuild."""
-    return subcommand_args("keep", f"--folder={DATA_DIR}", f"--id={id_}")
-
-
-def check_args(id_: str, member: int) -> list[str]:
-    """Return the arguments that verify a rebuild and mark the volume as rebuilt."""
-    return subcommand_args("check", f"--member={member:x}", f"--folder={DATA_DIR}", f"--id={id_}")
+def volume_args(part: str, id_: str, *options: str) -> list[str]:
+    """Return the arguments of a step of a restore or rebuild that works on the pod's volume."""
+    return subcommand_args(part, *options, f"--folder={DATA_DIR}", f"--id={id_}")
 
 
 def restore_command(version: Version) -> list[str]:

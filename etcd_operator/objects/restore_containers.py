@@ -15,7 +15,7 @@ from etcd_operator.objects.restore_args import (
     restore_command,
     snapshot_restore_args,
     subcommand_args,
-    swap_args,
+    volume_args,
 )
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
@@ -38,7 +38,7 @@ def with_restore_containers(
         fetch=fetch_args(active),
         command=restore_command(version),
         restore=snapshot_restore_args(active, urls, own_url, token, version),
-        swap=swap_args(active),
+        swap=volume_args("swap", active.id),
         s3_secret=active.destination.secret_name or "",
         resources=resources,
         container_security={**container_security(), **user},
@@ -72,22 +72,8 @@ def cleanup_succeeded(pod: Pod) -> bool:
     return any(end is not None and end.exit_code == 0 for end in ends)
 
 
-def restore_image(pod: dict[str, Any]) -> str:
-    """Return the operator image that a pod template's restore or cleanup container runs, or an empty string."""
-    return str(_operator_container(pod).get("image", ""))
-
-
-def restore_security(pod: dict[str, Any]) -> dict[str, Any]:
-    """Return the securityContext of a pod template's restore or cleanup container."""
-    return _operator_container(pod).get("securityContext") or {}
-
-
-def restore_container_resources(pod: dict[str, Any]) -> dict[str, Any]:
-    """Return the resources of a pod template's restore or cleanup container."""
-    return _operator_container(pod).get("resources") or {}
-
-
-def _operator_container(pod: dict[str, Any]) -> dict[str, Any]:
+def operator_container(pod: dict[str, Any]) -> dict[str, Any]:
+    """Return the restore or cleanup container of a pod template that runs the operator's image, or an empty map."""
     containers = pod.get("spec", {}).get("initContainers") or ()
     return next((c for c in containers if c["name"] in (FETCH_CONTAINER, CLEANUP_CONTAINER)), {})
 

@@ -8,6 +8,7 @@ from typing import Any
 from common.control.key import Key
 from common.resources.kind import CustomResource
 from common.workload.manifests import owner_reference
+from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import TEMPLATES, Manifest, object_labels
@@ -17,7 +18,7 @@ from etcd_operator.observation.tls import ca_secret_name
 
 def pod_template_secrets(pod_template: Mapping[str, Any]) -> list[str]:
     """Return the names of the Secrets that a pod needs to start. Pull secrets do not count: the image may be cached."""
-    return list(dict.fromkeys(_secret_names(_mapping(pod_template.get("spec")))))
+    return list(dict.fromkeys(_secret_names(as_mapping(pod_template.get("spec")))))
 
 
 def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
@@ -26,27 +27,19 @@ def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
 
 
 def _secret_names(spec: Mapping[str, Any]) -> Iterator[str]:
-    for container in (*_mappings(spec.get("initContainers")), *_mappings(spec.get("containers"))):
-        for variable in _mappings(container.get("env")):
-            yield from _required_name(_mapping(_mapping(variable.get("valueFrom")).get("secretKeyRef")), "name")
-        for source in _mappings(container.get("envFrom")):
-            yield from _required_name(_mapping(source.get("secretRef")), "name")
-    for volume in _mappings(spec.get("volumes")):
-        yield from _required_name(_mapping(volume.get("secret")), "secretName")
+    for container in (*as_mappings(spec.get("initContainers")), *as_mappings(spec.get("containers"))):
+        for variable in as_mappings(container.get("env")):
+            yield from _required_name(as_mapping(as_mapping(variable.get("valueFrom")).get("secretKeyRef")), "name")
+        for source in as_mappings(container.get("envFrom")):
+            yield from _required_name(as_mapping(source.get("secretRef")), "name")
+    for volume in as_mappings(spec.get("volumes")):
+        yield from _required_name(as_mapping(volume.get("secret")), "secretName")
 
 
 def _required_name(reference: Mapping[str, Any], field: str) -> Iterator[str]:
     name = reference.get(field)
     if isinstance(name, str) and name and not reference.get("optional"):
         yield name
-
-
-def _mapping(value: Any) -> Mapping[str, Any]:
-    return value if isinstance(value, Mapping) else {}
-
-
-def _mappings(value: Any) -> list[Mapping[str, Any]]:
-    return [item for item in value if isinstance(item, Mapping)] if isinstance(value, list) else []
 
 
 def credential_secrets(cluster: str) -> tuple[str, ...]:

@@ -6,13 +6,15 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from common.certificates import secret_keys
-from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS, SecretKeys
+from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
 from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, is_ip_address
 from common.control.key import Key
+from common.snapshot.arguments import without_empty
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import Version
 from etcd_operator.objects.flags import milliseconds
+from etcd_operator.objects.names import member_domain
 from etcd_operator.observation.tls import TlsConfig, TlsObservation, ca_secret_name
 from etcd_operator.observation.tls_keys import CERT_ROLES, CertRole
 
@@ -57,8 +59,7 @@ def headless_service_host(key: Key) -> str:
 
 def first_member_host(key: Key, spec: EtcdClusterSpec) -> str:
     """Return the first member's host name, which the shared peer certificate must cover."""
-    suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
-    return f"{key.name}-0.{headless_service_host(key)}{suffix}"
+    return f"{key.name}-0.{member_domain(key.name, key.namespace, spec.cluster_domain)}"
 
 
 def client_service_host(key: Key) -> str:
@@ -84,16 +85,6 @@ def server_names(key: Key, spec: EtcdClusterSpec) -> tuple[str, ...]:
 def dns_domain(spec: EtcdClusterSpec) -> str:
     """Return the DNS domain of the Kubernetes cluster."""
     return (spec.cluster_domain or DEFAULT_DOMAIN).strip(".")
-
-
-def tls_volume(role: CertRole, secret: str, keys: SecretKeys = STANDARD_KEYS) -> dict[str, Any]:
-    """Return the volume for one certificate."""
-    return secret_keys.certificate_volume(f"{role}-tls", secret, keys)
-
-
-def tls_mount(role: CertRole) -> dict[str, Any]:
-    """Return the volume mount for one certificate."""
-    return {"name": f"{role}-tls", "mountPath": f"{TLS_MOUNT_DIR}/{role}", "readOnly": True}
 
 
 def tls_path(role: CertRole, file: str) -> str:
@@ -143,12 +134,14 @@ def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
 
 def member_volumes(observed: TlsObservation) -> list[dict[str, Any]]:
     """Return the TLS volumes of a member pod."""
-    return [tls_volume(role, secret, observed.keys_of(role)) for role, secret in _member_secrets(observed)]
+    secrets = _member_secrets(observed)
+    return [secret_keys.certificate_volume(f"{role}-tls", name, observed.keys_of(role)) for role, name in secrets]
 
 
 def member_mounts(observed: TlsObservation) -> list[dict[str, Any]]:
     """Return the TLS volume mounts of the etcd container."""
-    return [tls_mount(role) for role, _ in _member_secrets(observed)]
+    roles = (role for role, _ in _member_secrets(observed))
+    return [{"name": f"{role}-tls", "mountPath": f"{TLS_MOUNT_DIR}/{role}", "readOnly": True} for role in roles]
 
 
 def member_annotations(observed: TlsObservation) -> dict[str, str]:
@@ -157,9 +150,7 @@ def member_annotations(observed: TlsObservation) -> dict[str, str]:
 
 
 def _member_secrets(observed: TlsObservation) -> list[tuple[CertRole, str]]:
-    mounted = observed.config.mounted
-    names: dict[CertRole, str] = {"peer": mounted.peer, "server": mounted.server}
-    return [(role, names[role]) for role in CERT_ROLES if names.get(role)]
+    return [(role, name) for role, name in observed.config.mounted.secrets_by_role.items() if role != "client"]
 
 
 def cert_manager_certificates(
@@ -170,19 +161,18 @@ def cert_manager_certificates(
     if issuer is None:
         return
     seconds = milliseconds(spec.tls.validity) // 1000
-    names: Mapping[CertRole, str] = {"peer": tls_config.peer, "server": tls_config.server, "client": tls_config.client}
-    for role in CERT_ROLES:
+    for role, name in tls_config.secrets_by_role.items():
         subject = certificate_subjects(key, spec)[role]
         usages = ["digital signature", *["server auth"] * subject.server, *["client auth"] * subject.client]
         yield {
             "apiVersion": "cert-manager.io/v1",
             "kind": "Certificate",
-            "metadata": {**metadata, "name": names[role]},
+            "metadata": {**metadata, "name": name},
             "spec": {
-                "secretName": names[role],
+                "secretName": name,
                 "commonName": subject.common_name,
-                **_if_any("dnsNames", [n for n in subject.names if not is_ip_address(n)]),
-                **_if_any("ipAddresses", [n for n in subject.names if is_ip_address(n)]),
+                **without_empty({"dnsNames": [n for n in subject.names if not is_ip_address(n)]}),
+                **without_empty({"ipAddresses": [n for n in subject.names if is_ip_address(n)]}),
                 "duration": f"{seconds}s",
                 "renewBefore": f"{seconds // 3}s",
                 "privateKey": {"algorithm": "ECDSA", "size": 256, "rotationPolicy": "Always"},
@@ -190,7 +180,3 @@ def cert_manager_certificates(
                 "issuerRef": {"name": issuer.name, "kind": issuer.kind, "group": issuer.group},
             },
         }
-
-
-def _if_any(field: str, values: list[str]) -> dict[str, list[str]]:
-    return {field: values} if values else {}

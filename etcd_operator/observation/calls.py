@@ -247,3 +247,22 @@ class Enable(AuthChange, frozen=True):
 
 class Disable(AuthChange, frozen=True):
     """Disable authentication."""
+
+
+class TlsSwitchCall(Call, frozen=True):
+    """Base class of the calls that turn TLS on for a running cluster."""
+
+
+class UpdatePeerUrls(TlsSwitchCall, frozen=True):
+    """Replace the peer URLs of a voter."""
+
+    pod: str
+    id: int
+    urls: tuple[str, ...]
+
+
+class RecordPeerTls(TlsSwitchCall, frozen=True):
+    """Annotate a PVC to say that its member uses peer TLS."""
+
+    claim: str
+    uid: str

@@ -15,6 +15,7 @@ from common.kube.resource import Resource
 from common.operations.balance import Imbalance
 from common.operations.settings import Operations
 from common.snapshot.search import BackupSearch
+from common.workload.manifests import owner_reference
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, MinorVersion, Version, parse_version
 from etcd_operator.observation.auth import NO_AUTH, AuthObservation
@@ -31,7 +32,7 @@ from etcd_operator.observation.members import (
 from etcd_operator.observation.recovery import RecoveryState
 from etcd_operator.observation.restore import RestoreObservation
 from etcd_operator.observation.standby import FollowerReport
-from etcd_operator.observation.state import ClusterRecord, MaintenanceState
+from etcd_operator.observation.state import ClusterRecord, MaintenanceState, MemberVolume
 from etcd_operator.observation.stream import ObservedStreams
 from etcd_operator.observation.tls import NO_CERTIFICATES, Credentials, TlsObservation
 
@@ -118,6 +119,11 @@ class Observation(Struct, frozen=True, kw_only=True):
         return epoch(self.meta.creation_timestamp)
 
     @property
+    def owner(self) -> Mapping[str, object]:
+        """The owner reference to the resource."""
+        return owner_reference(self.resource, self.meta)
+
+    @property
     def ephemeral(self) -> bool:
         """Whether members store their data in an emptyDir.
 
@@ -125,9 +131,14 @@ class Observation(Struct, frozen=True, kw_only=True):
         """
         if self.stateful_set is not None:
             return self.stateful_set.claim_spec is None
-        recorded = self.record.volumes if self.record is not None else {}
+        recorded = self.recorded_volumes
         in_pods = any(pod.name in recorded and recorded[pod.name].volume == pod.uid for pod in self.pods)
         return self.spec.storage.ephemeral and (in_pods or not any(pvc.pod in recorded for pvc in self.claims))
+
+    @property
+    def recorded_volumes(self) -> Mapping[str, MemberVolume]:
+        """The member that the record has for each pod's volume."""
+        return self.record.volumes if self.record is not None else {}
 
     @property
     def recovery_state(self) -> RecoveryState:
@@ -321,6 +332,16 @@ class Observation(Struct, frozen=True, kw_only=True):
         return min((line for line in (self.reported_minor, oldest) if line is not None), default=None)
 
     @property
+    def replicas(self) -> int:
+        """The replica count of the StatefulSet; 0 if there is none."""
+        return self.stateful_set.replicas if self.stateful_set is not None else 0
+
+    @property
+    def deployed_version(self) -> Version | None:
+        """The version in the StatefulSet's pod template; None if unknown."""
+        return self.stateful_set.version if self.stateful_set is not None else None
+
+    @property
     def template_release(self) -> tuple[Version, str] | None:
         """The deployed version and image; None if unknown."""
         stateful_set = self.stateful_set
@@ -332,5 +353,5 @@ class Observation(Struct, frozen=True, kw_only=True):
     @property
     def template_too_old(self) -> bool:
         """Whether the pod template's version is below the cluster version, so that its pods cannot join."""
-        deployed = self.stateful_set.version if self.stateful_set is not None else None
+        deployed = self.deployed_version
         return deployed is not None and self.cluster_minor is not None and deployed.line < self.cluster_minor

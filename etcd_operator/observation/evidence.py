@@ -16,7 +16,7 @@ def volume_is_empty(observed: Observation, pod: str, member_id: int) -> bool:
     running = observed.pod(pod)
     if running is not None and running.sign is DataFault.EMPTY:
         return True
-    recorded = observed.record.volumes.get(pod) if observed.record is not None else None
+    recorded = observed.recorded_volumes.get(pod)
     replaced = recorded is not None and recorded.id == member_id and recorded.volume != observed.volume_uid(pod)
     return replaced and _new_volume_is_empty(observed, pod)
 
@@ -33,13 +33,12 @@ def unverified_voters(observed: Observation) -> tuple[str, ...]:
 
 def unverified_pvcs(observed: Observation) -> list[str]:
     """Return the PVCs that are neither in the record, which may be outdated, nor reported empty by their pods."""
-    recorded = observed.record.volumes if observed.record is not None else {}
-    unrecorded = (pvc for pvc in observed.claims if pvc.pod not in recorded)
+    unrecorded = (pvc for pvc in observed.claims if pvc.pod not in observed.recorded_volumes)
     return [pvc.name for pvc in unrecorded if not pvc.waits and not _new_volume_is_empty(observed, pvc.pod)]
 
 
 def _replaced_voters(observed: Observation) -> list[str]:
-    recorded = observed.record.volumes if observed.record is not None else {}
+    recorded = observed.recorded_volumes
     return sorted(pod for pod, entry in recorded.items() if entry.voter and entry.volume != observed.volume_uid(pod))
 
 

@@ -17,6 +17,7 @@ from common.snapshot.manifest import Owner
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.target import RecoveryTarget
 from common.workload.registry import Registry
+from etcd_operator.api.coreos_v1beta2_backup import S3Source
 from etcd_operator.api.coreos_v1beta2_restore import RestoreSpec
 from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
@@ -190,10 +191,11 @@ def resolve_legacy_source(spec: RestoreSpec) -> RestoreSource | str:
     bucket, _, key = spec.s3.path.partition("/")
     if not bucket or not key:
         return "spec.s3.path: must be <bucket>/<key>, such as backups/db"
-    destination = Destination(
-        bucket=bucket,
-        endpoint=spec.s3.url,
-        path_style=spec.s3.force_path_style,
-        secret_name=spec.s3.aws_secret,
+    return RestoreSource(destination=s3_destination(spec.s3, bucket), key=key)
+
+
+def s3_destination(s3: S3Source, bucket: str, prefix: str | None = None) -> Destination:
+    """Return the v1 form of an S3 source, given the parts of its path."""
+    return Destination(
+        bucket=bucket, prefix=prefix, endpoint=s3.url, path_style=s3.force_path_style, secret_name=s3.aws_secret
     )
-    return RestoreSource(destination=destination, key=key)

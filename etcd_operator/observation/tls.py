@@ -79,9 +79,15 @@ class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
         return "https" if self.server else "http"
 
     @property
+    def secrets_by_role(self) -> dict[CertRole, str]:
+        """The name of the Secret of each certificate in use."""
+        names: dict[CertRole, str] = {"peer": self.peer, "server": self.server, "client": self.client}
+        return {role: name for role, name in names.items() if name}
+
+    @property
     def secrets(self) -> tuple[str, ...]:
         """The names of all Secrets in use."""
-        return tuple(name for name in (self.peer, self.server, self.client) if name)
+        return tuple(self.secrets_by_role.values())
 
     def is_compatible_with(self, other: TlsConfig) -> bool:
         """Whether a rolling restart can move the members from one configuration to the other."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 import msgspec
-from msgspec import UnsetType
 
 from common.control.key import Key
 from common.control.operator import World
@@ -27,6 +26,7 @@ from etcd_operator.observation.login import (
     with_passwords,
 )
 from etcd_operator.observation.tls import Credentials, TlsObservation
+from etcd_operator.observe.resources import config_map_data
 
 
 def root_login(key: Key, spec: EtcdClusterSpec, tls: TlsObservation, world: World) -> PasswordSource | None:
@@ -98,9 +98,7 @@ async def observe_auth(
 
 def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.ManagedAuth, str]:
     """Return the record of managed users and roles, and the value of SYNCED_KEY."""
-    if config_map is None or isinstance(config_map.data, UnsetType):
-        return auth_state.ManagedAuth(), ""
-    data = msgspec.json.decode(config_map.data, type=dict[str, str])
+    data = config_map_data(config_map)
     return auth_state.decode_managed_auth(data), data.get(auth_state.SYNCED_KEY, "")
 
 

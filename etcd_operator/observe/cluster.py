@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 import msgspec
-from msgspec import Struct, UnsetType
+from msgspec import Struct
 
 from common.control import accepted_spec
 from common.control.condition import epoch
@@ -22,7 +22,7 @@ from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, RawObjec
 from common.kube.resource import CONFIG_MAP, CRD, POD, POD_MONITOR, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.operations.observe import observe_imbalance, observe_operations
 from common.resources.kind import CustomResource
-from common.snapshot.observe import observe_snapshot_jobs, with_destinations
+from common.snapshot.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
 from etcd_operator.api import v1
@@ -40,11 +40,10 @@ from etcd_operator.observation.recovery import ActiveRestore
 from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
-from etcd_operator.observe.backup import SNAPSHOT_FORMAT
-from etcd_operator.observe.backup_search import observe_backup_search
+from etcd_operator.observe.backup import SNAPSHOT_FORMAT, observe_backup_search
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source
-from etcd_operator.observe.resources import effective_spec, find_cluster
+from etcd_operator.observe.resources import config_map_data, effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores, restore_destinations
 from etcd_operator.observe.standby import observe_followers
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
@@ -118,7 +117,7 @@ async def _build_observation(
     former = _previous_owner_objects(key.name, resource.metadata, objects)
     objects = OwnedObjects() if former else objects
     stateful_set = observe_stateful_set(objects.stateful_set)
-    record = state.decode_record(_config_map_data(objects.members)) if objects.members is not None else None
+    record = state.decode_record(config_map_data(objects.members)) if objects.members is not None else None
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_pod(p, objects.stateful_set, world.now) for p in members)
     pvcs = tuple(observe_pvc(key.name, c) for c in objects.claims)
@@ -166,8 +165,8 @@ async def _build_observation(
         outvoted=report.outvoted,
         alike=report.alike,
         protocol=report.protocol,
-        notes=state.decode_maintenance_state({} if objects.notes is None else _config_map_data(objects.notes)),
-        missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
+        notes=state.decode_maintenance_state(config_map_data(objects.notes)),
+        missing_secrets=find_missing_secrets(key, world, pod_template_secrets(hub.spec.pod_template)),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=await with_destinations(
             observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
@@ -313,7 +312,7 @@ def _observe_members(
 
 def _pod_by_member_id(observed: Observation, report: ClusterReport, member_id: int) -> str:
     """Return the pod of a member whose peer URL was changed manually, from its response or from the record."""
-    recorded = observed.record.volumes if observed.record is not None else {}
+    recorded = observed.recorded_volumes
     answering = (pod for pod, member_status in report.answers.items() if member_status.member_id == member_id)
     return next(answering, "") or next((pod for pod, entry in recorded.items() if entry.id == member_id), "")
 
@@ -326,12 +325,3 @@ def pod_for_peer_url(key: Key, url: str) -> str:
     pod, _, domain = re.sub(r"^https?://", "", url).partition(".")
     ours = domain.startswith(f"{key.name}.{key.namespace}.svc") and pod_ordinal(key.name, pod) >= 0
     return pod if ours else ""
-
-
-def _missing_secrets(key: Key, pod_template: dict[str, Any], world: World) -> tuple[str, ...]:
-    secrets = world.store(SECRET)
-    return tuple(name for name in pod_template_secrets(pod_template) if secrets.get(key.namespace, name) is None)
-
-
-def _config_map_data(config_map: RawObject) -> dict[str, str]:
-    return {} if isinstance(config_map.data, UnsetType) else msgspec.json.decode(config_map.data, type=dict[str, str])

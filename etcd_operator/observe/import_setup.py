@@ -16,7 +16,7 @@ from common.snapshot.observe import find_missing_secrets
 from common.workload.names import MANAGED_BY
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.objects.live_import import import_secrets
-from etcd_operator.objects.names import DATA_VOLUME, OPERATOR, pod_labels
+from etcd_operator.objects.names import DATA_VOLUME, OPERATOR, object_labels
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import SourceObservation
 from etcd_operator.observation.login import password_text, with_passwords
@@ -93,7 +93,7 @@ async def find_conflicts(observed: Observation, requested: ImportFrom, lookup: L
             service = await lookup.get(SERVICE, namespace, candidate, RawObject)
             if isinstance(service, RawObject) and not isinstance(service.spec, UnsetType):
                 selector = msgspec.json.decode(service.spec, type=_ServiceSpec).selector
-                if selector and selector.items() <= pod_labels(observed).items():
+                if selector and selector.items() <= object_labels(observed.key).items():
                     conflicts.append(
                         f"Service {candidate} would also select the new pods and send clients to a learner; narrow its "
                         "selector, or create the EtcdCluster under another name or in another namespace"

@@ -8,7 +8,7 @@ import msgspec
 
 from common.control.key import Key
 from common.control.operator import World, oldest_resource, resource_keys
-from common.kube.objects import Object
+from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET, Resource
 from common.resources.kind import CustomResource
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
@@ -48,3 +48,10 @@ def effective_spec(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, wor
     if not uses_assigned_uids(cluster.metadata, stateful_sets, world.owned(key, POD), platform=world.assigns_uids):
         return spec
     return msgspec.structs.replace(spec, pod_template=without_fixed_ids(spec.pod_template))
+
+
+def config_map_data(config_map: RawObject | None) -> dict[str, str]:
+    """Return the data of a ConfigMap, which is empty if it does not exist."""
+    if config_map is None or isinstance(config_map.data, msgspec.UnsetType):
+        return {}
+    return msgspec.json.decode(config_map.data, type=dict[str, str])

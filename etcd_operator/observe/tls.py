@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 
 import msgspec
 from msgspec import Struct
@@ -70,7 +70,15 @@ async def observe_tls(
         return TlsAccess(_observe_offline(resource, tls_config, deployed_trust))
     if tls_config.target.mode != "Own":
         return await _observe_provided(key, spec, tls_config, deployed_trust, world)
-    observed = _observe_issued(key, resource, spec, tls_config, deployed_trust, world)
+    owned = labels(OPERATOR, APPLICATION, key.kind, key.name)
+    found = observe_managed(key, resource, desired_certificates(key, spec), owned, world)
+    observed = TlsObservation(
+        config=tls_config,
+        authority=found.authority,
+        leaves=found.leaves,
+        taken=found.taken,
+        deployed_trust=deployed_trust,
+    )
     return TlsAccess(observed, await _credentials(key, spec, observed, world))
 
 
@@ -102,20 +110,6 @@ def _observe_offline(resource: CustomResource, tls_config: TlsConfig, deployed_t
     return TlsObservation(config=tls_config, keys=keys, deployed_trust=deployed_trust, cert_manager_installed=True)
 
 
-def _observe_issued(
-    key: Key, resource: CustomResource, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
-) -> TlsObservation:
-    owned = labels(OPERATOR, APPLICATION, key.kind, key.name)
-    found = observe_managed(key, resource, desired_certificates(key, spec), owned, world)
-    return TlsObservation(
-        config=tls_config,
-        authority=found.authority,
-        leaves=found.leaves,
-        taken=found.taken,
-        deployed_trust=deployed_trust,
-    )
-
-
 async def _observe_provided(
     key: Key, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
 ) -> TlsAccess:
@@ -125,7 +119,7 @@ async def _observe_provided(
     problems: list[str] = []
     pending: list[str] = []
     requested = tls_config.target.mode == "CertManager"
-    for role, name in _secrets_by_role(tls_config.target):
+    for role, name in tls_config.target.secrets_by_role.items():
         secret = await world.secret(key.namespace, name)
         unusable, misnamed = [], []
         if secret is None:
@@ -223,8 +217,3 @@ def _read_credentials(
     return Credentials(
         authorities=secret.data[keys.authorities], server_name=server_name, certificate=certificate, key=key
     )
-
-
-def _secrets_by_role(tls_config: TlsConfig) -> Iterable[tuple[CertRole, str]]:
-    names: dict[CertRole, str] = {"peer": tls_config.peer, "server": tls_config.server, "client": tls_config.client}
-    return [(role, name) for role, name in names.items() if name]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 import msgspec
@@ -22,12 +22,7 @@ from etcd_operator.objects.names import (
     QUOTA_ANNOTATION,
     VERSION_ANNOTATION,
 )
-from etcd_operator.objects.restore_containers import (
-    cleanup_succeeded,
-    restore_container_resources,
-    restore_image,
-    restore_security,
-)
+from etcd_operator.objects.restore_containers import cleanup_succeeded, operator_container
 from etcd_operator.objects.tls import TRUST_ANNOTATION
 from etcd_operator.observation.members import ObservedPod, ObservedPvc, ObservedStatefulSet
 from etcd_operator.observation.standby import FOLLOWER_CONTAINER
@@ -43,34 +38,34 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
     if found is None:
         return None
     spec: dict[str, Any] = {} if isinstance(found.spec, UnsetType) else msgspec.json.decode(found.spec)
-    templates = spec.get("volumeClaimTemplates") or []
+    templates, pod = spec.get("volumeClaimTemplates") or [], spec.get("template", {})
+    containers, restoring = pod.get("spec", {}).get("containers") or (), operator_container(pod)
     annotations = found.metadata.annotations
     return ObservedStatefulSet(
         uid=found.metadata.uid,
         replicas=found.resumed_replicas if HIBERNATED_REPLICAS in annotations else spec.get("replicas", 1),
         version=parse_version(annotations.get(VERSION_ANNOTATION, "")),
         image=annotations.get(IMAGE_ANNOTATION, ""),
-        restore_image=restore_image(spec.get("template", {})),
-        restore_resources=restore_container_resources(spec.get("template", {})),
-        restore_security=restore_security(spec.get("template", {})),
+        restore_image=str(restoring.get("image", "")),
+        restore_resources=restoring.get("resources") or {},
+        restore_security=restoring.get("securityContext") or {},
         claim_spec=templates[0].get("spec") if templates else None,
         asked=_requested_pvc_spec(annotations.get(PVC_SPEC_ANNOTATION, "")),
         pvc_annotations=template_annotations(found),
-        follows=_runs_follower(c["name"] for c in spec.get("template", {}).get("spec", {}).get("containers") or ()),
-        token=_cluster_token(spec.get("template", {})),
+        follows=_runs_follower(c["name"] for c in containers),
+        token=_cluster_token(containers),
         settled=_has_observed_template(found),
         service_name=spec.get("serviceName", ""),
         pod_management=spec.get("podManagementPolicy", ""),
         terminating=found.metadata.deletion_timestamp is not None,
         resource_version=found.metadata.resource_version,
         terms=decode_tls_config(annotations.get(TLS_ANNOTATION, "")),
-        trust=_template_annotations(spec).get(TRUST_ANNOTATION, ""),
+        trust=(pod.get("metadata", {}).get("annotations") or {}).get(TRUST_ANNOTATION, ""),
         default_quota=parse_count(annotations.get(QUOTA_ANNOTATION, "")) or 0,
     )
 
 
-def _cluster_token(template: dict[str, Any]) -> str:
-    containers = template.get("spec", {}).get("containers") or ()
+def _cluster_token(containers: Iterable[Mapping[str, Any]]) -> str:
     flags = (arg.partition("=") for c in containers if c["name"] == "etcd" for arg in c.get("args") or ())
     return next((value for flag, _, value in flags if flag == "--initial-cluster-token"), "")
 
@@ -82,18 +77,15 @@ def _requested_pvc_spec(annotation: str) -> dict[str, Any] | None:
         return None
 
 
-def _template_annotations(spec: dict[str, Any]) -> dict[str, str]:
-    return spec.get("template", {}).get("metadata", {}).get("annotations") or {}
-
-
 def observe_pod(pod: Pod, stateful_set: StatefulSet | None, now: float) -> ObservedPod:
     """Describe a member pod."""
+    current = stateful_set if stateful_set is not None and _has_observed_template(stateful_set) else None
     return ObservedPod(
         name=pod.metadata.name,
         ordinal=int(pod.metadata.name.rpartition("-")[2]),
         uid=pod.metadata.uid,
         ready=pod.ready,
-        outdated=stateful_set is not None and _is_outdated(pod, stateful_set),
+        outdated=current is not None and pod.revision != current.status.update_revision,
         terminating=pod.metadata.deletion_timestamp is not None,
         complaint=pods.pod_problem(pod, now),
         overdue=pods.is_stuck_terminating(pod, now),
@@ -113,10 +105,6 @@ def _runs_follower(containers: Iterable[str]) -> bool:
     """Whether these are the containers of a standby's pod. A webhook may have added some."""
     names = set(containers)
     return FOLLOWER_CONTAINER in names and CONTAINER not in names
-
-
-def _is_outdated(pod: Pod, stateful_set: StatefulSet) -> bool:
-    return _has_observed_template(stateful_set) and pod.revision != stateful_set.status.update_revision
 
 
 def _has_observed_template(stateful_set: StatefulSet) -> bool:

@@ -135,7 +135,7 @@ def _member_health(observed: Observation) -> Condition:
 
 def _has_lost_voter(observed: Observation) -> bool:
     """Whether a missing voter is being replaced, rather than added by a scale-up."""
-    recorded = observed.record.volumes if observed.record is not None else {}
+    recorded = observed.recorded_volumes
     voting = {m.pod for m in observed.own_voters}
     desired = [observed.pod_name(i) for i in range(observed.spec.size)]
     removed = any(pod in recorded and recorded[pod].voter for pod in desired if pod not in voting)
@@ -190,7 +190,7 @@ def _risks(observed: Observation) -> list[tuple[str, str]]:
         risks.append(
             ("EvenSize", f"{observed.spec.size} members tolerate no more failures than {observed.spec.size - 1}")
         )
-    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    deployed = observed.deployed_version
     present = observed.stateful_set is not None and observed.stateful_set.settled
     settled = present and bool(observed.pods) and not any(p.outdated or not p.ready for p in observed.pods)
     running = {m.version for m in observed.own_members if m.version is not None}

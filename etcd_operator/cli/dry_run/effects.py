@@ -10,9 +10,9 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from etcd_operator.cli.dry_run.known_calls import CertificateCall, InertCall, KnownCall, MembershipCall
 from etcd_operator.cli.dry_run.model import Model
 from etcd_operator.observation import calls
+from etcd_operator.observation.calls import RecordPeerTls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedPod
-from etcd_operator.observation.tls_calls import RecordPeerTls
 from etcd_operator.rules.state.record import holds_removed_member_data
 
 MIN_VOTERS_WITHOUT_OUTAGE = 3
@@ -32,8 +32,7 @@ class Effects:
         self._expanded: dict[str, str] = {}
         self._expandable = observed.expandable
         self._former_leader = ""
-        running = observed.stateful_set is not None and not observed.operations.hibernation.stopped
-        replicas = observed.stateful_set.replicas if running and observed.stateful_set is not None else 0
+        replicas = 0 if observed.operations.hibernation.stopped else observed.replicas
         self._known = {*(pod.name for pod in observed.pods), *map(observed.pod_name, range(replicas))}
 
     def __len__(self) -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from common.certificates import calls as tls
 from common.control.storage import GrowClaim
 from etcd_operator.observation import calls
-from etcd_operator.observation.tls_calls import RecordPeerTls, UpdatePeerUrls
+from etcd_operator.observation.calls import RecordPeerTls, UpdatePeerUrls
 
 CertificateCall = tls.MakeAuthority | tls.RotateAuthority | tls.DropAuthority | tls.Certify | tls.Trust
 MembershipCall = (

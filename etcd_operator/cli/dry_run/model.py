@@ -24,10 +24,10 @@ from etcd_operator.cli.dry_run.reported import recorded_members
 from etcd_operator.cli.dry_run.templates import Templates
 from etcd_operator.objects.names import DATA_VOLUME
 from etcd_operator.observation import calls
+from etcd_operator.observation.calls import RecordPeerTls, UpdatePeerUrls
 from etcd_operator.observation.cluster import MIN_CONNECTED_SECONDS, Observation
 from etcd_operator.observation.members import ClusterProtocol, DataFault, Member, ObservedPod, ObservedPvc, VolumeState
 from etcd_operator.observation.state import INITIAL_CLUSTER, MaintenanceState, decode_record
-from etcd_operator.observation.tls_calls import RecordPeerTls, UpdatePeerUrls
 from etcd_operator.observe.workload import observe_stateful_set, pod_ordinal
 from etcd_operator.rules.rollout.restarts import STALL_TIMEOUT_SECONDS
 

@@ -87,7 +87,7 @@ def is_out_of_reach(observed: Observation, report: Report) -> bool:
 
 def with_reported_members(observed: Observation, report: Report) -> Observation:
     """Return the observation with the members that the operator last reported."""
-    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    deployed = observed.deployed_version
     members = []
     for member in recorded_members(observed):
         entry, pod = report.member(member.pod), observed.pod(member.pod)

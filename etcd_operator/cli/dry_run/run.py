@@ -16,8 +16,8 @@ from etcd_operator.cli.dry_run.known_calls import KnownCall
 from etcd_operator.cli.dry_run.model import Model
 from etcd_operator.cli.dry_run.templates import Templates
 from etcd_operator.observation import calls
+from etcd_operator.observation.calls import TlsSwitchCall
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.rules.rollout.upgrade import target_release
 
 MAX_RECONCILES = 300  # seven members on emptyDirs that are replaced three times need about 120

@@ -20,13 +20,14 @@ from common.snapshot.backends import open_storage
 from common.snapshot.entrypoint import owner_from, request_from
 from common.snapshot.storage import Storage
 from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
+from etcd_operator.jobs import backup
 from etcd_operator.jobs.backup import SnapshotRequest
 from etcd_operator.jobs.status_server import create_server
 from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.jobs.streamer.maintenance import Maintenance
-from etcd_operator.jobs.streamer.options import parser
 from etcd_operator.jobs.streamer.progress import REGISTRY, Progress
 from etcd_operator.jobs.streamer.transfer import MAX_RETRY_SECONDS, Streamer
+from etcd_operator.observation.stream_report import STREAM_PORT
 
 log = logging.getLogger(__name__)
 FLUSH_TIMEOUT_SECONDS = 15.0
@@ -83,3 +84,28 @@ def _return_freed_memory() -> None:
     if (mallopt := getattr(ctypes.CDLL(None), "mallopt", None)) is not None:
         mallopt(_M_MMAP_THRESHOLD, 128 << 10)
         mallopt(_M_ARENA_MAX, 1)
+
+
+def parser() -> argparse.ArgumentParser:
+    """Return a parser with the options of `snapshot`, which apply to the streamer's full snapshots, and its own."""
+    command = backup.parser()
+    command.prog, command.description = "etcd-operator stream", "Stream every revision to S3."
+    add = command.add_argument
+    add("--port", type=int, default=STREAM_PORT, help="port of /status, /metrics and /healthz (default: %(default)s)")
+    add("--address", default="", help="address to listen on (default: all)")
+    seconds = {
+        "--flush-interval": (0.5, "longest time that a revision waits for its upload"),
+        "--survey-interval": (30.0, "how often to look for new snapshots and timelines"),
+        "--merge-interval": (300.0, "how often to merge small segments"),
+        "--snapshot-backoff": (10.0, "shortest pause between full snapshots; it doubles while they are frequent"),
+    }
+    for name, (default, text) in seconds.items():
+        add(name, type=float, default=default, metavar="SECONDS", help=f"{text} (default: %(default)s)")
+    add(
+        "--max-replay",
+        type=int,
+        default=1_000_000,
+        metavar="REVISIONS",
+        help="take a full snapshot after this many revisions without one (default: %(default)s)",
+    )
+    return command

@@ -54,7 +54,7 @@ def plan_import(observed: Observation) -> Plan:
     observed = replace(observed, import_state=state)
     if (change := _next_stage(observed, state, requested)) is not None:
         return change
-    if state.stage == "Aborting" and observed.has_quorum and not observed.own_members and not _has_replicas(observed):
+    if state.stage == "Aborting" and observed.has_quorum and not observed.own_members and not observed.replicas:
         return _clean_up(observed)
     outcome = _next_step(observed, state)
     expansion = None if state.stage == "Aborting" else pvcs.expand_pvcs(observed)
@@ -164,10 +164,6 @@ def _leave(observed: Observation) -> Plan:
         return wait("QuorumAtRisk", f"The source has no quorum without the new members; start {down}")
     move = hand_over(observed, observed.source_members, "ImportAborting")
     return move or remove_own_member(observed, ours, "ImportAborting")
-
-
-def _has_replicas(observed: Observation) -> bool:
-    return observed.stateful_set is not None and observed.stateful_set.replicas > 0
 
 
 def _clean_up(observed: Observation) -> Plan:

@@ -48,7 +48,7 @@ def start_joining_member(observed: Observation) -> Plan | None:
 
 def was_added(observed: Observation, member: Member) -> bool:
     """Whether the member was added after bootstrap. Before 3.4 the member list cannot show this, so it is assumed."""
-    runs = observed.stateful_set.version if observed.stateful_set is not None else None
+    runs = observed.deployed_version
     return member.learner or (runs is not None and runs < LEARNERS_SINCE)
 
 
@@ -130,7 +130,7 @@ def add_member(observed: Observation) -> Plan | None:
     if ordinal >= observed.spec.size:
         why = f"Adding {pod} for the duration of the volume move, so that there are never fewer copies of the data"
         return proceed(MOVING_VOLUMES, why, AddLearner(pod, peer_url(observed, ordinal)))
-    replaced = ordinal < _replicas(observed)
+    replaced = ordinal < observed.replicas
     why = f"Adding {pod} to replace a removed member" if replaced else f"Scaling up to {observed.spec.size} members"
     return proceed("Replacing" if replaced else "Resizing", why, AddLearner(pod, peer_url(observed, ordinal)))
 
@@ -211,11 +211,7 @@ def delete_unused_pvcs(observed: Observation) -> Plan | None:
 def may_hold_stale_data(observed: Observation, pod: str) -> bool:
     """Whether the pod's volume may hold another member's data. This includes a PVC that is older than the pod."""
     pvc = observed.pvc_of(pod)
-    return holds_removed_member_data(observed, pod) or (pvc is not None and pvc.ordinal >= _replicas(observed))
-
-
-def _replicas(observed: Observation) -> int:
-    return observed.stateful_set.replicas if observed.stateful_set is not None else 0
+    return holds_removed_member_data(observed, pod) or (pvc is not None and pvc.ordinal >= observed.replicas)
 
 
 def _delete_pvc_and_pod(observed: Observation, pod: str) -> list[Action]:

@@ -11,15 +11,14 @@ import msgspec
 
 from common.control.condition import epoch, timestamp
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, proceed, wait
-from common.control.plan import Action, Apply, Delete, Plan, Reason, Step
+from common.control.plan import Action, Delete, Plan, Reason
 from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.api.v1_stream import streaming_schedules
-from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.restore import ensure_job, rebuild_job
 from etcd_operator.observation.calls import ConfirmLoss, ConfirmStopped, ConfirmVolume
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, lost_voters, unverified_pvcs
-from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery, RecoveryState
+from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery
 from etcd_operator.observation.restore import (
     ObservedRestoreJob,
     RestoreRequest,
@@ -30,9 +29,9 @@ from etcd_operator.observation.restore import (
 )
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
-from etcd_operator.rules.restore.stages import restore_after_loss
+from etcd_operator.rules.restore.stages import select_snapshot
 from etcd_operator.rules.state import quorum
-from etcd_operator.rules.state.record import next_record
+from etcd_operator.rules.state.record import save_recovery_state
 from etcd_operator.rules.state.recovery_progress import (
     can_restore_without,
     fits_on_volumes,
@@ -58,7 +57,7 @@ def recover_quorum(observed: Observation) -> Plan | None:
     if rebuild is not None:
         if quorum_is_back(observed):
             state = msgspec.structs.replace(observed.recovery_state, rebuild=None, doubted_since=0.0)
-            return _save_state(observed, state, Reason("QuorumBack", "Quorum is back; cancelling the rebuild"))
+            return save_recovery_state(observed, state, Reason("QuorumBack", "Quorum is back; cancelling the rebuild"))
         match rebuild.stage:
             case "Stopping":
                 return _await_stop(observed, rebuild)
@@ -78,11 +77,12 @@ def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
     gone = lost_voters(observed)
     since = observed.recovery_state.doubted_since
     message = f"The data of {join_names(gone)} is gone"
+    confirming = f"{message}; confirming the loss before rebuilding"
     if not since:
         doubted = msgspec.structs.replace(observed.recovery_state, doubted_since=observed.now)
-        return _save_state(observed, doubted, Reason("QuorumLost", f"{message}; confirming the loss before rebuilding"))
+        return save_recovery_state(observed, doubted, Reason("QuorumLost", confirming))
     if observed.now - since < (CONFIRM_LOSS_SECONDS if quorum.loss_is_certain(observed) else ELECTION_SECONDS):
-        return wait("QuorumLost", f"{message}; confirming the loss before rebuilding", REQUEUE_SOON_SECONDS)
+        return wait("QuorumLost", confirming, REQUEUE_SOON_SECONDS)
     if pinned := [pod.name for pod in observed.pods if deletion_releases_data(observed, pod.name)]:
         cause = f"the PVC of {join_names(pinned)} is being deleted and would go with the pod"
         return wait("QuorumLost", f"{message}. Not rebuilding: {cause}. See the AtRisk condition to keep the data.")
@@ -92,7 +92,7 @@ def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
         return wait("QuorumLost", f"{message}. Not restoring a snapshot: {cause}. {advice}")
     if all_lost:
         request = _automatic_request(observed, gone)
-        return None if request.source is None else restore_after_loss(observed, request, ConfirmLoss(gone))
+        return None if request.source is None else select_snapshot(observed, request, ConfirmLoss(gone))
     if observed.ephemeral:
         cause = "the remaining data is in emptyDirs, which are deleted with their pods"
         advice = "Take a snapshot of a responding member and restore it."
@@ -130,7 +130,7 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
     )
     why = f"{message}; stopping all members to rebuild the cluster from {best.pod} at revision {best.revision}"
     state = msgspec.structs.replace(observed.recovery_state, rebuild=rebuild, doubted_since=0.0)
-    return _save_state(observed, state, Reason("Rebuilding", why), ConfirmLoss(gone))
+    return save_recovery_state(observed, state, Reason("Rebuilding", why), ConfirmLoss(gone))
 
 
 def _automatic_request(observed: Observation, gone: tuple[str, ...]) -> RestoreRequest:
@@ -164,7 +164,7 @@ def _restore_from_stream(observed: Observation, gone: tuple[str, ...], best: Sur
             return f"{ahead} the volumes are too small to restore it"
         if not can_restore_without(stuck_pods(observed), observed.record, observed.spec.size):
             return f"{ahead} too many pods are stuck on dead nodes to restore it"
-    return restore_after_loss(observed, request, ConfirmLoss(gone))
+    return select_snapshot(observed, request, ConfirmLoss(gone))
 
 
 def _stream_problem(run: ObservedRestoreJob, now: float) -> str:
@@ -223,7 +223,7 @@ def _cancel(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     run = observed.restores.run(rebuild.id, "rebuild")
     if run is None:
         state = msgspec.structs.replace(observed.recovery_state, rebuild=None)
-        return _save_state(observed, state, Reason("Rebuilding", message))
+        return save_recovery_state(observed, state, Reason("Rebuilding", message))
     if run.terminating:
         return wait("Rebuilding", message, REQUEUE_SOON_SECONDS)
     job = Delete("batch/v1", "Job", observed.key.namespace, run.name, run.uid, propagation="Foreground")
@@ -252,22 +252,13 @@ def _await_start(observed: Observation, rebuild: ActiveRebuild) -> Plan:
         last_id=rebuild.id,
         finished=observed.recovery_state.with_finished(done),
     )
-    return with_loss_event(_save_state(observed, state, Reason("Rebuilding", describe_recovery(done))), done)
+    return with_loss_event(save_recovery_state(observed, state, Reason("Rebuilding", describe_recovery(done))), done)
 
 
 def _advance(observed: Observation, rebuild: ActiveRebuild, stage: str, message: str, *confirmations: Action) -> Plan:
     moved = msgspec.structs.replace(rebuild, stage=stage)
     state = msgspec.structs.replace(observed.recovery_state, rebuild=moved)
-    return _save_state(observed, state, Reason("Rebuilding", message), *confirmations)
-
-
-def _save_state(observed: Observation, state: RecoveryState, reason: Reason, *confirmations: Action) -> Plan:
-    record = msgspec.structs.replace(next_record(observed), recovery=state)
-    written = (
-        *(Step(confirmation, reason.message, quiet=True) for confirmation in confirmations),
-        Step(Apply(members_config_map(observed, record)), reason.message),
-    )
-    return Plan(steps=written, reasons=(reason,), requeue_after=REQUEUE_SOON_SECONDS)
+    return save_recovery_state(observed, state, Reason("Rebuilding", message), *confirmations)
 
 
 def _log_position(survivor: Survivor) -> tuple[int, int]:

@@ -16,13 +16,12 @@ from common.snapshot.arguments import key_prefix
 from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.manifest import Owner
 from common.snapshot.search import await_search
-from common.workload.manifests import owner_reference
 from etcd_operator.objects.cluster import auth_config_map, members_config_map
 from etcd_operator.objects.names import peer_url
-from etcd_operator.objects.restore import cleanup_job, cluster_selection_job, ensure_job
+from etcd_operator.objects.restore import cleanup_job, ensure_job, job_context, member_version, selection_job
 from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
 from etcd_operator.objects.restore_containers import cleans_up_at_start
-from etcd_operator.observation.auth import auth_config_map_name, encode_managed_auth, managed_auth_after_restore
+from etcd_operator.observation.auth import managed_auth_after_restore
 from etcd_operator.observation.calls import ConfirmNoBackupVolume, ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
@@ -47,7 +46,7 @@ from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.backup.snapshots import safety_destination, safety_snapshot
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
-from etcd_operator.rules.state.record import next_record
+from etcd_operator.rules.state.record import save_recovery_state
 from etcd_operator.rules.state.recovery_progress import (
     awaits_restore,
     can_restore_without,
@@ -89,7 +88,7 @@ def _restore_new_cluster(observed: Observation) -> Plan:
         owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
         source = msgspec.structs.replace(source, successor=owner)
     request = build_request(restore_from_id(observed.meta.uid, requested), RESTORE_FROM_FIELD, source)
-    return _select_snapshot(observed, request)
+    return select_snapshot(observed, request)
 
 
 def _writes_to(observed: Observation, source: RestoreSource) -> bool:
@@ -124,19 +123,15 @@ def _restore_in_place(observed: Observation) -> Plan | None:
     safety = safety_snapshot(observed, request.id, request.source.destination)
     if isinstance(safety, Plan):
         return safety
-    change = _initial_state(observed, request, request.source, run.outcome.chosen, safety)
+    state, reason = _initial_state(observed, request, request.source, run.outcome.chosen, safety)
     destination = safety_destination(observed, request.source.destination)
     unsaved = safety.skipped and volume_problem(observed.snapshots.volumes, destination)
     checks = [ConfirmNoBackupVolume(destination.name)] if unsaved else []
-    return _save_state(observed, change, *checks, ConfirmRestore(request.id))
+    return save_recovery_state(observed, state, reason, *checks, ConfirmRestore(request.id))
 
 
-def restore_after_loss(observed: Observation, request: RestoreRequest, confirmation: Action) -> Plan:
-    """Select a snapshot for an automatic restore, which starts only after the live `confirmation`."""
-    return _select_snapshot(observed, request, confirmation)
-
-
-def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmations: Action) -> Plan:
+def select_snapshot(observed: Observation, request: RestoreRequest, *confirmations: Action) -> Plan:
+    """Select a snapshot for a restore that the cluster requests, which starts only after the live `confirmations`."""
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
     if (unusable := restore_volume_problem(observed.snapshots.volumes, request.source, observed.spec.size)) is not None:
@@ -145,12 +140,13 @@ def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmati
     if run is not None and run.ended and not run.succeeded:
         return wait("RestoreFailed", f"{request.asked_by}: {run.why}")
     if run is None or run.outcome.chosen is None:
-        steps = ensure_job(cluster_selection_job(observed, request, request.source), run, "Selecting a snapshot")
+        job = selection_job(job_context(observed), request, request.source, member_version(observed))
+        steps = ensure_job(job, run, "Selecting a snapshot")
         detail = f"; {run.complaint}" if run is not None and run.complaint else ""
         message = Reason("Verifying", f"Selecting and verifying the snapshot{detail}")
         return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
-    change = _initial_state(observed, request, request.source, run.outcome.chosen)
-    return _save_state(observed, change, ConfirmRestore(request.id), *confirmations)
+    state, reason = _initial_state(observed, request, request.source, run.outcome.chosen)
+    return save_recovery_state(observed, state, reason, ConfirmRestore(request.id), *confirmations)
 
 
 def _initial_state(
@@ -159,9 +155,9 @@ def _initial_state(
     source: RestoreSource,
     selected: SelectedSnapshot,
     safety: SafetySnapshot | None = None,
-) -> tuple[RecoveryState, str]:
+) -> tuple[RecoveryState, Reason]:
     state = observed.recovery_state
-    running = observed.stateful_set is not None and (observed.stateful_set.replicas > 0 or bool(observed.pods))
+    running = observed.stateful_set is not None and (observed.replicas > 0 or bool(observed.pods))
     active = ActiveRestore(
         id=request.id,
         asked_by=request.asked_by,
@@ -179,7 +175,7 @@ def _initial_state(
     state = msgspec.structs.replace(
         state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0
     )
-    return state, message
+    return state, Reason(active.stage, message)
 
 
 def _revision_bump(observed: Observation, selected: SelectedSnapshot) -> int | None:
@@ -213,7 +209,12 @@ def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
 
 def start_members(observed: Observation, state: RecoveryState, message: str, confirmation: Action) -> Plan:
     """Replace the record with that of the restored cluster, after which its members may start."""
-    return _save_state(observed, (state, message), confirmation, restarted=state.restoring)
+    assert state.restoring is not None  # noqa: S101
+    # List no member under its pod name, so that a pod without restored data cannot start empty.
+    initial = tuple((f"restored-{i}", peer_url(observed, i)) for i in range(len(state.restoring.members)))
+    saved = Step(Apply(members_config_map(observed, ClusterRecord(initial, True, recovery=state))), message)
+    steps = (Step(confirmation, message, quiet=True), *_invalidate_passwords(observed, message), saved)
+    return Plan(steps, reasons=(Reason(state.phase, message),), requeue_after=REQUEUE_SOON_SECONDS)
 
 
 def _postpone(observed: Observation, active: ActiveRestore) -> Plan:
@@ -223,8 +224,8 @@ def _postpone(observed: Observation, active: ActiveRestore) -> Plan:
     """
     problem = f"{join_names(stuck_pods(observed))} cannot stop{observed.pod_problems}"
     message = f"{active.asked_by}: postponing the restore and starting the other members again, because {problem}"
-    plan = _save_state(observed, (msgspec.structs.replace(observed.recovery_state, restoring=None), message))
-    return msgspec.structs.replace(plan, reasons=(Reason(active.stage, message),))
+    state = msgspec.structs.replace(observed.recovery_state, restoring=None)
+    return save_recovery_state(observed, state, Reason(active.stage, message))
 
 
 def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
@@ -259,39 +260,15 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         leftovers=() if observed.ephemeral else active.members,
         finished=state.with_finished(done),
     )
-    plan = _save_state(observed, (ended, describe_recovery(done)))
+    plan = save_recovery_state(observed, ended, Reason(ended.phase or "Restored", describe_recovery(done)))
     return with_loss_event(plan, done, overwritten=active.asked_by not in (RESTORE_FROM_FIELD, STANDBY_FIELD))
-
-
-def _save_state(
-    observed: Observation,
-    change: tuple[RecoveryState, str],
-    *confirmations: Action,
-    restarted: ActiveRestore | None = None,
-) -> Plan:
-    """Return the plan that stores the new state after the live confirmations succeed."""
-    progress, message = change
-    record = msgspec.structs.replace(next_record(observed), recovery=progress)
-    steps = tuple(Step(confirmation, message, quiet=True) for confirmation in confirmations)
-    if restarted is not None:
-        steps += _invalidate_passwords(observed, message)
-        # List no member under its pod name, so that a pod without restored data cannot start empty.
-        initial = tuple((f"restored-{i}", peer_url(observed, i)) for i in range(len(restarted.members)))
-        record = ClusterRecord(initial, True, recovery=progress)
-    return Plan(
-        steps=(*steps, Step(Apply(members_config_map(observed, record)), message)),
-        reasons=(Reason(progress.phase or "Restored", message),),
-        requeue_after=REQUEUE_SOON_SECONDS,
-    )
 
 
 def _invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ...]:
     """Mark all passwords as outdated, because the snapshot may predate the current values in the Secrets."""
     if not observed.auth.managed.passwords:
         return ()
-    data = encode_managed_auth(managed_auth_after_restore(observed.auth.managed), "")
-    owner = owner_reference(observed.resource, observed.meta)
-    written = auth_config_map(observed.key, owner, auth_config_map_name(observed.key.name), data)
+    written = auth_config_map(observed.key, observed.owner, managed_auth_after_restore(observed.auth.managed), "")
     return (Step(Apply(written), message, alone=True, quiet=True),)
 
 

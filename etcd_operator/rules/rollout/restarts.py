@@ -135,7 +135,7 @@ def _restart(observed: Observation, pod: ObservedPod, member: Member) -> Plan:
 
 
 def _changes_version(observed: Observation) -> bool:
-    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    deployed = observed.deployed_version
     if deployed is None:
         return False
     return any(v != deployed for v in observed.versions()) or (
@@ -148,14 +148,14 @@ def _enables_tls(observed: Observation) -> bool:
 
 
 def _reason_code(observed: Observation) -> str:
-    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    deployed = observed.deployed_version
     if deployed is None or not _changes_version(observed):
         return ENABLING_TLS if _enables_tls(observed) else "Rolling"
     return "Downgrading" if any(v > deployed for v in observed.versions()) else "Upgrading"
 
 
 def _restart_message(observed: Observation, pod: ObservedPod, member: Member) -> str:
-    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    deployed = observed.deployed_version
     if deployed is None or member.version in (None, deployed):
         if _enables_tls(observed):
             return f"{describe_stage(observed.tls.config)}; restarting {pod.name}"

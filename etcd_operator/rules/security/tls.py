@@ -76,7 +76,7 @@ def _validate_plaintext_clients(observed: Observation) -> None:
     if tls.plaintext_clients == "Deny" and not desired_tls_config(observed.key.name, tls).server:
         remedy = "set spec.tls.serverSecret" if tls.mode == "Secrets" else "set spec.tls.mode to Own"
         raise Refused("InvalidSpec", f"spec.tls.plaintextClients: Deny requires client TLS; {remedy}, or use Allow")
-    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    deployed = observed.deployed_version
     if any(v is not None and v < BOTH_PROTOCOLS_SINCE for v in (parse_version(observed.spec.version), deployed)):
         raise Refused(
             "InvalidSpec",

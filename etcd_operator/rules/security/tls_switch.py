@@ -10,6 +10,7 @@ from common.operations.window import defer
 from etcd_operator.api import v1
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url
+from etcd_operator.observation.calls import RecordPeerTls, UpdatePeerUrls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
 from etcd_operator.observation.tls import (
@@ -19,7 +20,6 @@ from etcd_operator.observation.tls import (
     desired_tls_config,
     tls_change_blocker,
 )
-from etcd_operator.observation.tls_calls import RecordPeerTls, UpdatePeerUrls
 from etcd_operator.observation.tls_switch import next_stage
 from etcd_operator.rules.membership.scaling import is_caught_up
 from etcd_operator.rules.state.record import next_record_with_release

@@ -53,8 +53,7 @@ def survivors_have_quorum(observed: Observation) -> bool:
 
 def loss_is_certain(observed: Observation) -> bool:
     """Whether quorum is lost even if the uncertain votes are not counted."""
-    recorded = observed.record.volumes if observed.record is not None else {}
-    uncertain = [pod for pod, entry in recorded.items() if entry.vote_uncertain]
+    uncertain = [pod for pod, entry in observed.recorded_volumes.items() if entry.vote_uncertain]
     return not uncertain or _lacks_majority(*count_lost_voters(observed, uncertain))
 
 

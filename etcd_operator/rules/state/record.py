@@ -6,13 +6,15 @@ from collections.abc import Iterable
 
 import msgspec
 
-from common.control.plan import Action, Apply, Manifest, Plan, Step
+from common.control.outcome import REQUEUE_SOON_SECONDS
+from common.control.plan import Action, Apply, Manifest, Plan, Reason, Step
 from etcd_operator.api.versions import MinorVersion
-from etcd_operator.objects.cluster import maintenance_config_map
+from etcd_operator.objects.cluster import maintenance_config_map, members_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.observation.calls import PromoteMember, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import MAX_MEMBERS, DataFault, Member, VolumeState
+from etcd_operator.observation.recovery import RecoveryState
 from etcd_operator.observation.state import (
     SOURCE_MEMBER_PREFIX,
     ClusterRecord,
@@ -109,7 +111,7 @@ def replicas_to_confirm(observed: Observation, workload: Manifest) -> int | None
 
 def holds_removed_member_data(observed: Observation, pod: str) -> bool:
     """Whether the pod's volume holds the data of a removed member, on which no member may start."""
-    recorded = observed.record.volumes.get(pod) if observed.record is not None else None
+    recorded = observed.recorded_volumes.get(pod)
     member = observed.member_of(pod)
     if recorded is None or (member is not None and member.id == recorded.id):
         return False
@@ -147,13 +149,8 @@ def _previous_replicas(observed: Observation) -> int:
     """Infer the previous replica count from the remaining objects, whose ordinals may have gaps."""
     if observed.stateful_set is not None:
         return max(1, observed.stateful_set.replicas)
-    return max(
-        *(c.ordinal + 1 for c in observed.claims),
-        *(p.ordinal + 1 for p in observed.pods),
-        *_recorded_replicas(observed),
-        1,
-        1,
-    )
+    ordinals = (*(c.ordinal for c in observed.claims), *(p.ordinal for p in observed.pods))
+    return max([1, *(ordinal + 1 for ordinal in ordinals), *_recorded_replicas(observed)])
 
 
 def _recorded_replicas(observed: Observation) -> list[int]:
@@ -185,14 +182,10 @@ def _cluster_minor(observed: Observation) -> MinorVersion | None:
 
 
 def _member_volumes(observed: Observation) -> dict[str, MemberVolume]:
-    recorded = {}
-    before = observed.record.volumes if observed.record is not None else {}
-    for pod in {m.pod for m in observed.members if m.pod} | before.keys():
-        member = observed.member_of(pod)
-        current = _member_volume(observed, pod, member, before.get(pod))
-        if current is not None:
-            recorded[pod] = current
-    return recorded
+    before = observed.recorded_volumes
+    pods = {m.pod for m in observed.own_members} | before.keys()
+    volumes = ((pod, _member_volume(observed, pod, observed.member_of(pod), before.get(pod))) for pod in pods)
+    return {pod: volume for pod, volume in volumes if volume is not None}
 
 
 def _member_volume(
@@ -244,3 +237,11 @@ def save_state_after(observed: Observation, plan: Plan, state: MaintenanceState)
 
 def _save_state_step(observed: Observation, state: MaintenanceState) -> Step:
     return Step(Apply(maintenance_config_map(observed, state)), "Saving maintenance state", alone=True, quiet=True)
+
+
+def save_recovery_state(observed: Observation, state: RecoveryState, reason: Reason, *confirmations: Action) -> Plan:
+    """Return the plan that stores the progress of a restore or rebuild after the live confirmations succeed."""
+    record = msgspec.structs.replace(next_record(observed), recovery=state)
+    checks = (Step(confirmation, reason.message, quiet=True) for confirmation in confirmations)
+    steps = (*checks, Step(Apply(members_config_map(observed, record)), reason.message))
+    return Plan(steps, reasons=(reason,), requeue_after=REQUEUE_SOON_SECONDS)

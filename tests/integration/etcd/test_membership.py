@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from etcd_operator.act.membership import add_member
+from etcd_operator.act.cluster import add_member
 from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation.live_import import SourceAddress
 from tests.support.etcd.ensemble import Ensemble

@@ -186,7 +186,7 @@ def rebuild_a_quorum_that_is_only_silent(stack: ExitStack) -> None:
             id="x", stage="Stopping", survivor=pod, member=kept.id, volume=kept.volume, before=0, lost=()
         )
         now = msgspec.structs.replace(observed.recovery_state, rebuild=one)
-        return quorum_loss._save_state(observed, now, Reason("Rebuilding", ""))
+        return record.save_recovery_state(observed, now, Reason("Rebuilding", ""))
 
     instead_of(stack, quorum_loss.recover_quorum, impatient)
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.plan import (
     Apply,
@@ -34,7 +34,7 @@ from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
 from etcd_operator.observation.volume_move import desired_move
 from etcd_operator.rules import health, status, validation
 from etcd_operator.rules.backup import snapshots, stream
-from etcd_operator.rules.backup.search import with_backup_search
+from etcd_operator.rules.backup.snapshots import with_backup_search
 from etcd_operator.rules.backup.stream_status import with_stream_status
 from etcd_operator.rules.live_import.checks import validate_import
 from etcd_operator.rules.live_import.stages import plan_import
@@ -132,11 +132,11 @@ def _plan_cluster(observed: Observation) -> Plan:
     except Refused as refused:
         return _plan_for_rejected_spec(observed, refused)
     if (blocked := await_garbage_collection(observed)) is not None:
-        return msgspec.structs.replace(_with_status(observed, blocked), requeue_after=blocked.requeue_after)
+        return replace(_with_status(observed, blocked), requeue_after=blocked.requeue_after)
     if observed.importing:
         return _with_status(observed, plan_import(observed))
     if (recreation := pvcs.recreate_unbound_pvcs(observed)) is not None:
-        return msgspec.structs.replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
+        return replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
     if hibernation.keeps_stopped(observed):
         return _plan_hibernation(observed)
     if observed.is_standby:
@@ -162,8 +162,8 @@ def _plan_standby(observed: Observation) -> Plan:
 
 
 def _with_suspended_schedules(observed: Observation) -> Observation:
-    suspended = [msgspec.structs.replace(schedule, suspend=True) for schedule in observed.spec.snapshots]
-    return msgspec.structs.replace(observed, spec=msgspec.structs.replace(observed.spec, snapshots=suspended))
+    suspended = [replace(schedule, suspend=True) for schedule in observed.spec.snapshots]
+    return replace(observed, spec=replace(observed.spec, snapshots=suspended))
 
 
 def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Plan) -> Plan:
@@ -172,7 +172,7 @@ def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Pl
     record = next_record(observed)
     if record.existing:
         history = recovery_progress.without_retained_restore(observed, record.recovery, release.version)
-        record = msgspec.structs.replace(record, version=str(release.version), image=release.image, recovery=history)
+        record = replace(record, version=str(release.version), image=release.image, recovery=history)
         record = with_pending_votes(record, [step.action for step in outcome.steps])
     applies = _apply_steps(
         observed,
@@ -193,10 +193,10 @@ def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Pl
         *promotion.notification_steps(observed),
         *late_steps,
     )
-    plan = msgspec.structs.replace(merge_plans([*concurrent, outcome]), steps=steps)
+    plan = replace(merge_plans([*concurrent, outcome]), steps=steps)
     warnings = (release.blocked_by, *(rule(observed) for rule in WARNING_RULES))
     more = tuple(r for r in warnings if r is not None and r not in plan.reasons)
-    return msgspec.structs.replace(plan, reasons=(*plan.reasons, *more))
+    return replace(plan, reasons=(*plan.reasons, *more))
 
 
 def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
@@ -213,7 +213,7 @@ def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
     plan = _with_status(observed, merge_plans([renewal or Plan(), outcome]))
     blocked = Condition("Progressing", "False", refused.reason.code, refused.reason.message)
     conditions = tuple(blocked if c.type == blocked.type else c for c in plan.conditions)
-    return with_rejection(refused.reason, msgspec.structs.replace(plan, conditions=conditions), refused.requeue_after)
+    return with_rejection(refused.reason, replace(plan, conditions=conditions), refused.requeue_after)
 
 
 def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tuple[Step, ...]:
@@ -251,7 +251,7 @@ def _with_status(observed: Observation, plan: Plan, deferred: Sequence[str] = ()
     has_activity = (
         observed.importing or observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
     )
-    plan = msgspec.structs.replace(
+    plan = replace(
         plan,
         conditions=status.build_conditions(observed, plan),
         status=status.build_status(observed, plan),
@@ -270,12 +270,12 @@ def _with_operations(observed: Observation, plan: Plan, deferred: Sequence[str])
         **plan.metrics,
         **usage_metrics(growth.volume_usages(observed) if observed.database_bytes else ()),
     }
-    plan = msgspec.structs.replace(plan, metrics=metrics)
+    plan = replace(plan, metrics=metrics)
     if observed.key.kind != v1.KIND.key or observed.spec.paused:
         return plan
     desired = desired_move(observed)
     moves = moves_annotation({} if desired is None else {observed.key.name: desired})
-    plan = msgspec.structs.replace(plan, annotations={**plan.annotations, **moves})
+    plan = replace(plan, annotations={**plan.annotations, **moves})
     if (blocker := hibernation.hibernation_blocker(observed)) is not None:
         plan = with_stop_blocker(plan, blocker)
     settled = len(observed.pods) == len(observed.voters) == observed.spec.size and not plan.unready_pods

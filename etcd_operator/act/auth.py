@@ -6,7 +6,7 @@ import base64
 import secrets
 from collections.abc import Mapping, Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -139,7 +139,7 @@ async def _adopted(
     A root password that already works is not set again, because any change invalidates the JWTs of all clients.
     """
     known = {auth_state.ROOT: version} if await member.accepts(auth_state.ROOT, root_password) else {}
-    return msgspec.structs.replace(managed, enabled=True, passwords={**managed.passwords, **known})
+    return replace(managed, enabled=True, passwords={**managed.passwords, **known})
 
 
 def refresh_managed_users(managed: auth_state.ManagedAuth, live: auth_state.LiveAuth) -> auth_state.ManagedAuth:
@@ -147,9 +147,7 @@ def refresh_managed_users(managed: auth_state.ManagedAuth, live: auth_state.Live
     did not create it.
     """
     existing = live.users.keys()
-    return msgspec.structs.replace(
-        managed, users=managed.users & existing, former=(managed.former | managed.users) - existing
-    )
+    return replace(managed, users=managed.users & existing, former=(managed.former | managed.users) - existing)
 
 
 def _managed_before_changes(
@@ -158,7 +156,7 @@ def _managed_before_changes(
     users = {change.user for change in changes if isinstance(change, calls.AddUser)}
     roles = {change.role for change in changes if isinstance(change, calls.AddRole)}
     enabled = managed.enabled or any(isinstance(change, calls.Enable) for change in changes)
-    return msgspec.structs.replace(managed, users=managed.users | users, roles=managed.roles | roles, enabled=enabled)
+    return replace(managed, users=managed.users | users, roles=managed.roles | roles, enabled=enabled)
 
 
 def managed_after_changes(

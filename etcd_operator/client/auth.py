@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
 
 from etcd_operator.client.cluster import Session
 from etcd_operator.observation import calls
@@ -39,7 +38,8 @@ async def apply_auth_change(
         case calls.AddRole(role=role):
             await member.auth("RoleAdd", name=role)
         case calls.Allow(role=role, grant=grant):
-            await member.auth("RoleGrantPermission", name=role, perm=_permission(grant))
+            permission = {"permType": _ACCESS.index(grant.access), "key": grant.key, "range_end": grant.end}
+            await member.auth("RoleGrantPermission", name=role, perm=permission)
         case calls.Forbid(role=role, grant=grant):
             await member.auth("RoleRevokePermission", role=role, key=grant.key, range_end=grant.end)
         case calls.AddUser(user=user):
@@ -62,7 +62,3 @@ async def apply_auth_change(
             await member.auth("AuthDisable")
         case _:
             raise TypeError(f"Unknown auth change {type(change).__name__}")
-
-
-def _permission(grant: Grant) -> dict[str, Any]:
-    return {"permType": _ACCESS.index(grant.access), "key": grant.key, "range_end": grant.end}

@@ -9,10 +9,12 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
+from contextlib import suppress
+from typing import TypeVar
 
-import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.certificates.handshake_error import HandshakeError
 from etcd_operator.api.ports import CLIENT_PORT
@@ -21,6 +23,8 @@ from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatu
 from etcd_operator.observation.members import CORRUPT, Alarm, ClusterProtocol
 from etcd_operator.observation.tls import Credentials
 
+T = TypeVar("T")
+Query = Callable[[Session], Awaitable[T]]
 KvHash = tuple[int, int]
 """The hash and the compact revision. Hashes are comparable only at the same compact revision."""
 
@@ -74,9 +78,9 @@ async def query_cluster(
     own = {pod: a for pod, a in statuses.items() if a.cluster_id == cluster}
     foreign = tuple(sorted(statuses.keys() - own.keys()))
     result = await _query_quorum(own, port, credentials, may_authenticate=may_authenticate)
-    lists = {} if result.listed else await _local_member_lists(own, port, credentials)
+    lists = {} if result.listed else await _ask_voters(own, port, credentials, lambda m: m.local_members())
     cluster_id = cluster if own else 0
-    return msgspec.structs.replace(
+    return replace(
         result,
         answers=own,
         local_lists=lists,
@@ -87,21 +91,20 @@ async def query_cluster(
     )
 
 
-async def _local_member_lists(
-    statuses: Mapping[str, MemberStatus], port: int, credentials: Credentials | None
-) -> dict[str, tuple[MemberListEntry, ...]]:
-    """Return the local member list of each voter that responds."""
+async def _ask_voters(
+    statuses: Mapping[str, MemberStatus], port: int, credentials: Credentials | None, ask: Query[T]
+) -> dict[str, T]:
+    """Return the answer of each voter that gives one."""
 
-    async def query(member_status: MemberStatus) -> tuple[MemberListEntry, ...]:
-        try:
+    async def query(member_status: MemberStatus) -> T | None:
+        with suppress(EtcdError):
             async with session(member_status.address, port, credentials) as member:
-                return await member.local_members()
-        except EtcdError:
-            return ()
+                return await ask(member)
+        return None
 
     voters = {pod: member_status for pod, member_status in statuses.items() if not member_status.learner}
-    lists = await asyncio.gather(*map(query, voters.values()))
-    return {pod: listed for pod, listed in zip(voters, lists, strict=True) if listed}
+    answers = await asyncio.gather(*map(query, voters.values()))
+    return {pod: answer for pod, answer in zip(voters, answers, strict=True) if answer}
 
 
 async def _query_quorum(
@@ -118,7 +121,7 @@ async def _query_quorum(
                 diverged: tuple[int, ...] | None = None
                 majority: tuple[int, ...] = ()
                 if any(a.name == CORRUPT for a in alarms):
-                    hashes = await fetch_kv_hashes(statuses.values(), port, credentials)
+                    hashes = await fetch_kv_hashes(statuses, port, credentials)
                     voters = sum(not m.learner for m in listed)
                     diverged, majority = diverged_members(hashes, voters), majority_members(hashes, voters)
                 protocol = await query_protocol(member, member_status, may_authenticate=may_authenticate)
@@ -146,23 +149,12 @@ def diverged_members(hashes: Mapping[int, KvHash], voters: int) -> tuple[int, ..
 
 
 async def fetch_kv_hashes(
-    statuses: Iterable[MemberStatus], port: int, credentials: Credentials | None
+    statuses: Mapping[str, MemberStatus], port: int, credentials: Credentials | None
 ) -> dict[int, KvHash]:
     """Return the KV hash of each responding voter, by member ID."""
-    voters = [a for a in statuses if not a.learner]
-    revision = min((a.revision for a in voters), default=0)
-    response = await asyncio.gather(*(_fetch_kv_hash(a, revision, port, credentials) for a in voters))
-    return {a.member_id: h for a, h in zip(voters, response, strict=True) if h is not None}
-
-
-async def _fetch_kv_hash(
-    member_status: MemberStatus, revision: int, port: int, credentials: Credentials | None
-) -> KvHash | None:
-    try:
-        async with session(member_status.address, port, credentials) as member:
-            return await member.hash_kv(revision)
-    except EtcdError:
-        return None
+    revision = min((a.revision for a in statuses.values() if not a.learner), default=0)
+    hashes = await _ask_voters(statuses, port, credentials, lambda member: member.hash_kv(revision))
+    return {statuses[pod].member_id: found for pod, found in hashes.items()}
 
 
 async def query_protocol(member: Session, member_status: MemberStatus, *, may_authenticate: bool) -> ClusterProtocol:

@@ -30,7 +30,6 @@ from etcd_operator.api.hub import spec_of
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.backup import DEFAULT_TIMEOUT_SECONDS, SnapshotOptions, SnapshotSource, snapshot_task
-from etcd_operator.objects.names import OPERATOR
 from etcd_operator.observation.backup import BackupObservation, ObservedSnapshotJob
 from etcd_operator.observation.restore import s3_destination
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
@@ -130,7 +129,6 @@ def _source(observed: EtcdBackupObservation) -> SnapshotSource:
         raise Refused(problem.code, problem.message)
     return SnapshotSource(
         key=observed.key,
-        operator=OPERATOR,
         owner=owner_reference(KIND.resource, observed.meta),
         uid=observed.meta.uid,
         endpoints=endpoints,

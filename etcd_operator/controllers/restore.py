@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control import accepted_spec, failures
 from common.control.condition import timestamp
@@ -118,13 +118,13 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     cluster_key, cluster = found
     spec = spec_of(cluster)
     if spec is None:
-        return msgspec.structs.replace(observed, cluster_invalid=True)
+        return replace(observed, cluster_invalid=True)
     named += [] if spec.restore_from is None else [spec.restore_from.snapshot_name]
     taken = restorable_snapshots(world, key.namespace, named, spec.snapshots)
     ours = cluster.metadata.annotations.get(CREATED_BY_RESTORE) == resource.metadata.uid
     request = request_for(resource, spec.snapshots, taken)
     if ours and spec.restore_from is not None:
-        request = msgspec.structs.replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
+        request = replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
     first = next((w for w in pending_requests(cluster_key, cluster, world, spec.snapshots, taken)), None)
     missing: Sequence[str] = ()
     unusable = None
@@ -136,7 +136,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     if members is not None and has_previous_owner(members.metadata, cluster.metadata):
         members = None
     record = read_record(members)
-    return msgspec.structs.replace(
+    return replace(
         observed,
         request=request,
         created_by_restore=ours,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -41,14 +41,14 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
     cluster_key, cluster = found
     spec = spec_of(cluster)
     if spec is None:
-        return msgspec.structs.replace(observed, cluster_invalid=True)
+        return replace(observed, cluster_invalid=True)
     spec = effective_spec(cluster_key, cluster, spec, world)
     tls = await _observe_cluster_tls(cluster_key, cluster, spec, world)
     owner, uid = owner_reference(KIND.resource, resource.metadata), cluster.metadata.uid
     source = cluster_source(cluster_key, uid, spec, tls.certificates, tls.credentials, job_image(), owner)
-    source = msgspec.structs.replace(source, password=root_login(cluster_key, spec, tls.certificates, world))
+    source = replace(source, password=root_login(cluster_key, spec, tls.certificates, world))
     destination = observed.spec.destination or default_destination(spec.snapshots)
-    observed = msgspec.structs.replace(observed, source=source, destination=destination)
+    observed = replace(observed, source=source, destination=destination)
     return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_FORMAT)
 
 

@@ -13,6 +13,7 @@ from typing import Any
 import grpc  # type: ignore[import-untyped]
 import msgspec
 from aetcd import rpc
+from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.snapshot import failure
@@ -111,7 +112,7 @@ def take_snapshot(
 
     def make_room() -> tuple[int, list[Manifest], str]:
         cluster_id = next((f"{member.cluster_id:x}" for member in etcd.candidates()), "")
-        return apply_retention(bucket, request, msgspec.structs.replace(request.owner, cluster_id=cluster_id), clock())
+        return apply_retention(bucket, request, replace(request.owner, cluster_id=cluster_id), clock())
 
     with prune_if_full(make_room):
         manifest = store_snapshot(request, etcd, bucket, clock, timeout)
@@ -153,7 +154,7 @@ def store_snapshot(
     recipients = bucket.keyring.recipients()
     existing = bucket.list_(listing_prefix(request.style, request.prefix))
     member = retry_failures(lambda: select_member(etcd.candidates()), timeout, (UNREACHABLE, NO_QUORUM))
-    owner = msgspec.structs.replace(request.owner, cluster_id=f"{member.cluster_id:x}")
+    owner = replace(request.owner, cluster_id=f"{member.cluster_id:x}")
     abort_stale_uploads(bucket, request, clock() - request.longest)
     if request.style in ("plain", "2017"):
         claim_prefix(bucket, request.prefix, owner)
@@ -172,7 +173,7 @@ def store_snapshot(
     finished = int(clock() * 1000) + 1
     if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
         changed = {"size": size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
-        write_manifest(bucket, msgspec.structs.replace(before, **changed))
+        write_manifest(bucket, replace(before, **changed))
     revision = read_revision(bucket.ranges(key))
     verify_size(bucket, key, size)
     hash_kv, compacted = (0, 0) if low_impact else _kv_hash(etcd, member, revision)

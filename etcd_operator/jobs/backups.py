@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 import msgspec
+from msgspec.structs import replace
 
 from common.snapshot.backups_program import BackupFormat, backups_parser, run_backups_program
 from common.snapshot.copying import Copier
@@ -73,7 +74,7 @@ def copy(copier: Copier, snapshots: Sequence[StoredSnapshot]) -> Iterator[Check]
             if _copy_segments(copier, source, target, bases[0]):
                 break
         for base in bases:
-            moved = msgspec.structs.replace(base, manifest=copier.manifest(base.manifest))
+            moved = replace(base, manifest=copier.manifest(base.manifest))
             copier.record(records[base.manifest.key], msgspec.json.encode(moved))
 
 

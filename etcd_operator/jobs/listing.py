@@ -6,7 +6,7 @@ import argparse
 import re
 from collections.abc import Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.snapshot.catalog import HOLD_SUFFIX, index_objects
@@ -35,7 +35,7 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
         [o for o in listed if _OUR_NAME.fullmatch(o.key.removesuffix(MANIFEST_SUFFIX)[len(prefix) :])]
     )
     found = [
-        msgspec.structs.replace(snapshot, safety=re.match(_SAFETY + "/", snapshot.key[len(prefix) :]) is not None)
+        replace(snapshot, safety=re.match(_SAFETY + "/", snapshot.key[len(prefix) :]) is not None)
         for snapshot in described_snapshots(bucket, index, prefix)
     ]
     without_manifest = (o for key, o in index.objects.items() if key + MANIFEST_SUFFIX not in index.objects)

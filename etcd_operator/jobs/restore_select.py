@@ -51,7 +51,9 @@ def select_snapshot(bucket: Storage, query: SnapshotQuery) -> SelectedSnapshot:
         manifest = newest_matching(catalogue_under(bucket, query.prefix).good(), query)
     key = manifest.key if manifest is not None else query.key or newest_legacy_backup(bucket, query)
     if not key:
-        raise Failure(SNAPSHOT_MISSING, f"No usable snapshot in {bucket.name}/{query.prefix}{_describe_query(query)}")
+        limits = [" before that time"] if query.before is not None else []
+        limits += [f" up to revision {query.before_revision}"] if query.before_revision is not None else []
+        raise Failure(SNAPSHOT_MISSING, f"No usable snapshot in {bucket.name}/{query.prefix}{' and'.join(limits)}")
     return verify_snapshot(bucket, key, manifest, query.version)
 
 
@@ -123,15 +125,6 @@ def version_conflict(taken_from: str, query: str) -> tuple[str, str] | None:
     if before.major != now.major or now.minor - before.minor > 1:
         return SNAPSHOT_TOO_OLD, f"{taken}, more than one minor version before {now}; {advice}, then upgrade"
     return None
-
-
-def _describe_query(query: SnapshotQuery) -> str:
-    requested = []
-    if query.before is not None:
-        requested.append(" before that time")
-    if query.before_revision is not None:
-        requested.append(f" up to revision {query.before_revision}")
-    return " and".join(requested)
 
 
 def read_manifest(bucket: Storage, key: str) -> Manifest | None:

@@ -46,7 +46,15 @@ class LocalEtcd:
 
     def status(self) -> LocalStatus:
         """Wait until the member is the leader, and return its status. Raises Failure."""
-        return self._retry(self._query)
+        until = time.monotonic() + self._timeout
+        while True:
+            try:
+                return self._query()
+            except (grpc.RpcError, OSError) as error:
+                if time.monotonic() >= until:
+                    why = error.details() if isinstance(error, grpc.RpcError) else error
+                    raise Failure(ETCD_UNREACHABLE, f"etcd did not start serving: {why}") from None
+                time.sleep(0.5)
 
     def hash_at(self, revision: int) -> tuple[int, int] | None:
         """Return the KV hash at a revision and the compact revision, or None if authentication prevents the request."""
@@ -133,17 +141,6 @@ class LocalEtcd:
         return grpc.insecure_channel(
             self._address, options=(*BASE_CHANNEL_OPTIONS, ("grpc.max_receive_message_length", -1))
         )
-
-    def _retry(self, ask: Callable[[], LocalStatus]) -> LocalStatus:
-        until = time.monotonic() + self._timeout
-        while True:
-            try:
-                return ask()
-            except (grpc.RpcError, OSError) as error:
-                if time.monotonic() >= until:
-                    why = error.details() if isinstance(error, grpc.RpcError) else error
-                    raise Failure(ETCD_UNREACHABLE, f"etcd did not start serving: {why}") from None
-                time.sleep(0.5)
 
 
 def verify_single_member(local_etcd: LocalEtcd, member: int) -> int:

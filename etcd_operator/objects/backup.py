@@ -55,7 +55,6 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
 
     key: Key
     """The resource that is reconciled when the Job changes: the cluster, if the operator manages it."""
-    operator: str
     owner: Mapping[str, Any]
     uid: str
     """Identifies the cluster in the bucket."""
@@ -71,7 +70,6 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     settings: JobSettings = JobSettings()
     password: PasswordSource | None = None
     """The password to log in with, unless the certificate is enough."""
-    user: str = ROOT
 
 
 class SnapshotOptions(Struct, frozen=True, kw_only=True):
@@ -91,7 +89,7 @@ class SnapshotOptions(Struct, frozen=True, kw_only=True):
 def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTemplate:
     """Return the Job template for one snapshot run."""
     key = source.key
-    labels = names.labels(source.operator, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
     login = {"login": SecretMount(source.password.name, (source.password.key,))} if source.password else {}
     return JobTemplate(
@@ -115,7 +113,7 @@ def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[s
         "endpoint": list(source.endpoints),
         "tls": TLS_DIR if source.tls_secret else None,
         "tls-server-name": source.server_name or None,
-        "user": source.user if source.password else None,
+        "user": ROOT if source.password else None,
         "password-file": f"{LOGIN_DIR}/{source.password.key}" if source.password else None,
         "bucket": options.destination.name,
         "prefix": options.prefix,
@@ -162,15 +160,11 @@ def snapshot_options(
     prefix = key_prefix(destination, key.namespace, key.name)
     if schedule is None:
         return SnapshotOptions(destination=destination, prefix=prefix, resource_name=resource_name)
+    # coreos v1beta1 clusters keep the keys that their users expect.
+    style: KeyStyle = "2017" if key.kind == coreos_v1beta1.KIND.key else "plain"
     return SnapshotOptions(
-        destination=destination, prefix=prefix, style=key_style(key), schedule=schedule.name,
-        retention=schedule.retention,
-    )  # fmt: skip
-
-
-def key_style(key: Key) -> KeyStyle:
-    """Return the key style for scheduled snapshots. coreos v1beta1 clusters keep the keys that their users expect."""
-    return "2017" if key.kind == coreos_v1beta1.KIND.key else "plain"
+        destination=destination, prefix=prefix, style=style, schedule=schedule.name, retention=schedule.retention
+    )
 
 
 def observed_source(observed: Observation) -> SnapshotSource:
@@ -197,7 +191,6 @@ def cluster_source(
     suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
     return SnapshotSource(
         key=key,
-        operator=OPERATOR,
         owner=owner,
         uid=uid,
         endpoints=(f"{tls_config.client_scheme}://{client_service_host(key)}{suffix}:{CLIENT_PORT}",),

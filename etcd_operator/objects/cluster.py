@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.pvc_protection import template_annotations
@@ -47,7 +48,7 @@ def members_config_map(observed: Observation, record: ClusterRecord) -> names.Ma
     """
     config, live = observed.tls.config, observed.stateful_set
     switching = config.switch is not None or (live is not None and live.terms.switch is not None)
-    record = msgspec.structs.replace(record, tls=config if switching else None)
+    record = replace(record, tls=config if switching else None)
     return _config_map(observed.key, observed.owner, f"{observed.key.name}-members", encode_record(record))
 
 
@@ -63,9 +64,8 @@ def auth_config_map(key: Key, owner: Mapping[str, Any], managed: ManagedAuth, se
 
 
 def _config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> names.Manifest:
-    return names.TEMPLATES.render(
-        "config_map", name=name, namespace=key.namespace, labels=names.object_labels(key), owner=owner, data=data
-    )
+    metadata = names.object_metadata(key.namespace, name, names.object_labels(key), owner)
+    return names.TEMPLATES.render("config_map", metadata=metadata, data=data)
 
 
 def pvc_size(pvc: Mapping[str, Any]) -> int | None:
@@ -87,22 +87,12 @@ class ClusterObjects:
         self._replicas = replicas
         self._version = version
         self._image = image
-        self._metadata = {
-            "namespace": observed.key.namespace,
-            "labels": names.object_labels(observed.key),
-            "ownerReferences": [observed.owner],
-        }
-        self._values = {
-            "name": observed.key.name,
-            "namespace": observed.key.namespace,
-            "labels": names.object_labels(observed.key),
-            "selector": names.pod_selector(observed),
-            "owner": observed.owner,
-        }
+        self._name = observed.key.name
+        self._labels, self._selector = names.object_labels(observed.key), names.pod_selector(observed)
 
     def __iter__(self) -> Iterator[names.Manifest]:
         yield members_config_map(self._observed, self._record)
-        yield names.TEMPLATES.render("headless_service", **self._values)
+        yield self._render("headless_service", metadata=self._metadata(self._name))
         yield self.client_service()
         yield self.budget()
         yield from self.certificates()
@@ -112,16 +102,26 @@ class ClusterObjects:
         if self._observed.monitored:
             yield self.pod_monitor()
 
+    def _metadata(self, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, object]:
+        observed = self._observed
+        return names.object_metadata(observed.key.namespace, name, self._labels, observed.owner, annotations)
+
+    def _render(self, file: str, **values: object) -> names.Manifest:
+        return names.TEMPLATES.render(file, name=self._name, labels=self._labels, selector=self._selector, **values)
+
     def certificates(self) -> Iterator[names.Manifest]:
         """Yield the cert-manager Certificates, if the cluster uses cert-manager."""
         observed = self._observed
         target = observed.tls.config.target
         if target.mode == "CertManager" and observed.tls.cert_manager_installed:
-            yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, target, self._metadata)
+            metadata = {field: value for field, value in self._metadata("").items() if field != "name"}
+            yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, target, metadata)
 
     def client_service(self) -> names.Manifest:
         """Return the Service that clients connect to."""
-        return names.TEMPLATES.render("client_service", **self._values, service=self._observed.spec.service)
+        service = self._observed.spec.service
+        metadata = self._metadata(f"{self._name}-client", service.annotations or None)
+        return self._render("client_service", metadata=metadata, service=service)
 
     def budget(self) -> names.Manifest:
         """Return a PodDisruptionBudget that preserves quorum. A lone member may move, unless its PVC is terminating."""
@@ -129,8 +129,7 @@ class ClusterObjects:
         if self._replicas == 1 and not self._observed.ephemeral:
             spare = 1
         pinned = any(holds_last_copy(self._observed, pod.name) for pod in self._observed.pods)
-        metadata = {"name": self._observed.key.name, **self._metadata}
-        budget = disruption_budget(metadata, names.pod_selector(self._observed), 0 if pinned else spare)
+        budget = disruption_budget(self._metadata(self._name), self._selector, 0 if pinned else spare)
         if self._observed.ephemeral or pinned:
             # A pod that is not ready still holds the only copy of its member's data.
             del budget["spec"]["unhealthyPodEvictionPolicy"]
@@ -140,25 +139,25 @@ class ClusterObjects:
         """Return the PodMonitor through which Prometheus discovers the members."""
         port = "metrics" if flags.health_endpoints(self._version).port == METRICS_PORT else "client"
         streams = len(streaming_schedules(self._observed.spec.snapshots))
-        return names.TEMPLATES.render("pod_monitor", **self._values, port=port, streams=streams)
+        return self._render("pod_monitor", metadata=self._metadata(self._name), port=port, streams=streams)
 
     def stateful_set(self) -> names.Manifest:
         """Return the StatefulSet that runs the members."""
-        storage = self._observed.spec.storage
-        return names.TEMPLATES.render(
+        observed = self._observed
+        annotations = {
+            names.VERSION_ANNOTATION: str(self._version),
+            names.IMAGE_ANNOTATION: self._image,
+            **self._pvc_spec_annotation(),
+            **({} if observed.tls.config == TLS_OFF else {TLS_ANNOTATION: encode_tls_config(observed.tls.config)}),
+            **self._quota_annotation(),
+        }
+        return self._render(
             "stateful_set",
-            **self._values,
-            annotations={
-                names.VERSION_ANNOTATION: str(self._version),
-                names.IMAGE_ANNOTATION: self._image,
-                **self._pvc_spec_annotation(),
-                **self._tls_annotation(),
-                **self._quota_annotation(),
-            },
+            metadata=self._metadata(self._name, annotations),
             replicas=self._replicas,
             template=self._pod_template(),
-            claim=None if self._observed.ephemeral else self._pvc_template(),
-            when_deleted=storage.when_deleted,
+            claim=None if observed.ephemeral else self._pvc_template(),
+            when_deleted=observed.spec.storage.when_deleted,
             claim_annotations=self._pvc_annotations(),
         )
 
@@ -179,10 +178,6 @@ class ClusterObjects:
         """A recreated resource has a new UID, which must not restart the members."""
         live = self._observed.stateful_set
         return (live.token if live is not None else "") or f"{self._observed.key.name}-{self._observed.meta.uid}"
-
-    def _tls_annotation(self) -> dict[str, str]:
-        effective = self._observed.tls.config
-        return {} if effective == TLS_OFF else {TLS_ANNOTATION: encode_tls_config(effective)}
 
     def _pvc_spec_annotation(self) -> dict[str, str]:
         """Record the PVC spec that the StatefulSet was created for. Like the PVC template, it never changes."""
@@ -207,9 +202,8 @@ class ClusterObjects:
         options = with_frequent_snapshots(self._version, quota.with_derived_quota(observed.spec, derived), self._record)
         domain = names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)
         tls = observed.tls.config.mounted
-        generated = names.TEMPLATES.render(
+        generated = self._render(
             "pod",
-            **self._values,
             image=self._image,
             domain=domain,
             token=self._token(),

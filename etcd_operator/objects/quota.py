@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-import msgspec
+from msgspec.structs import replace
 
 from common.kube.quantity import QuantityError, to_bytes
 from common.workload.pod_template import as_mapping, as_mappings, find_container
@@ -85,10 +85,10 @@ def with_derived_quota(spec: EtcdClusterSpec, derived: int) -> EtcdOptions:
     """Return the user's options, with the defaults for a small or a grown volume where they are unset."""
     options = spec.etcd
     if derived > ETCD_QUOTA_BYTES and follows_volume(spec):
-        return msgspec.structs.replace(options, quota_backend=str(derived))
+        return replace(options, quota_backend=str(derived))
     if not is_derived(spec, derived):
         return options
-    return msgspec.structs.replace(
+    return replace(
         options,
         quota_backend=options.quota_backend or str(derived),
         snapshot_count=options.snapshot_count or SMALL_SNAPSHOT_COUNT,

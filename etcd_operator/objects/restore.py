@@ -32,6 +32,7 @@ from etcd_operator.objects.names import (
     TEMPLATES,
     Manifest,
     image_for_version,
+    object_metadata,
 )
 from etcd_operator.objects.resources import HELPER_RESOURCES, job_etcd_resources
 from etcd_operator.objects.restore_args import (
@@ -185,10 +186,8 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
     )
     return TEMPLATES.render(
         "drill_cron_job",
-        name=drill_name(observed.key.name, schedule.name),
-        namespace=context.namespace,
+        metadata=object_metadata(context.namespace, drill_name(context.cluster, schedule.name), labels, context.owner),
         labels=labels,
-        owner=context.owner,
         schedule=cron_job_schedule(schedule.drill or ""),
         time_zone=schedule.time_zone or DEFAULT_TIME_ZONE,
         deadline=context.deadline,
@@ -242,13 +241,10 @@ def _job(
     labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_ID_LABEL: id_, RESTORE_PART_LABEL: part}
     labels |= without_empty({RESTORE_MEMBER_LABEL: member, RESTORE_NAME_LABEL: resource_name})
-    number = member.rpartition("-")[2]
+    name = "-".join(filter(None, (context.cluster[:36].rstrip("-"), part, member.rpartition("-")[2], id_)))
     return TEMPLATES.render(
         "restore_job",
-        name="-".join(w for w in (context.cluster[:36].rstrip("-"), part, number, id_) if w),
-        namespace=context.namespace,
-        labels=labels,
-        owner=context.owner,
+        metadata=object_metadata(context.namespace, name, labels, context.owner),
         deadline=context.deadline,
         kept=_TTL_SECONDS if part in ("choose", "notify") else _TTL_WITH_PVC_SECONDS,
         # The registry is applied here, because `ensure_job` compares the Job's hash.

@@ -11,7 +11,7 @@ from common.workload.manifests import owner_reference
 from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
-from etcd_operator.objects.names import TEMPLATES, Manifest, object_labels
+from etcd_operator.objects.names import TEMPLATES, Manifest, object_labels, object_metadata
 from etcd_operator.observation.auth import password_history_name, root_secret_name
 from etcd_operator.observation.tls import ca_secret_name
 
@@ -51,17 +51,14 @@ def certificate_secret(
     key: Key, owner: Mapping[str, Any] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
 ) -> Manifest:
     """Return a certificate Secret. Only `act` calls this, so that no plan contains a private key."""
-    return TEMPLATES.render(
-        "certificate_secret", name=name, namespace=key.namespace, labels=object_labels(key), annotations=annotations,
-        owner=owner, data=data,
-    )  # fmt: skip
+    metadata = object_metadata(key.namespace, name, object_labels(key), owner, annotations)
+    return TEMPLATES.render("secret", type="kubernetes.io/tls", metadata=metadata, data=data)
 
 
 def password_secret(key: Key, owner: Mapping[str, Any] | None, name: str, data: Mapping[str, str]) -> Manifest:
     """Return a password Secret. Only `act` calls this, so that no plan contains a password."""
-    return TEMPLATES.render(
-        "password_secret", name=name, namespace=key.namespace, labels=object_labels(key), owner=owner, data=data
-    )
+    metadata = object_metadata(key.namespace, name, object_labels(key), owner)
+    return TEMPLATES.render("secret", type="Opaque", metadata=metadata, data=data)
 
 
 def secret_owner(resource: CustomResource, name: str) -> Mapping[str, Any] | None:

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from msgspec.structs import replace
 
+from common.control.key import Key
 from common.kube.quantity import to_bytes
 from common.kube.resource import DEPLOYMENT
 from common.snapshot.job_settings import JobSettings
@@ -16,7 +15,7 @@ from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.v1_stream import EtcdSchedule
 from etcd_operator.objects.backup import observed_source, snapshot_options, snapshot_task
 from etcd_operator.objects.flags import etcd_env
-from etcd_operator.objects.names import OPERATOR, TEMPLATES, Manifest
+from etcd_operator.objects.names import OPERATOR, TEMPLATES, Manifest, object_metadata
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.stream import ObservedStreamer
 from etcd_operator.observation.stream_memory import MEMORY_LIMIT_VARIABLE, memory_limit_mib
@@ -32,13 +31,13 @@ _NODE_FAILURES = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachabl
 def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest:
     """Return the Deployment. Its pod is that of the schedule's snapshot Jobs, with another program."""
     task = snapshot_task(observed_source(observed), snapshot_options(observed.key, schedule.destination, schedule))
-    values = _template_values(observed, schedule)
+    selector = _selector(observed.key, schedule)
     module, _, *options = task.arguments
     task = replace(
         task,
         program="stream",
         arguments=[module, "stream", *options, f"--port={STREAM_PORT}"],
-        labels=values["labels"],
+        labels={**selector, names.MANAGED_BY: OPERATOR},
         more=TEMPLATES.render(
             "stream_pod",
             port=STREAM_PORT,
@@ -46,25 +45,19 @@ def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest
             memory_variable=MEMORY_LIMIT_VARIABLE,
         ),
     )
-    pod = build_job_pod(task)
-    return TEMPLATES.render(
-        "stream_deployment",
-        **values,
-        name=stream_name(observed.key.name, schedule.name),
-        owner=task.owner,
-        template={**pod, "spec": _long_running(pod["spec"], task.settings)},
-    )
+    pod, name = build_job_pod(task), stream_name(observed.key.name, schedule.name)
+    metadata = object_metadata(task.namespace, name, task.labels, task.owner)
+    template = {**pod, "spec": _long_running(pod["spec"], task.settings)}
+    return TEMPLATES.render("stream_deployment", metadata=metadata, selector=selector, template=template)
 
 
 def stream_pod_monitor(observed: Observation, schedule: EtcdSchedule, streamer: ObservedStreamer) -> Manifest:
     """Return the PodMonitor. The Deployment owns it, because the operator may not delete PodMonitors."""
     owner = {"apiVersion": DEPLOYMENT.api_version, "kind": DEPLOYMENT.kind, "name": streamer.name, "uid": streamer.uid}
-    return TEMPLATES.render(
-        "stream_pod_monitor",
-        **_template_values(observed, schedule),
-        name=f"{observed.key.name}.stream.{schedule.name}",  # no cluster, and so no members' PodMonitor, has a dot
-        owner=owner,
-    )
+    name = f"{observed.key.name}.stream.{schedule.name}"  # no cluster, and so no members' PodMonitor, has a dot
+    selector = _selector(observed.key, schedule)
+    metadata = object_metadata(observed.key.namespace, name, {**selector, names.MANAGED_BY: OPERATOR}, owner)
+    return TEMPLATES.render("stream_pod_monitor", metadata=metadata, selector=selector)
 
 
 def _max_request_bytes(observed: Observation) -> int:
@@ -73,10 +66,8 @@ def _max_request_bytes(observed: Observation) -> int:
     return int(given) if given.isdecimal() else to_bytes(observed.spec.etcd.max_request or 0)
 
 
-def _template_values(observed: Observation, schedule: EtcdSchedule) -> dict[str, Any]:
-    key = observed.key
-    selector = {**names.selector(STREAM_APPLICATION, key.kind, key.name), SCHEDULE_LABEL: schedule.name}
-    return {"namespace": key.namespace, "selector": selector, "labels": {**selector, names.MANAGED_BY: OPERATOR}}
+def _selector(key: Key, schedule: EtcdSchedule) -> dict[str, str]:
+    return {**names.selector(STREAM_APPLICATION, key.kind, key.name), SCHEDULE_LABEL: schedule.name}
 
 
 def _long_running(spec: Manifest, settings: JobSettings) -> Manifest:

@@ -15,12 +15,11 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import Version
 from etcd_operator.objects.flags import milliseconds
 from etcd_operator.objects.names import member_domain
+from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.tls import TlsConfig, TlsObservation, ca_secret_name
 from etcd_operator.observation.tls_keys import CERT_ROLES, CertRole
 
 DEFAULT_DOMAIN = "cluster.local"
-ROOT = "root"
-"""The common name of the operator's client certificate, which etcd uses as the user name."""
 TLS_MOUNT_DIR = "/etc/etcd/tls"
 ALLOWED_HOSTNAME_SINCE = Version(3, 4, 0)
 """The first version that can distinguish peers from clients when one CA signs both."""
@@ -32,7 +31,8 @@ TRUST_ANNOTATION = "triad.dev/etcd-trust"
 def certificate_subjects(key: Key, spec: EtcdClusterSpec) -> Mapping[str, Subject]:
     """Return the subjects of the three certificates that the operator or cert-manager issues.
 
-    Member certificates allow client authentication too: peers and the gRPC gateway connect with them.
+    Member certificates allow client authentication too: peers and the gRPC gateway connect with them. etcd uses the
+    common name of the client certificate as the user name.
     """
     return {
         "peer": Subject(common_name="etcd-peer", names=peer_names(key, spec), server=True, client=True),

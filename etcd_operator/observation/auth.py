@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Literal
 
-import msgspec
 from msgspec import Struct, field
+from msgspec.structs import replace
 
 from common.resources.fields import PasswordSource
 from etcd_operator.api.v1_security import Auth, Permission
@@ -173,7 +173,7 @@ def encode_managed_auth(managed: ManagedAuth, settled: str) -> dict[str, str]:
 
 def managed_auth_after_restore(managed: ManagedAuth) -> ManagedAuth:
     """Adjust the record for a restore, which brings back old passwords and possibly deleted users."""
-    return msgspec.structs.replace(
+    return replace(
         managed,
         users=managed.users | managed.former,
         passwords=dict.fromkeys(managed.passwords, _RESTORED_PASSWORD_VERSION),

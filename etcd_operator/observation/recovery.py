@@ -8,6 +8,7 @@ from typing import Literal
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.snapshot.api import StoredLocation
 from common.workload.manifests import decode_or
@@ -151,14 +152,14 @@ def decode_recovery_state(text: str) -> RecoveryState:
     state = decode_or(text, RecoveryState()) if text else RecoveryState()
     if state.restoring is None and state.lasting is None:
         return state
-    return msgspec.structs.replace(state, restoring=_unfolded(state.restoring), lasting=_unfolded(state.lasting))
+    return replace(state, restoring=_unfolded(state.restoring), lasting=_unfolded(state.lasting))
 
 
 def encode_recovery_state(progress: RecoveryState) -> str:
     """Encode the state. An empty state yields an empty string."""
     if progress == RecoveryState():
         return ""
-    stored = msgspec.structs.replace(progress, restoring=_folded(progress.restoring), lasting=_folded(progress.lasting))
+    stored = replace(progress, restoring=_folded(progress.restoring), lasting=_folded(progress.lasting))
     return msgspec.json.encode(stored).decode()
 
 
@@ -171,7 +172,7 @@ def _folded(active: ActiveRestore | None) -> ActiveRestore | None:
     if active is None or active.chosen.replay is None:
         return active
     sha256 = active.chosen.sha256 + _REPLAY_SEPARATOR + msgspec.json.encode(active.chosen.replay).decode()
-    return msgspec.structs.replace(active, chosen=msgspec.structs.replace(active.chosen, sha256=sha256, replay=None))
+    return replace(active, chosen=replace(active.chosen, sha256=sha256, replay=None))
 
 
 def _unfolded(active: ActiveRestore | None) -> ActiveRestore | None:
@@ -182,7 +183,7 @@ def _unfolded(active: ActiveRestore | None) -> ActiveRestore | None:
         replay = msgspec.json.decode(text, type=Replay)
     except msgspec.MsgspecError:
         return active  # the checksum keeps the members from starting on the base snapshot
-    return msgspec.structs.replace(active, chosen=msgspec.structs.replace(active.chosen, sha256=sha256, replay=replay))
+    return replace(active, chosen=replace(active.chosen, sha256=sha256, replay=replay))
 
 
 def describe_selection(selected: SelectedSnapshot) -> str:

@@ -23,6 +23,7 @@ from collections.abc import Mapping
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.workload.manifests import decode_or
 from etcd_operator.api.versions import MinorVersion, parse_version
@@ -225,7 +226,7 @@ class MaintenanceState(Struct, frozen=True, kw_only=True, omit_defaults=True, re
         """Return the state with one more attempt recorded."""
         before = self.tries.get(what)
         count = 1 if before is None or now - before.last > BACKOFF_RESET_SECONDS else before.count + 1
-        return msgspec.structs.replace(self, tries={**self.tries, what: Attempts(count, now)})
+        return replace(self, tries={**self.tries, what: Attempts(count, now)})
 
     def backoff_until(self, what: str, now: float, free: int = 0) -> float:
         """Return the earliest time of the next attempt, or 0 if it may run now."""

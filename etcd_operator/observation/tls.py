@@ -11,6 +11,7 @@ from typing import Literal
 
 import msgspec
 from msgspec import Struct, field
+from msgspec.structs import replace
 
 from common.certificates.observation import ObservedCertificates
 from common.certificates.rules import FIRST_TRUST_REVISION
@@ -66,7 +67,7 @@ class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
         if self.stage not in ("Preparing", "Advertising"):
             return self
         plaintext = self.plaintext_clients or self.target.plaintext_clients or not self.server
-        return msgspec.structs.replace(self.target, plaintext_clients=plaintext and bool(self.target.server))
+        return replace(self.target, plaintext_clients=plaintext and bool(self.target.server))
 
     @property
     def peer_scheme(self) -> str:

@@ -11,7 +11,7 @@ runs 3.5 with frequent snapshots.
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
 from etcd_operator.api.v1 import EtcdOptions
 from etcd_operator.api.versions import (
@@ -65,7 +65,7 @@ def with_frequent_snapshots(version: Version, options: EtcdOptions, record: Clus
     if record.v2_log is None or version.line != NO_V2_WRITES_SINCE:
         return options
     snapshot_count = min(options.snapshot_count or FREQUENT_SNAPSHOT_COUNT, FREQUENT_SNAPSHOT_COUNT)
-    return msgspec.structs.replace(options, snapshot_count=snapshot_count)
+    return replace(options, snapshot_count=snapshot_count)
 
 
 def v2_free_index(observed: Observation, oldest: Version) -> int:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -79,13 +79,13 @@ async def observe_auth(
         return auth_state.NO_AUTH
     managed, settled = read_auth_config_map(config_map)
     if spec.auth is None:
-        return msgspec.structs.replace(await _read_live_auth(leader, credentials, None), managed=managed)
+        return replace(await _read_live_auth(leader, credentials, None), managed=managed)
     desired = auth_state.desired_auth(key.name, spec.auth)
     secrets, missing, unusable = await _password_versions(key, desired, managed, world)
     current = auth_digest(desired, secrets, spec.auth.enabled, logs_in=login is not None)
     synced_revision = settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
     found = await _read_live_auth(leader, credentials, synced_revision)
-    return msgspec.structs.replace(
+    return replace(
         found,
         managed=managed,
         secrets=secrets,

@@ -20,14 +20,13 @@ from etcd_operator.observation.backup_result import SnapshotResult, SnapshotSumm
 
 
 def _parse_report(message: str, schedule: str) -> SnapshotOutcome[SnapshotTaken] | None:
-    return snapshot_outcome(decode_result(message, SnapshotResult), lambda entry: _to_status(entry, schedule))
+    def to_status(entry: SnapshotSummary) -> SnapshotTaken:
+        return SnapshotTaken(
+            key=entry.key, schedule=schedule, time=entry.time, revision=entry.revision, size=entry.size,
+            version=entry.version, hash=entry.sha256, verified=True,
+        )  # fmt: skip
 
-
-def _to_status(entry: SnapshotSummary, schedule: str) -> SnapshotTaken:
-    return SnapshotTaken(
-        key=entry.key, schedule=schedule, time=entry.time, revision=entry.revision, size=entry.size,
-        version=entry.version, hash=entry.sha256, verified=True,
-    )  # fmt: skip
+    return snapshot_outcome(decode_result(message, SnapshotResult), to_status)
 
 
 SNAPSHOT_FORMAT = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotTaken, _parse_report)

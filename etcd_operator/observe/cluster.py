@@ -5,10 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 from functools import partial
-from typing import Any
 
-import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.control import accepted_spec
 from common.control.condition import epoch
@@ -42,7 +41,7 @@ from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT, observe_backup_search
 from etcd_operator.observe.leaderless import with_leaderless_members
-from etcd_operator.observe.live_import import current_import_state, with_source
+from etcd_operator.observe.live_import import current_import_state, with_source, with_status
 from etcd_operator.observe.resources import config_map_data, effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores, restore_destinations
 from etcd_operator.observe.standby import observe_followers
@@ -84,12 +83,12 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
         followers = await observe_followers(
             {p.name: p.address for p in asked if p.ordinal < observed.spec.size}, fresh=fresh
         )
-        return msgspec.structs.replace(observed, followers=followers)
+        return replace(observed, followers=followers)
     voters = [pod for pod in objects.pods if any(m.pod == pod.metadata.name for m in observed.voters)]
     if resource.kind.operations is None or len(voters) != observed.spec.size:
         return observed
     imbalance = await observe_imbalance(voters, len(voters) - len(voters) // 2, world, world.lookup)
-    return msgspec.structs.replace(observed, imbalance=imbalance)
+    return replace(observed, imbalance=imbalance)
 
 
 async def observe_live(key: Key, resource: CustomResource, world: World, client: Client) -> Observation:
@@ -152,7 +151,7 @@ async def _build_observation(
         former=former,
         rival=_conflicting_cluster(key, resource.metadata, world),
         now=world.now,
-        unsettled_since=_unsettled_since(resource.status),
+        unsettled_since=_unsettled_since(resource),
         was_short_of_members=resource.condition("Degraded").get("status") == "True",
         stateful_set=stateful_set,
         record=record,
@@ -189,15 +188,15 @@ async def _build_observation(
     growth = await allows_expansion(pvcs, hub.spec.storage, lookup)
     before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
     search = observe_backup_search(key, resource, observed.spec, world)
-    observed = msgspec.structs.replace(observed, expandable=growth, has_predecessor=before, backup_search=search)
+    observed = replace(observed, expandable=growth, has_predecessor=before, backup_search=search)
     ages = {p.metadata.name: world.now - epoch(p.metadata.creation_timestamp) for p in objects.pods}
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
     progress = current_import_state(hub.spec, resource.metadata, record, is_new=observed.is_new)
     to_members = partial(_observe_members, observed, ages=ages, stranded=gone)
-    observed = msgspec.structs.replace(observed, members=to_members(report), import_state=progress)
+    observed = replace(observed, members=to_members(report), import_state=progress)
     observed = await with_source(observed, report, running, to_members, world, lookup)
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
-    return msgspec.structs.replace(observed, auth=await observe_auth(key, hub.spec, leader, credentials, world, login))
+    return replace(observed, auth=await observe_auth(key, hub.spec, leader, credentials, world, login))
 
 
 async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: World, lookup: Lookup | None) -> bool:
@@ -230,9 +229,9 @@ def _conflicting_cluster(key: Key, meta: ObjectMeta, world: World) -> str:
     return ""
 
 
-def _unsettled_since(status: dict[str, Any]) -> float:
+def _unsettled_since(resource: CustomResource) -> float:
     """Return when Progressing or Degraded became True in the previous status, or 0 if neither is."""
-    busy = [c for c in status.get("conditions") or () if c.get("type") in ("Progressing", "Degraded")]
+    busy = map(resource.condition, ("Progressing", "Degraded"))
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
 
 
@@ -285,28 +284,22 @@ def _observe_members(
         )
         if volume is not VolumeState.GONE and pod in stranded and not alive and listed.started:
             volume = VolumeState.STRANDED
-        members.append(
-            Member(
-                id=listed.id,
-                pod=pod,
-                url=url,
-                other_urls=listed.peer_urls[1:],
-                name=listed.name,
-                ordinal=pod_ordinal(observed.key.name, pod),
-                learner=listed.learner,
-                started=listed.started,
-                alive=alive,
-                leader=member_status is not None and member_status.leader_id == listed.id and alive,
-                raft_index=member_status.raft_index if member_status is not None else 0,
-                revision=member_status.revision if member_status is not None else 0,
-                db_size=member_status.db_size if member_status is not None else 0,
-                db_size_in_use=member_status.db_size_in_use if member_status is not None else 0,
-                version=parse_version(member_status.version) if member_status is not None else None,
-                storage=parse_version(member_status.storage_version) if member_status is not None else None,
-                volume=volume,
-                pod_seconds=ages.get(pod, 0.0),
-            )
+        member = Member(
+            id=listed.id,
+            pod=pod,
+            url=url,
+            other_urls=listed.peer_urls[1:],
+            name=listed.name,
+            ordinal=pod_ordinal(observed.key.name, pod),
+            learner=listed.learner,
+            started=listed.started,
+            volume=volume,
+            pod_seconds=ages.get(pod, 0.0),
         )
+        if member_status is not None:  # which may be that of another member in the same pod
+            member, storage = with_status(member, member_status), parse_version(member_status.storage_version)
+            member = replace(member, alive=alive, leader=member.leader and alive, storage=storage)
+        members.append(member)
     return tuple(members)
 
 

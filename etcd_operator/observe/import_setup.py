@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 
 import msgspec
 from msgspec import Struct, UnsetType
+from msgspec.structs import replace
 
 from common.control.operator import World
 from common.kube.lookup import Lookup, LookupForbidden
@@ -39,12 +40,12 @@ async def source_access(
         secret = await world.secret(namespace, requested.client_secret)
         tls, keys = _client_certificate(secret.data if secret is not None else {})
         problem = f"spec.importFrom.clientSecret: Secret {requested.client_secret} needs the key ca.crt; add it"
-        source = msgspec.structs.replace(source, tls_keys=keys, problem="" if tls else problem)
+        source = replace(source, tls_keys=keys, problem="" if tls else problem)
     elif requested.uses_tls:
         tls = observed.credentials
         if tls is None or not tls.authorities:
             problem = "spec.importFrom.clientSecret: https endpoints need a Secret with the source's ca.crt; set it"
-            source = msgspec.structs.replace(source, problem=problem)
+            source = replace(source, problem=problem)
     login = auth.root_password_secret if auth is not None else None
     secret = await world.secret(namespace, login.name) if login is not None else None
     if login is None or secret is None or not secret.data.get(login.key):

@@ -12,6 +12,7 @@ from contextlib import suppress
 
 import msgspec
 from msgspec import Struct, field
+from msgspec.structs import replace
 
 from etcd_operator.api.ports import METRICS_PORT, PEER_PORT
 from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS, MemberListEntry, MemberStatus
@@ -48,9 +49,7 @@ async def with_leaderless_members(
     for pod, found in zip(silent, results, strict=True):
         if found is not None and found[0].cluster_id == known_cluster:
             answers[pod], lists[pod] = found
-    return msgspec.structs.replace(
-        report, answers=answers, local_lists=lists, cluster_id=known_cluster if answers else 0
-    )
+    return replace(report, answers=answers, local_lists=lists, cluster_id=known_cluster if answers else 0)
 
 
 async def read_leaderless(

@@ -86,7 +86,7 @@ async def with_source(
         source = await _with_links(source, metrics, answers)
     elif learner is not None:
         source = replace(source, unreached=tuple(answers))
-    members = tuple(_with_status(m, answers[m.id].status) if m.id in answers else m for m in to_members(report))
+    members = tuple(with_status(m, answers[m.id].status) if m.id in answers else m for m in to_members(report))
     observed = replace(
         observed, members=members, alarms=report.alarms, cluster_id=report.cluster_id, denying=report.denying
     )
@@ -150,7 +150,8 @@ async def _with_links(
     )
 
 
-def _with_status(member: Member, status: MemberStatus) -> Member:
+def with_status(member: Member, status: MemberStatus) -> Member:
+    """Return the member with the status that it has reported."""
     return replace(
         member,
         alive=status.leader_id != 0,

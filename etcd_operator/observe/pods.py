@@ -124,13 +124,9 @@ def data_fault(pod: Pod) -> DataFault:
 
 def last_start_found_no_data(pod: Pod) -> bool:
     """Whether the member's last exit reported an empty volume, also if the kubelet is starting it again right now."""
-    return _VOLUME_EMPTY.search(_last_termination_message(pod)) is not None
-
-
-def _last_termination_message(pod: Pod) -> str:
     container = _etcd_container(pod)
     ended = container.state.terminated or container.last_state.terminated
-    return "" if ended is None else ended.message
+    return ended is not None and _VOLUME_EMPTY.search(ended.message) is not None
 
 
 def required_minor(pod: Pod) -> MinorVersion | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World, oldest_resource, resource_keys
@@ -47,7 +48,7 @@ def effective_spec(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, wor
     stateful_sets = [] if found is None else [found]
     if not uses_assigned_uids(cluster.metadata, stateful_sets, world.owned(key, POD), platform=world.assigns_uids):
         return spec
-    return msgspec.structs.replace(spec, pod_template=without_fixed_ids(spec.pod_template))
+    return replace(spec, pod_template=without_fixed_ids(spec.pod_template))
 
 
 def config_map_data(config_map: RawObject | None) -> dict[str, str]:

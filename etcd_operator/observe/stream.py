@@ -10,6 +10,7 @@ import msgspec
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
+from common.kube.json_types import JsonMapping
 from common.kube.objects import Deployment, Pod
 from common.kube.resource import DEPLOYMENT, POD
 from common.snapshot.observation import SCHEDULE_LABEL
@@ -25,14 +26,12 @@ _POLLER = StreamerPoller()
 _NONE = ObservedStreams()
 
 
-async def observe_streams(key: Key, spec: EtcdClusterSpec, status: dict[str, Any], world: World) -> ObservedStreams:
+async def observe_streams(key: Key, spec: EtcdClusterSpec, status: JsonMapping, world: World) -> ObservedStreams:
     """Observe the streamers. A cluster without any costs one lookup in a cache."""
     deployments = [d for d in world.owned(key, DEPLOYMENT) if d.metadata.labels.get(APPLICATION) == STREAM_APPLICATION]
     if not deployments and not any(schedule.continuous for schedule in spec.snapshots):
         return _NONE
-    condition: dict[str, Any] = next(
-        (c for c in status.get("conditions") or () if c.get("type") == STREAM_CONDITION), {}
-    )
+    condition: JsonMapping = next((c for c in status.get("conditions") or () if c.get("type") == STREAM_CONDITION), {})
     return ObservedStreams(
         streamers=tuple(await asyncio.gather(*(_observe_streamer(key, d, world) for d in deployments))),
         forbidden=world.store(DEPLOYMENT).forbids(key.namespace),

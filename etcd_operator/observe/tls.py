@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.certificates.handshake import pods_with_stale_certificates
 from common.certificates.observation import ObservedCertificate
@@ -87,7 +87,7 @@ async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, s
     if not observed.rotating:
         return observed
     stale = await pods_with_stale_certificates(addresses, observed.leaves, PORTS)
-    return msgspec.structs.replace(observed, stale=stale)
+    return replace(observed, stale=stale)
 
 
 async def peer_credentials(key: Key, spec: EtcdClusterSpec, observed: TlsObservation, world: World) -> PeerCredentials:
@@ -155,7 +155,7 @@ async def _observe_provided(
     credentials = await _credentials(key, spec, observed, world)
     if not problems and not pending:
         distrusted = trust_problems(provided, tls_config.target, spec.size)
-        observed = msgspec.structs.replace(observed, problems=tuple(distrusted))
+        observed = replace(observed, problems=tuple(distrusted))
     return TlsAccess(observed, credentials)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Failure
@@ -108,7 +108,7 @@ def _snapshot_point(snapshot: Manifest, target: Target) -> tuple[str, RecoveryPo
 
 def _verify_newer(bucket: Storage, snapshot: Manifest, version: str, target: Target) -> SelectedSnapshot:
     selected = verify_snapshot(bucket, snapshot.key, snapshot, version)
-    selected = msgspec.structs.replace(selected, cluster_id=snapshot.owner.cluster_id)
+    selected = replace(selected, cluster_id=snapshot.owner.cluster_id)
     return _warn(selected, _newer_snapshot_warning(snapshot, target))
 
 
@@ -164,7 +164,7 @@ class ContinuousBackup:
         if timeline.number < self._timelines[-1].number and target.latest and not target.timeline:
             selected = _warn(selected, f"Timeline {self._timelines[-1].record.id} has no full snapshot to start from")
         replay, warning = self._follow(timeline, base, target, Growth(), best_effort=best_effort)
-        return _warn(msgspec.structs.replace(selected, replay=replay), warning)
+        return _warn(replace(selected, replay=replay), warning)
 
     def preview(self, target: Target) -> tuple[Base, Replay, str]:
         """Return the base, the revisions and a warning, without downloading the base."""
@@ -236,4 +236,4 @@ def _skipped(snapshot: Manifest, failure: Failure) -> str:
 
 def _warn(selected: SelectedSnapshot, warning: str) -> SelectedSnapshot:
     joined = ". ".join(filter(None, (selected.warning, warning)))
-    return msgspec.structs.replace(selected, warning=shorten(joined, MAX_WARNING_BYTES))
+    return replace(selected, warning=shorten(joined, MAX_WARNING_BYTES))

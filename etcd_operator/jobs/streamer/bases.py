@@ -8,7 +8,7 @@ import secrets
 import time
 from collections.abc import Collection, Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from common.snapshot.catalog import read_manifest_at
 from common.snapshot.failure import KEY_MISSING, Failure
@@ -138,7 +138,7 @@ class BaseKeeper:
     def take(self, reason: str) -> None:
         """Take a full snapshot. It is throttled, because it can start at peak load. Raises Failure."""
         log.info("Taking a full snapshot", extra={"reason": reason})
-        request = msgspec.structs.replace(self._request, schedule=self._series, style="plain")
+        request = replace(self._request, schedule=self._series, style="plain")
         try:
             etcd = snapshot_client(request, WINDOW_BYTES)
             tag = secrets.token_hex(3)  # two streamers may start in the same second, and must not write the same key

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Literal
 
-import msgspec
+from msgspec.structs import replace
 from prometheus_client import CollectorRegistry, Counter, Gauge, ProcessCollector
 
 from common.control.condition import epoch, timestamp
@@ -174,4 +174,4 @@ class Progress:
         *older, last = self._windows
         revision = max(last.last_revision, self.stored_revision)
         until = max(last.last_time, timestamp(self._recoverable_until))
-        return (*older, msgspec.structs.replace(last, last_revision=revision, last_time=until))
+        return (*older, replace(last, last_revision=revision, last_time=until))

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 import grpc  # type: ignore[import-untyped]
-import msgspec
+from msgspec.structs import replace
 
 from common.snapshot.catalog import claim_prefix
 from common.snapshot.failure import Failure
@@ -149,7 +149,7 @@ class Streamer:
             raise Failure(
                 "UnsupportedVersion", f"Continuous backup needs etcd 3.4 or later; upgrade from {member.version}"
             )
-        owner = msgspec.structs.replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
+        owner = replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
         self._store.bucket.keyring.recipients()  # an unusable key must not end the timeline
         claim_prefix(self._store.bucket, self._store.prefix, owner)
         try:

@@ -1,11 +1,11 @@
-"""Snapshot schedules, restore drills and the safety snapshot before an in-place restore."""
+"""Snapshot schedules, drills, the search for earlier backups, and the safety snapshot before an in-place restore."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from itertools import count
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.plan import Apply, Plan, Reason, Step
 from common.snapshot.api import Destination, SnapshotSchedule
@@ -13,6 +13,7 @@ from common.snapshot.arguments import default_destination, key_prefix
 from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.jobs import build_job, cron_job_name, job_name
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
+from common.snapshot.search import Application, Origin, with_search
 from common.workload.schedule import schedule_error
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.objects.backup import SnapshotOptions, observed_source, snapshot_cron_job, snapshot_task
@@ -21,6 +22,7 @@ from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import SafetySnapshot
 from etcd_operator.observation.restore import RESTORING_MEMBERS
+from etcd_operator.rules.state.recovery_progress import awaits_restore
 
 SAFETY_TIMEOUT_SECONDS = 1800.0
 SAFETY_START_TIMEOUT_SECONDS = 120.0
@@ -94,7 +96,7 @@ def safety_snapshot(observed: Observation, restore_id: str, restored_from: Desti
     options = SnapshotOptions(destination=destination, prefix=prefix, longest=SAFETY_TIMEOUT_SECONDS)
     job = build_job(name, snapshot_task(observed_source(observed), options))
     step = Step(Apply(job), "Taking a safety snapshot before the restore")
-    return msgspec.structs.replace(_await_safety_snapshot(name, ""), steps=(step,))
+    return replace(_await_safety_snapshot(name, ""), steps=(step,))
 
 
 def undo_advice(safety: SafetySnapshot | None) -> str:
@@ -138,3 +140,21 @@ def _safety_outcome(run: ObservedSnapshotJob, now: float) -> SafetySnapshot | No
 def _await_safety_snapshot(name: str, complaint: str) -> Plan:
     message = f"Job {name} is taking a safety snapshot before the restore" + f": {complaint}" * bool(complaint)
     return Plan(reasons=(Reason("SafetySnapshot", message),), requeue_after=SAFETY_POLL_SECONDS)
+
+
+ETCD = Application(package="etcd_operator", reference="etcd")
+
+
+def with_backup_search(observed: Observation, plan: Plan) -> Plan:
+    """Add the search for earlier backups, which depends on where the cluster's data comes from."""
+    return with_search(plan, observed.backup_search, ETCD, _origin(observed))
+
+
+def _origin(observed: Observation) -> Origin:
+    requested, state = observed.spec.restore_from, observed.recovery_state
+    if observed.spec.paused or observed.former:
+        return "undecided"
+    if requested is not None and awaits_restore(observed):
+        return "optional" if requested.optional else "undecided"
+    restored = state.restoring is not None or any(done.snapshot for done in state.finished)
+    return "data" if restored or observed.is_standby or observed.import_state is not None else "empty"

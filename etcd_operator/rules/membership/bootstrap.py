@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
 from common.control.plan import Delete, Plan, Step
@@ -46,7 +46,7 @@ def delete_stuck_pods(observed: Observation) -> Plan | None:
     if observed.ephemeral or observed.never_had_volumes:
         return plan
     confirm = Step(ConfirmClaimsStay(tuple(p.name for p in stuck)), message, quiet=True)
-    return msgspec.structs.replace(plan, steps=(confirm, *plan.steps))
+    return replace(plan, steps=(confirm, *plan.steps))
 
 
 def bootstrap(observed: Observation) -> Plan | None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.control.outcome import proceed, wait
@@ -12,7 +12,7 @@ from common.control.plan import Plan, Reason
 from etcd_operator.observation.calls import Disarm, MoveLeader, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NO_MEMBER_ID, DataFault, Member, VolumeState
-from etcd_operator.rules.state.record import save_state_after
+from etcd_operator.rules.state.record import save_attempt, save_state_after
 from etcd_operator.rules.state.volume_space import is_out_of_space
 
 UNSTARTED_TIMEOUT_SECONDS = 900.0
@@ -41,7 +41,7 @@ def replace_corrupt_member(observed: Observation) -> Plan | None:
         successor = max(healthy, key=lambda m: (m.raft_index, -m.ordinal))
         return proceed("Replacing", f"{message}; moving leadership", MoveLeader(member.id, successor.id, successor.pod))
     plan = proceed("Replacing", message, RemoveMember(member.pod, member.id, spoiled=True))
-    return save_state_after(observed, plan, observed.maintenance_state.with_attempt(member.pod, observed.now))
+    return save_attempt(observed, plan, member.pod)
 
 
 def corrupt_members(observed: Observation) -> Mapping[int, str]:
@@ -102,11 +102,7 @@ def replace_lost_member(observed: Observation) -> Plan | None:
     if not lost.learner and not observed.has_quorum_without(lost):
         return wait("QuorumAtRisk", f"{message}. Cannot replace it: the remaining members have no quorum")
     plan = proceed("Replacing", message, RemoveMember(lost.pod, lost.id, lost=True))
-    return (
-        save_state_after(observed, plan, observed.maintenance_state.with_attempt(lost.pod, observed.now))
-        if lost.volume is VolumeState.UNKNOWN
-        else plan
-    )
+    return save_attempt(observed, plan, lost.pod) if lost.volume is VolumeState.UNKNOWN else plan
 
 
 def is_lost(member: Member) -> bool:
@@ -124,7 +120,7 @@ def track_unmanaged_members(observed: Observation) -> Plan | None:
     if not observed.has_quorum or ids == state.unstarted.keys():
         return None
     unstarted = {id_: state.unstarted.get(id_, observed.now) for id_ in sorted(ids)}
-    return save_state_after(observed, Plan(), msgspec.structs.replace(state, unstarted=unstarted))
+    return save_state_after(observed, Plan(), replace(state, unstarted=unstarted))
 
 
 def remove_unstarted_unmanaged_member(observed: Observation) -> Plan | None:

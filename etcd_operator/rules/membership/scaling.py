@@ -14,7 +14,7 @@ from etcd_operator.observation.evidence import voters_at_risk
 from etcd_operator.observation.members import Member
 from etcd_operator.rules.membership.bootstrap import delete_pod
 from etcd_operator.rules.state.move_checks import desired_size
-from etcd_operator.rules.state.record import holds_removed_member_data, save_state_after
+from etcd_operator.rules.state.record import holds_removed_member_data, save_attempt
 from etcd_operator.rules.state.volume_space import is_out_of_space
 
 CATCH_UP_BASE_SECONDS = 900.0
@@ -34,15 +34,10 @@ def start_joining_member(observed: Observation) -> Plan | None:
         return None
     for member in observed.joining:
         pod = observed.pod(member.pod)
-        if (
-            pod is None
-            or pod.terminating
-            or member.alive
-            or record.may_start_empty(member.pod)
-            or not was_added(observed, member)
-        ):
+        if pod is None or pod.terminating or member.alive:
             continue
-        return proceed("Joining", f"Recreating pod {pod.name} so that it can join", delete_pod(observed, pod))
+        if was_added(observed, member) and not record.may_start_empty(member.pod):
+            return proceed("Joining", f"Recreating pod {pod.name} so that it can join", delete_pod(observed, pod))
     return None
 
 
@@ -78,8 +73,7 @@ def promote_learner(observed: Observation) -> Plan | None:
 
 
 def _remove_learner_for_retry(observed: Observation, learner: Member, message: str) -> Plan:
-    plan = proceed("Joining", message, RemoveMember(learner.pod, learner.id))
-    return save_state_after(observed, plan, observed.maintenance_state.with_attempt(learner.pod, observed.now))
+    return save_attempt(observed, proceed("Joining", message, RemoveMember(learner.pod, learner.id)), learner.pod)
 
 
 def catch_up_timeout(observed: Observation) -> float:
@@ -190,18 +184,11 @@ def delete_unused_pvcs(observed: Observation) -> Plan | None:
     """Delete the PVCs of removed members, so that a later member with the same ordinal starts empty."""
     if observed.stateful_set is None:
         return None
-    terminating = [
-        p.name for p in observed.pods if p.ordinal >= desired_size(observed) and observed.member_of(p.name) is None
-    ]
-    if terminating:
+    size = desired_size(observed)
+    if terminating := [p.name for p in observed.pods if p.ordinal >= size and observed.member_of(p.name) is None]:
         return wait("Resizing", f"Waiting for {join_names(terminating)} to terminate")
-    left = [
-        c
-        for c in observed.claims
-        if c.ordinal >= max(desired_size(observed), observed.stateful_set.replicas)
-        and not c.terminating
-        and observed.member_of(c.pod) is None
-    ]
+    surplus = (c for c in observed.claims if c.ordinal >= max(size, observed.replicas))
+    left = [c for c in surplus if not c.terminating and observed.member_of(c.pod) is None]
     if not left or voters_at_risk(observed):
         return None
     actions = (Delete("v1", "PersistentVolumeClaim", observed.key.namespace, c.name, c.uid) for c in left)

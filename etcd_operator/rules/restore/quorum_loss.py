@@ -7,7 +7,7 @@ entries that are not known to be committed (etcd, "Disaster recovery").
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import epoch, timestamp
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, proceed, wait
@@ -56,7 +56,7 @@ def recover_quorum(observed: Observation) -> Plan | None:
     rebuild = observed.recovery_state.rebuild
     if rebuild is not None:
         if quorum_is_back(observed):
-            state = msgspec.structs.replace(observed.recovery_state, rebuild=None, doubted_since=0.0)
+            state = replace(observed.recovery_state, rebuild=None, doubted_since=0.0)
             return save_recovery_state(observed, state, Reason("QuorumBack", "Quorum is back; cancelling the rebuild"))
         match rebuild.stage:
             case "Stopping":
@@ -79,7 +79,7 @@ def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
     message = f"The data of {join_names(gone)} is gone"
     confirming = f"{message}; confirming the loss before rebuilding"
     if not since:
-        doubted = msgspec.structs.replace(observed.recovery_state, doubted_since=observed.now)
+        doubted = replace(observed.recovery_state, doubted_since=observed.now)
         return save_recovery_state(observed, doubted, Reason("QuorumLost", confirming))
     if observed.now - since < (CONFIRM_LOSS_SECONDS if quorum.loss_is_certain(observed) else ELECTION_SECONDS):
         return wait("QuorumLost", confirming, REQUEUE_SOON_SECONDS)
@@ -129,7 +129,7 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
         warning=stream,
     )
     why = f"{message}; stopping all members to rebuild the cluster from {best.pod} at revision {best.revision}"
-    state = msgspec.structs.replace(observed.recovery_state, rebuild=rebuild, doubted_since=0.0)
+    state = replace(observed.recovery_state, rebuild=rebuild, doubted_since=0.0)
     return save_recovery_state(observed, state, Reason("Rebuilding", why), ConfirmLoss(gone))
 
 
@@ -139,7 +139,7 @@ def _automatic_request(observed: Observation, gone: tuple[str, ...]) -> RestoreR
     continuous = bool(streaming_schedules(observed.spec.snapshots))
     source = resolve_source(RestoreFrom(to_latest=continuous), prefix, observed.spec.snapshots, {})
     if not isinstance(source, str):
-        source = msgspec.structs.replace(source, best_effort=continuous)
+        source = replace(source, best_effort=continuous)
     id_ = make_restore_id(observed.meta.uid, "snapshot", str(observed.recovery_state.doubted_since))
     return build_request(id_, f"The data of {join_names(gone)} is gone", source)
 
@@ -205,7 +205,7 @@ def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:
         return _cancel(observed, rebuild)
     run = observed.restores.run(rebuild.id, "rebuild")
     if run is not None and run.succeeded:
-        after = msgspec.structs.replace(rebuild, after=run.outcome.revision)
+        after = replace(rebuild, after=run.outcome.revision)
         message = f"{rebuild.survivor} is now a single-member cluster"
         return _advance(observed, after, "Starting", message, ConfirmVolume(rebuild.survivor, rebuild.volume))
     if run is not None and run.ended:
@@ -222,7 +222,7 @@ def _cancel(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     message = f"Cancelling the rebuild: the PVC of {rebuild.survivor} was deleted or recreated"
     run = observed.restores.run(rebuild.id, "rebuild")
     if run is None:
-        state = msgspec.structs.replace(observed.recovery_state, rebuild=None)
+        state = replace(observed.recovery_state, rebuild=None)
         return save_recovery_state(observed, state, Reason("Rebuilding", message))
     if run.terminating:
         return wait("Rebuilding", message, REQUEUE_SOON_SECONDS)
@@ -245,7 +245,7 @@ def _await_start(observed: Observation, rebuild: ActiveRebuild) -> Plan:
         after=after,
         warning=rebuild.warning,
     )
-    state = msgspec.structs.replace(
+    state = replace(
         observed.recovery_state,
         rebuild=None,
         leftovers=(rebuild.survivor,),
@@ -256,8 +256,8 @@ def _await_start(observed: Observation, rebuild: ActiveRebuild) -> Plan:
 
 
 def _advance(observed: Observation, rebuild: ActiveRebuild, stage: str, message: str, *confirmations: Action) -> Plan:
-    moved = msgspec.structs.replace(rebuild, stage=stage)
-    state = msgspec.structs.replace(observed.recovery_state, rebuild=moved)
+    moved = replace(rebuild, stage=stage)
+    state = replace(observed.recovery_state, rebuild=moved)
     return save_recovery_state(observed, state, Reason("Rebuilding", message), *confirmations)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.plan import Event, Plan
 from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
@@ -15,7 +15,7 @@ from etcd_operator.rules.backup.snapshots import undo_advice
 def with_loss_event(plan: Plan, done: FinishedRecovery, *, overwritten: bool = True) -> Plan:
     """Add a Warning event about the lost writes to the plan that finishes a restore or rebuild."""
     events = (Event("Warning", "DataRolledBack", describe_recovery(done)),) if overwritten else ()
-    return msgspec.structs.replace(plan, events=events)
+    return replace(plan, events=events)
 
 
 def describe_recovery(done: FinishedRecovery) -> str:

@@ -6,7 +6,7 @@ the same snapshot (etcd, "Disaster recovery") and a restarted operator resumes t
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, wait
@@ -82,11 +82,11 @@ def _restore_new_cluster(observed: Observation) -> Plan:
         if (found := observed.backup_search.newest) is None:
             return await_search(observed.backup_search)
         destination, streamed = found.location.destination, bool(found.backup.timeline)
-        selection = msgspec.structs.replace(requested, optional=False, destination=destination, to_latest=streamed)
+        selection = replace(requested, optional=False, destination=destination, to_latest=streamed)
     source = resolve_source(selection, prefix, observed.spec.snapshots, observed.restores.taken)
     if not isinstance(source, str) and _writes_to(observed, source):
         owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
-        source = msgspec.structs.replace(source, successor=owner)
+        source = replace(source, successor=owner)
     request = build_request(restore_from_id(observed.meta.uid, requested), RESTORE_FROM_FIELD, source)
     return select_snapshot(observed, request)
 
@@ -172,9 +172,7 @@ def _initial_state(
     )
     message = f"{request.asked_by}: restoring {describe_selection(selected)}"
     message += "; stopping all members" if running else ""
-    state = msgspec.structs.replace(
-        state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0
-    )
+    state = replace(state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0)
     return state, Reason(active.stage, message)
 
 
@@ -201,8 +199,8 @@ def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
     if not members_stopped(observed) or not observed.restores.stopped:
         who = join_names([p.name for p in observed.pods]) or "all members"
         return wait("Stopping", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
-    going = msgspec.structs.replace(active, stage="Restoring", pending=active.members)
-    state = msgspec.structs.replace(observed.recovery_state, restoring=going, last_id=active.id)
+    going = replace(active, stage="Restoring", pending=active.members)
+    state = replace(observed.recovery_state, restoring=going, last_id=active.id)
     message = f"All members have stopped; starting them from {describe_selection(active.chosen)}"
     return start_members(observed, state, message, ConfirmStopped(active.id))
 
@@ -224,7 +222,7 @@ def _postpone(observed: Observation, active: ActiveRestore) -> Plan:
     """
     problem = f"{join_names(stuck_pods(observed))} cannot stop{observed.pod_problems}"
     message = f"{active.asked_by}: postponing the restore and starting the other members again, because {problem}"
-    state = msgspec.structs.replace(observed.recovery_state, restoring=None)
+    state = replace(observed.recovery_state, restoring=None)
     return save_recovery_state(observed, state, Reason(active.stage, message))
 
 
@@ -253,7 +251,7 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         warning=active.chosen.warning,
     )
     state = observed.recovery_state
-    ended = msgspec.structs.replace(
+    ended = replace(
         state,
         restoring=None,
         lasting=active if observed.ephemeral else None,

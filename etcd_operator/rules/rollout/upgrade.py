@@ -93,14 +93,9 @@ def _current_release(observed: Observation, target: TargetRelease) -> TargetRele
     A template that was reverted below the cluster version creates pods that cannot join. It returns to the running
     version or, if all members have exited, to the version that their data requires.
     """
-    runs = observed.versions()
-    if observed.template_too_old and observed.cluster_minor is not None:
-        newest = max(
-            runs,
-            default=target.version
-            if target.version.line == observed.cluster_minor
-            else known_release(observed.cluster_minor),
-        )
+    runs, minor = observed.versions(), observed.cluster_minor
+    if observed.template_too_old and minor is not None:
+        newest = max(runs, default=target.version if target.version.line == minor else known_release(minor))
         message = "" if runs else f"The members' data requires etcd {newest.major}.{newest.minor} or later"
         return TargetRelease(version=newest, image=image_for_version(observed.spec, newest), why=message)
     if observed.template_release is not None:
@@ -122,13 +117,8 @@ def release_annotation(observed: Observation) -> dict[str, str]:
 
 def _newer_running_version(observed: Observation, desired: Version) -> Version | None:
     """Return the version that up-to-date pods run if its minor is newer than desired: no restart would change it."""
-    stateful_set = observed.stateful_set
-    if (
-        stateful_set is None
-        or not stateful_set.settled
-        or stateful_set.version is None
-        or stateful_set.version.line != desired.line
-    ):
+    live = observed.stateful_set
+    if live is None or not live.settled or live.version is None or live.version.line != desired.line:
         return None
     current = {p.name for p in observed.pods if not p.outdated}
     newer = (m.version for m in observed.members if m.pod in current and m.version and m.version.line > desired.line)
@@ -217,13 +207,7 @@ def _downgrade_to_cancel(observed: Observation, current: MinorVersion, desired: 
 
 
 def _blocked(current: TargetRelease, code: str, message: str, first: Prerequisite | None = None) -> TargetRelease:
-    return TargetRelease(
-        version=current.version,
-        image=current.image,
-        why=current.why,
-        blocked_by=Reason(code, message),
-        prerequisite=first,
-    )
+    return replace(current, blocked_by=Reason(code, message), prerequisite=first)
 
 
 def _imminent(current: TargetRelease, code: str, message: str, first: Prerequisite | None = None) -> TargetRelease:
@@ -233,11 +217,7 @@ def _imminent(current: TargetRelease, code: str, message: str, first: Prerequisi
 def _with_change_message(target: TargetRelease, current: TargetRelease, detail: str = "") -> TargetRelease:
     if target.version == current.version:
         return target
-    return TargetRelease(
-        version=target.version,
-        image=target.image,
-        why=f"Updating the members from {current.version} to {target.version}{detail}",
-    )
+    return replace(target, why=f"Updating the members from {current.version} to {target.version}{detail}")
 
 
 def cancel_downgrade(observed: Observation) -> Plan | None:

@@ -104,11 +104,8 @@ def v2_api_blocker(observed: Observation, oldest: Version, desired: Version) -> 
     """
     if not oldest.line < V2_STORE_REMOVED_IN <= desired.line:
         return ""
-    on = [
-        name
-        for name in _V2_API_VARIABLES
-        if etcd_env(observed.spec.pod_template).get(name, "").lower() in {"true", "1", "t"}
-    ]
+    env = etcd_env(observed.spec.pod_template)
+    on = [name for name in _V2_API_VARIABLES if env.get(name, "").lower() in {"true", "1", "t"}]
     if not on:
         return ""
     return (

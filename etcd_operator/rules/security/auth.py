@@ -49,12 +49,8 @@ def validate_auth(observed: Observation) -> None:
         unknown = [role for role in user.roles if role not in roles | {ROOT}]
         if unknown:
             raise Refused("InvalidSpec", f"spec.auth.users {user.name}: role {unknown[0]} is not in spec.auth.roles")
-    missing = [
-        name
-        for name in observed.auth.missing
-        if name != root_secret_name(observed.key.name) or auth.root_password_secret
-    ]
-    if missing:
+    generated = None if auth.root_password_secret else root_secret_name(observed.key.name)
+    if missing := [name for name in observed.auth.missing if name != generated]:
         raise Refused("SecretMissing", f"spec.auth refers to Secret {missing[0]}, which does not exist; create it")
     needs_password = isinstance(observed.credentials, PasswordCredentials)
     locks_out = observed.auth.managed.enabled and (needs_password or not observed.tls.config.client_authentication)
@@ -76,10 +72,8 @@ def auth_blocker(observed: Observation) -> str:
         if verifies_client_certificate(config):
             return f"the operator's certificate in Secret {config.client} must have the common name root, {otherwise}"
         return f"requires TLS with client certificates (spec.tls) to make the operator root, {otherwise}"
-    managed = (
-        observed.stateful_set.version if observed.stateful_set is not None else parse_version(observed.spec.version)
-    )
-    if managed is not None and managed < AUTH_STATUS_SINCE:
+    version = parse_version(observed.spec.version) if observed.stateful_set is None else observed.deployed_version
+    if version is not None and version < AUTH_STATUS_SINCE:
         return "requires etcd 3.5 or later"
     return ""
 

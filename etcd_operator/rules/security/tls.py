@@ -11,7 +11,7 @@ import re
 from common.certificates import rules
 from common.certificates.handshake_error import HANDSHAKE_FAILED, Cause, describe_handshake_errors
 from common.certificates.observation import RotationContext
-from common.certificates.spec import is_ip_address, matches_hostname
+from common.certificates.spec import DesiredCertificates, is_ip_address, matches_hostname
 from common.control.outcome import join_names, wait
 from common.control.plan import Plan, Reason, Refused, Step
 from common.operations.window import defer
@@ -22,7 +22,7 @@ from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.flags import env_var_name, etcd_env, milliseconds
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
-from etcd_operator.observation.tls import desired_tls_config
+from etcd_operator.observation.tls import TlsObservation, desired_tls_config
 from etcd_operator.observation.tls_switch import BOTH_PROTOCOLS_SINCE
 
 MIN_VALIDITY_SECONDS = 3600.0
@@ -185,9 +185,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the steps that are due for the CA and the peer, server and client certificates."""
     if observed.tls.config.target.mode != "Own":
         return ()
-    return rules.certificate_steps(
-        tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, _rotation_state(observed)
-    )
+    return rules.certificate_steps(*_rotation_inputs(observed))
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
@@ -204,10 +202,9 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the members to follow a CA rotation."""
-    if observed.tls.config.target.mode == "Own" and observed.operations.window.is_closed:
-        desired = tls_objects.desired_certificates(observed.key, observed.spec)
-        if work := rules.deferred_ca_change(desired, observed.tls, _rotation_state(observed)):
-            return defer(work)
+    must_wait = observed.tls.config.target.mode == "Own" and observed.operations.window.is_closed
+    if must_wait and (work := rules.deferred_ca_change(*_rotation_inputs(observed))):
+        return defer(work)
     if not observed.tls.rotating:
         return None
     if not all_members_trust_ca(observed):
@@ -232,17 +229,15 @@ def all_members_trust_ca(observed: Observation) -> bool:
 
 def can_drop_previous_ca(observed: Observation) -> bool:
     """Whether no member needs the previous CA any more."""
-    return rules.may_remove_previous_ca(
-        tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, _rotation_state(observed)
-    )
+    return rules.may_remove_previous_ca(*_rotation_inputs(observed))
 
 
-def _rotation_state(observed: Observation) -> RotationContext:
+def _rotation_inputs(observed: Observation) -> tuple[DesiredCertificates, TlsObservation, RotationContext]:
     # While no member runs, even an expired CA can be replaced.
     stopped = observed.is_standby or (observed.operations.hibernation.stopped and not observed.pods)
     trusted, ca = stopped or all_members_trust_ca(observed), observed.tls.authority
     restarting = observed.tls.config.switch is not None or any(p.outdated for p in observed.pods)
-    return RotationContext(
+    context = RotationContext(
         now=observed.now,
         notes=observed.meta.annotations,
         all_trust=trusted,
@@ -251,3 +246,4 @@ def _rotation_state(observed: Observation) -> RotationContext:
         trust_before=observed.tls.deployed_trust,
         defers_restarts=not stopped and ca is not None and observed.operations.window.defers(ca.not_after),
     )
+    return tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, context

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.control.plan import Action, Apply, Manifest, Plan, Reason, Step
@@ -35,7 +35,7 @@ UNKNOWN_MEMBER_ID = 0
 def next_record(observed: Observation) -> ClusterRecord:
     """Return the record that this reconcile persists."""
     recovery = next_recovery_state(observed, quorum_lost=quorum_is_lost(observed))
-    return msgspec.structs.replace(
+    return replace(
         _membership_record(observed),
         recovery=recovery,
         importing=observed.import_state,
@@ -46,7 +46,7 @@ def next_record(observed: Observation) -> ClusterRecord:
 def next_record_with_release(observed: Observation) -> ClusterRecord:
     """Return the next record with the recorded version and image, for a step that does not select a release."""
     recorded = observed.record or ClusterRecord(())
-    return msgspec.structs.replace(next_record(observed), version=recorded.version, image=recorded.image)
+    return replace(next_record(observed), version=recorded.version, image=recorded.image)
 
 
 def with_pending_votes(record: ClusterRecord, actions: Iterable[Action]) -> ClusterRecord:
@@ -59,8 +59,8 @@ def with_pending_votes(record: ClusterRecord, actions: Iterable[Action]) -> Clus
         if not isinstance(action, PromoteMember | RemoveMember) or (recorded := volumes.get(action.pod)) is None:
             continue
         if recorded.voter if isinstance(action, RemoveMember) else not recorded.voter:
-            volumes[action.pod] = msgspec.structs.replace(recorded, voter=True, vote_uncertain=True)
-    return msgspec.structs.replace(record, volumes=volumes)
+            volumes[action.pod] = replace(recorded, voter=True, vote_uncertain=True)
+    return replace(record, volumes=volumes)
 
 
 def _membership_record(observed: Observation) -> ClusterRecord:
@@ -77,7 +77,7 @@ def _membership_record(observed: Observation) -> ClusterRecord:
             v2_log=last_v2_entry(observed),
         )
     if observed.record is not None:
-        return msgspec.structs.replace(observed.record, line=observed.reported_minor, v2_log=last_v2_entry(observed))
+        return replace(observed.record, line=observed.reported_minor, v2_log=last_v2_entry(observed))
     if observed.is_new:
         return ClusterRecord(tuple((observed.pod_name(i), peer_url(observed, i)) for i in range(observed.spec.size)))
     # The ConfigMap was deleted, or PVCs of an earlier cluster exist.
@@ -196,7 +196,7 @@ def _member_volume(
         return MemberVolume(member.id, uid, not member.learner)
     if before is not None and holds_removed_member_data(observed, pod):
         # A removed member does not vote. For a volume with unknown contents, the member list decides.
-        return msgspec.structs.replace(before, voter=member is not None and not member.learner, vote_uncertain=False)
+        return replace(before, voter=member is not None and not member.learner, vote_uncertain=False)
     if member is None:
         return None
     if not member.started and uid:
@@ -207,7 +207,7 @@ def _member_volume(
         return None
     if member.volume is VolumeState.REPLACED and uid and _is_damaged(observed, pod):
         return MemberVolume(member.id, uid, not member.learner)  # so that replacing the member clears the new PVC
-    return msgspec.structs.replace(before, voter=not member.learner, vote_uncertain=False)
+    return replace(before, voter=not member.learner, vote_uncertain=False)
 
 
 def _is_damaged(observed: Observation, pod: str) -> bool:
@@ -227,12 +227,17 @@ def _bound_volume_uid(observed: Observation, pod: str, before: MemberVolume | No
 
 def save_state_before(observed: Observation, state: MaintenanceState, plan: Plan) -> Plan:
     """Persist the state before the plan's steps, for attempts that count even if they fail."""
-    return msgspec.structs.replace(plan, steps=(_save_state_step(observed, state), *plan.steps))
+    return replace(plan, steps=(_save_state_step(observed, state), *plan.steps))
 
 
 def save_state_after(observed: Observation, plan: Plan, state: MaintenanceState) -> Plan:
     """Persist the state after the plan's steps, for actions that count only if they succeed."""
-    return msgspec.structs.replace(plan, steps=(*plan.steps, _save_state_step(observed, state)))
+    return replace(plan, steps=(*plan.steps, _save_state_step(observed, state)))
+
+
+def save_attempt(observed: Observation, plan: Plan, pod: str) -> Plan:
+    """Count a replacement of this pod's member toward its backoff, if the plan's steps succeed."""
+    return save_state_after(observed, plan, observed.maintenance_state.with_attempt(pod, observed.now))
 
 
 def _save_state_step(observed: Observation, state: MaintenanceState) -> Step:
@@ -241,7 +246,7 @@ def _save_state_step(observed: Observation, state: MaintenanceState) -> Step:
 
 def save_recovery_state(observed: Observation, state: RecoveryState, reason: Reason, *confirmations: Action) -> Plan:
     """Return the plan that stores the progress of a restore or rebuild after the live confirmations succeed."""
-    record = msgspec.structs.replace(next_record(observed), recovery=state)
+    record = replace(next_record(observed), recovery=state)
     checks = (Step(confirmation, reason.message, quiet=True) for confirmation in confirmations)
     steps = (*checks, Step(Apply(members_config_map(observed, record)), reason.message))
     return Plan(steps, reasons=(reason,), requeue_after=REQUEUE_SOON_SECONDS)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from etcd_operator.api.versions import Version
 from etcd_operator.observation.cluster import Observation
@@ -69,17 +69,15 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
         return RecoveryState(standby=True)
     if observed.is_new:
         return RecoveryState(awaits=awaits_restore(observed))
-    return msgspec.structs.replace(
+    outgrown = state.lasting is not None and observed.spec.size > len(state.lasting.members)
+    notified = any(run.part == "notify" and run.succeeded for run in observed.restores.runs)
+    return replace(
         state,
         awaits=awaits_restore(observed),
         restoring=_with_restored_members(observed, state.restoring),
-        lasting=state.lasting
-        if state.lasting is not None and observed.spec.size <= len(state.lasting.members)
-        else None,
+        lasting=None if outgrown else state.lasting,
         doubted_since=state.doubted_since if quorum_lost and not observed.has_quorum else 0.0,
-        unnotified=""
-        if any(run.part == "notify" and run.succeeded for run in observed.restores.runs)
-        else state.unnotified,
+        unnotified="" if notified else state.unnotified,
         leftovers=tuple(pod for pod in state.leftovers if not _is_cleaned_up(observed, state, pod)),
     )
 
@@ -88,7 +86,7 @@ def without_retained_restore(observed: Observation, state: RecoveryState, versio
     """Drop a finished restore from the pod template when a version change restarts all members anyway."""
     stateful_set = observed.stateful_set
     changes = stateful_set is not None and stateful_set.version != version
-    return msgspec.structs.replace(state, lasting=None) if changes else state
+    return replace(state, lasting=None) if changes else state
 
 
 def _with_restored_members(observed: Observation, active: ActiveRestore | None) -> ActiveRestore | None:
@@ -96,7 +94,7 @@ def _with_restored_members(observed: Observation, active: ActiveRestore | None) 
         return active
     unresponsive = {m.pod for m in observed.members if not m.alive}
     pending = tuple(p for p in active.pending if p in unresponsive)
-    return msgspec.structs.replace(active, pending=pending, served_since=active.served_since or observed.now)
+    return replace(active, pending=pending, served_since=active.served_since or observed.now)
 
 
 def _is_cleaned_up(observed: Observation, state: RecoveryState, pod: str) -> bool:

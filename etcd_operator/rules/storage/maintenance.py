@@ -11,7 +11,7 @@ from common.kube.quantity import to_bytes
 from common.operations.window import defer
 from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
-from etcd_operator.objects.quota import ETCD_QUOTA_BYTES
+from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MEBIBYTE
 from etcd_operator.observation.calls import Compact, Defragment, Disarm
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm, Member
@@ -30,7 +30,6 @@ QUOTA_MARGIN_BYTES = 16 << 20
 """This far below the quota no single request can raise the alarm: by default etcd accepts at most 1.5 MiB."""
 DEFRAGMENT_INTERVAL_SECONDS = 3600.0
 """The minimum time between defragmentations of a member, which serves no requests during one."""
-_MEBIBYTE = 1 << 20
 
 
 def reclaim_space(observed: Observation) -> Plan | None:
@@ -96,7 +95,7 @@ def warn_no_space(observed: Observation) -> Reason | None:
     ends = observed.maintenance_state.backoff_until(RECLAIM_ATTEMPT, observed.now)
     if not ends:
         return None
-    in_use = max((m.db_size_in_use for m in observed.members), default=0) // _MEBIBYTE
+    in_use = max((m.db_size_in_use for m in observed.members), default=0) // MEBIBYTE
     return Reason(
         "NoSpace",
         f"The backend quota is exceeded again after compaction and defragmentation; {in_use} MiB are in use. "
@@ -151,7 +150,7 @@ def _is_fragmented(observed: Observation, member: Member) -> bool:
     if policy.mode != "WhenItPays" or observed.now - last < DEFRAGMENT_INTERVAL_SECONDS:
         return False
     free = member.db_size - member.db_size_in_use
-    return free >= policy.min_free_mebibytes * _MEBIBYTE and free * 100 >= member.db_size * policy.min_free_percent
+    return free >= policy.min_free_mebibytes * MEBIBYTE and free * 100 >= member.db_size * policy.min_free_percent
 
 
 def _is_scheduled(observed: Observation, member: Member) -> bool:
@@ -169,7 +168,7 @@ def _defragment_next(observed: Observation, due: list[Member], code: str, why: s
     member = min(due, key=lambda m: (m.leader, m.ordinal))
     if observed.must_transfer_leadership(member) and observed.best_successor(member) is not None:
         return transfer_leadership(observed, member, code)
-    free = (member.db_size - member.db_size_in_use) // _MEBIBYTE
+    free = (member.db_size - member.db_size_in_use) // MEBIBYTE
     message = f"{why}. " * bool(why) + f"Defragmenting {member.pod} to free {free} MiB"
     defragmented = {**observed.maintenance_state.defragmented, member.pod: observed.now}
     state = replace(observed.maintenance_state, defragmented=defragmented)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Delete, Plan, Reason
@@ -71,7 +71,7 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
 
 def orphan_delete(observed: Observation, stateful_set: ObservedStatefulSet) -> Delete:
     """Delete the StatefulSet but not its pods, provided that the API server would accept its replacement."""
-    after, release = msgspec.structs.replace(observed, stateful_set=None), target_release(observed)
+    after, release = replace(observed, stateful_set=None), target_release(observed)
     objects = ClusterObjects(after, next_record(after), desired_replicas(after), release.version, release.image)
     key, successor = observed.key, objects.stateful_set()
     return orphan_stateful_set(key.namespace, key.name, stateful_set.uid, stateful_set.resource_version, successor)

@@ -13,7 +13,7 @@ from common.kube.errors import Conflict
 from common.kube.resource import SECRET
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import Storage
-from etcd_operator.objects.tls import ROOT
+from etcd_operator.observation.auth import ROOT
 from etcd_operator.rules.security.tls import (
     await_ca_rotation,
     can_drop_previous_ca,

@@ -266,11 +266,8 @@ def _with_status(observed: Observation, plan: Plan, deferred: Sequence[str] = ()
 
 def _with_operations(observed: Observation, plan: Plan, deferred: Sequence[str]) -> Plan:
     """Add what routine operations report and record."""
-    metrics = {
-        **plan.metrics,
-        **usage_metrics(growth.volume_usages(observed) if observed.database_bytes else ()),
-    }
-    plan = replace(plan, metrics=metrics)
+    usages = growth.volume_usages(observed) if observed.database_bytes else ()
+    plan = replace(plan, metrics={**plan.metrics, **usage_metrics(usages)})
     if observed.key.kind != v1.KIND.key or observed.spec.paused:
         return plan
     desired = desired_move(observed)

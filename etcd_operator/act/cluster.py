@@ -81,7 +81,9 @@ async def _call_leader(call: Call, observed: Observation) -> None:
     source = observed.source.addresses.get(observed.leader.id) if observed.leader is not None else None
     address = source or SourceAddress(_leader_address(observed), CLIENT_PORT, observed.credentials)
     if isinstance(call, calls.AddLearner):
-        await add_member(call.url, [address, *_followers(observed)], learner=not must_join_as_voter(observed))
+        pods = (observed.pod(member.pod) for member in observed.voters if member.alive and not member.leader)
+        followers = [SourceAddress(p.address, CLIENT_PORT, observed.credentials) for p in pods if p and p.address]
+        await add_member(call.url, [address, *followers], learner=not must_join_as_voter(observed))
         return
     async with session(address.host, address.port, address.credentials) as leader:
         match call:
@@ -98,11 +100,6 @@ async def _call_leader(call: Call, observed: Observation) -> None:
                 await leader.enable_downgrade(f"{major}.{minor}.0")
             case calls.CancelDowngrade():
                 await leader.cancel_downgrade()
-
-
-def _followers(observed: Observation) -> list[SourceAddress]:
-    pods = (observed.pod(member.pod) for member in observed.voters if member.alive and not member.leader)
-    return [SourceAddress(pod.address, CLIENT_PORT, observed.credentials) for pod in pods if pod and pod.address]
 
 
 def _leader_address(observed: Observation) -> str:

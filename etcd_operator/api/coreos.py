@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from msgspec import Struct
 
 from common.control.plan import Refused
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.kind import AGE, Column, CustomResource, LegacyAPI
 from etcd_operator.api.v1_security import TLS
 
@@ -18,11 +18,11 @@ class LegacyPodPolicy(Struct, frozen=True, kw_only=True):
     labels: Mapping[str, str]
     annotations: Mapping[str, str] = {}
     node_selector: Mapping[str, str]
-    affinity: Mapping[str, Any] | None = None
+    affinity: Mapping[str, object] | None = None
     anti_affinity: bool
-    tolerations: Sequence[Mapping[str, Any]]
-    env: Sequence[Mapping[str, Any]]
-    security_context: Mapping[str, Any] | None = None
+    tolerations: Sequence[Mapping[str, object]]
+    env: Sequence[Mapping[str, object]]
+    security_context: Mapping[str, object] | None = None
     automount_token: bool | None = None
 
 
@@ -60,12 +60,12 @@ def is_reserved_label(label: str) -> bool:
     return label == "app" or label.startswith("etcd_")
 
 
-def pod_template(pod: LegacyPodPolicy, cluster: str, *, corrections_deferred: bool = False) -> dict[str, Any]:
+def pod_template(pod: LegacyPodPolicy, cluster: str, *, corrections_deferred: bool = False) -> JsonDict:
     """Convert a pod policy to a pod template. Raises Refused if it sets a reserved label."""
     reserved = [label for label in pod.labels if is_reserved_label(label)]
     if reserved:
         raise Refused("ReservedLabel", f"spec.pod.labels: {reserved[0]} is reserved for the operator. Remove it")
-    spec: dict[str, Any] = {}
+    spec: JsonDict = {}
     if pod.node_selector:
         spec["nodeSelector"] = dict(pod.node_selector)
     affinity = dict(pod.affinity or {})
@@ -77,7 +77,7 @@ def pod_template(pod: LegacyPodPolicy, cluster: str, *, corrections_deferred: bo
         spec["tolerations"] = list(pod.tolerations)
     if pod.automount_token is not None and not corrections_deferred:
         spec["automountServiceAccountToken"] = pod.automount_token
-    container: dict[str, Any] = {"env": list(pod.env)} if pod.env else {}
+    container: dict[str, object] = {"env": list(pod.env)} if pod.env else {}
     if pod.security_context:
         spec["securityContext"] = _security_context(pod.security_context, deferred=corrections_deferred)
         if "$patch" in spec["securityContext"]:
@@ -89,7 +89,7 @@ def pod_template(pod: LegacyPodPolicy, cluster: str, *, corrections_deferred: bo
     return {k: v for k, v in (("metadata", metadata), ("spec", spec)) if v}
 
 
-def _security_context(given: Mapping[str, Any], *, deferred: bool) -> dict[str, Any]:
+def _security_context(given: Mapping[str, object], *, deferred: bool) -> dict[str, object]:
     """Return the patch for the default securityContext. coreos/etcd-operator had no default.
 
     For root, the given one replaces ours. Any other user needs an fsGroup to write to a new volume, and runAsNonRoot
@@ -101,13 +101,13 @@ def _security_context(given: Mapping[str, Any], *, deferred: bool) -> dict[str, 
     return dict(given) if user is None or deferred else {"runAsGroup": None, **given}
 
 
-def _anti_affinity(cluster: str) -> dict[str, Any]:
+def _anti_affinity(cluster: str) -> dict[str, object]:
     """Return the rule for `antiAffinity: true`: at most one member per node."""
     term = {"labelSelector": {"matchLabels": {"etcd_cluster": cluster}}, "topologyKey": "kubernetes.io/hostname"}
     return {"requiredDuringSchedulingIgnoredDuringExecution": [term]}
 
 
-def shared_status(status: Mapping[str, Any]) -> dict[str, Any]:
+def shared_status(status: JsonMapping) -> JsonDict:
     """Convert a v1 status to the fields that both legacy kinds have. An already converted status is unchanged."""
     members = status.get("members")
     phase = status.get("phase", "")
@@ -140,7 +140,7 @@ _SHARED_STATUS_FIELDS = frozenset(
 )
 
 
-def _failure_reason(status: Mapping[str, Any]) -> str:
+def _failure_reason(status: JsonMapping) -> str:
     """Return the message of a failure that requires manual action, or an empty string."""
     for condition in status.get("conditions", ()):
         wrong = "False" if condition["type"] == "Accepted" else "True"

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
 from common.control.plan import Refused
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
 from common.resources.fields import SCHEMALESS, Embedded, EmbeddedList, Image, ObjectName, Resources, Text, doc
 from common.resources.kind import CustomResource, Kind
@@ -250,7 +250,7 @@ def _prefix(s3: S3Source, resource: CustomResource, cluster: str) -> str:
     return "/".join(p for p in ((s3.prefix or "").strip("/"), "v1", resource.metadata.namespace, cluster) if p)
 
 
-def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
+def shape_status(status: JsonMapping) -> JsonDict:
     """Convert a v1 status to the v1beta1 format. Conditions keep their additional `status` and `message`."""
     shaped = shared_status(status)
     if snapshots := status.get("snapshots"):

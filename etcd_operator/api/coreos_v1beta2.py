@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Annotated, Any
+from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
 from common.resources.fields import (
     Embedded,
@@ -154,7 +154,7 @@ _PROGRESS_CONDITION_TYPES = {
 """The v1beta2 condition type for each reason of the Progressing condition."""
 
 
-def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
+def shape_status(status: JsonMapping) -> JsonDict:
     """Convert a v1 status to the v1beta2 format."""
     shaped = shared_status(status)
     conditions = [*status.get("conditions", ())]

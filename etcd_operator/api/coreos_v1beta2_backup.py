@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Annotated, Any
+from collections.abc import Iterator
+from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
 from common.resources.fields import Embedded, ObjectName, Text, doc
 from common.resources.kind import AGE, Column, Kind, LegacyAPI, OneShot, Readiness
@@ -69,12 +70,12 @@ def ignored_fields(spec: BackupSpec) -> Iterator[str]:
     yield from unsupported_sources(spec)
 
 
-def unsupported_sources(spec: Any) -> Iterator[str]:
+def unsupported_sources(spec: object) -> Iterator[str]:
     """Yield the storage sources other than S3 that the spec of a backup or a restore sets."""
     return (f"spec.{name} (only S3 is supported)" for name in ("abs", "gcs", "oss") if getattr(spec, name))
 
 
-def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
+def shape_status(status: JsonMapping) -> JsonDict:
     """Convert a status to the v1beta2 format, which capitalizes `Reason`."""
     shaped = {k: v for k, v in status.items() if k not in _LEGACY_FIELD_NAMES}
     for ours, theirs in _LEGACY_FIELD_NAMES.items():
@@ -87,13 +88,13 @@ def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
     return shaped
 
 
-def rejection_condition(status: Mapping[str, Any]) -> Mapping[str, Any] | None:
+def rejection_condition(status: JsonMapping) -> JsonMapping | None:
     """Return the Accepted condition if it is False."""
     conditions = status.get("conditions") or ()
     return next((c for c in conditions if c["type"] == "Accepted" and c["status"] == "False"), None)
 
 
-def _phase(status: Mapping[str, Any]) -> str:
+def _phase(status: JsonMapping) -> str:
     """Return the final phase. Periodic and rejected backups have none."""
     if status.get(PERIODIC) or rejection_condition(status) is not None:
         return ""

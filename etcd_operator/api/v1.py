@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
+from common.kube.json_types import JsonDict
 from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
@@ -92,9 +93,9 @@ class Storage(Struct, rename="camel", frozen=True):
             raise ValueError("maxSize must be a size such as 32Gi, and requires PVCs; correct or remove it")
 
 
-def pvc_spec(storage: Storage) -> dict[str, Any]:
+def pvc_spec(storage: Storage) -> JsonDict:
     """Return the PVC spec for one member."""
-    spec: dict[str, Any] = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": storage.size}}}
+    spec: JsonDict = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": storage.size}}}
     if storage.storage_class_name is not None:
         spec["storageClassName"] = storage.storage_class_name
     if storage.claim_spec is not None:

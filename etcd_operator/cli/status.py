@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from common.cli.applications import ClusterKind
 from common.cli.clusters import Cluster
@@ -70,10 +70,10 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
     return Facts(_leader(members), members)
 
 
-def _member(samples: dict[str, float]) -> dict[str, Any]:
+def _member(samples: dict[str, float]) -> dict[str, object]:
     role = next((role for role in ("leader", "learner") if samples.get(f"etcd_server_is_{role}")), "follower")
     return known({"role": role, "dataBytes": int(samples.get("etcd_mvcc_db_total_size_in_bytes", 0)) or None})
 
 
-def _leader(members: dict[str, dict[str, Any]]) -> dict[str, Any]:
+def _leader(members: dict[str, dict[str, object]]) -> dict[str, object]:
     return known({"leader": next((name for name, m in members.items() if m.get("role") == "leader"), "")})

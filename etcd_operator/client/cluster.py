@@ -10,7 +10,8 @@ import asyncio
 import os
 from collections.abc import AsyncIterator, Awaitable, Iterable
 from contextlib import asynccontextmanager, suppress
-from typing import Any
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -25,6 +26,9 @@ from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe
 from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials
+
+if TYPE_CHECKING:
+    from google.protobuf.message import Message
 
 os.environ.setdefault("GRPC_VERBOSITY", "NONE")
 """gRPC's core bypasses logging and writes to stderr. The same information arrives in its errors."""
@@ -93,7 +97,7 @@ class MemberListEntry(Struct, frozen=True):
 class Session:
     """A connection to one member."""
 
-    def __init__(self, rpc: Any, channel: Any, address: str) -> None:
+    def __init__(self, rpc: ModuleType, channel: Any, address: str) -> None:
         self._rpc = rpc
         self._address = address
         self._channel = channel
@@ -125,7 +129,7 @@ class Session:
             downgrade_to=downgrade_to,
         )
 
-    def _unknown_status_fields(self, response: Any) -> tuple[str, str]:
+    def _unknown_status_fields(self, response: Message) -> tuple[str, str]:
         """Return the storage version and the downgrade target, which the generated stubs predate."""
         from google.protobuf.unknown_fields import UnknownFieldSet
 
@@ -281,7 +285,7 @@ class Session:
         """Get a new token with the session's PasswordCredentials, and return False if every password is wrong."""
         return bool(await self._call(self._channel.log_in()))
 
-    async def auth(self, method: str, **fields: Any) -> Any:
+    async def auth(self, method: str, **fields: object) -> Any:
         """Call a method of the Auth API. The request may contain a password and never appears in an error."""
         if method != "Authenticate":
             await self._require_3_5()
@@ -317,7 +321,7 @@ async def session(
         await channel.close()
 
 
-def _channel(rpc: Any, target: str, credentials: Credentials | None) -> Any:
+def _channel(rpc: ModuleType, target: str, credentials: Credentials | None) -> Any:
     if credentials is None or not credentials.authorities:
         return rpc.insecure_channel(target, options=_CHANNEL_OPTIONS)
     from grpc import ssl_channel_credentials  # type: ignore[import-untyped]

@@ -11,6 +11,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
+from types import ModuleType
 from typing import Any
 
 from etcd_operator.client.channel import AUTH_DISABLED_ERROR, WRONG_PASSWORD_ERROR, is_denial, token_metadata
@@ -50,19 +51,19 @@ def token_of(credentials: PasswordCredentials) -> Token:
 class LoginChannel:
     """A gRPC channel whose unary calls carry the token. A call that is denied is repeated once after logging in."""
 
-    def __init__(self, rpc: Any, channel: Any, credentials: PasswordCredentials, login_timeout: float) -> None:
+    def __init__(self, rpc: ModuleType, channel: Any, credentials: PasswordCredentials, login_timeout: float) -> None:
         self._rpc = rpc
         self._channel = channel
         self._credentials = credentials
         self._login_timeout = login_timeout
         self._token = token_of(credentials)
 
-    def __getattr__(self, name: str) -> Any:
+    def __getattr__(self, name: str) -> object:
         return getattr(self._channel, name)
 
-    def unary_unary(self, method: str, *args: Any, **options: Any) -> Callable[..., Awaitable[Any]]:
+    def unary_unary(self, method: str, *args: object, **options: object) -> Callable[..., Awaitable[object]]:
         """Return the function with which a stub calls a method."""
-        call: Callable[..., Awaitable[Any]] = self._channel.unary_unary(method, *args, **options)
+        call: Callable[..., Awaitable[object]] = self._channel.unary_unary(method, *args, **options)
         return call if method.endswith("/Authenticate") else partial(self._call, call)
 
     async def log_in(self) -> bool:
@@ -84,7 +85,7 @@ class LoginChannel:
             self._token.value, self._token.doubted = "", False  # so that calls are denied instead of hanging
         return False
 
-    async def _call(self, call: Callable[..., Awaitable[Any]], request: Any, **options: Any) -> Any:
+    async def _call(self, call: Callable[..., Awaitable[object]], request: object, **options: object) -> object:
         token, send = self._token, partial(call, request, **options)
         if token.doubted:
             with suppress(self._rpc.AioRpcError):  # without a quorum, the old token is still the best there is

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from common.control.key import Key
 from common.control.operator import World
@@ -44,7 +43,7 @@ class EtcdBackupObservation(OnDemandObservation, frozen=True, kw_only=True):
 
     spec: BackupSpec
     snapshots: BackupObservation
-    pod_template: Mapping[str, Any] = {}
+    pod_template: Mapping[str, object] = {}
     """The pod template of the cluster that is backed up, if this operator manages it."""
     settings: JobSettings = JobSettings()
 
@@ -81,7 +80,7 @@ def _managed_cluster(key: Key, spec: BackupSpec, world: World) -> EtcdClusterSpe
     return None if found is None or cluster is None else effective_spec(*found, cluster, world)
 
 
-def _without_rejection(status: dict[str, Any]) -> dict[str, Any]:
+def _without_rejection(status: dict[str, object]) -> dict[str, object]:
     """Drop the `Reason` of a rejection, so that the backup can start once the cause is fixed."""
     return status if rejection_condition(status) is None else {k: v for k, v in status.items() if k != "Reason"}
 
@@ -109,7 +108,7 @@ def analyze(observed: EtcdBackupObservation) -> Plan:
     return _with_status(observed, stale + steps, periodic=bool(policy.interval))
 
 
-def _is_finished(status: dict[str, Any]) -> bool:
+def _is_finished(status: dict[str, object]) -> bool:
     """Whether a one-time backup has ended. It never runs again, even after its Job is deleted."""
     return bool(status.get("succeeded") or status.get("Reason"))
 
@@ -183,14 +182,14 @@ def _with_status(observed: EtcdBackupObservation, steps: tuple[Step, ...], *, pe
     return Plan(steps, status=status, conditions=(condition,), events=_events(observed, run, status))
 
 
-def _condition(status: dict[str, Any]) -> Condition:
+def _condition(status: dict[str, object]) -> Condition:
     if status.get("succeeded"):
         return Condition("Succeeded", "True", "Verified", "")
     reason, _, message = str(status.get("reason") or status.get("Reason") or "").partition(": ")
     return Condition("Succeeded", "False", reason or "Failed", message)
 
 
-def _events(observed: EtcdBackupObservation, run: ObservedSnapshotJob, status: dict[str, Any]) -> tuple[Event, ...]:
+def _events(observed: EtcdBackupObservation, run: ObservedSnapshotJob, status: dict[str, object]) -> tuple[Event, ...]:
     """Return an event for each new snapshot. The condition reports failures and recoveries."""
     if run.taken is None or observed.status.get("lastSuccessDate") == status.get("lastSnapshotTime"):
         return ()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from msgspec.structs import replace
 
@@ -74,7 +73,7 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     cluster: str
     name_mismatch: bool = False
     """True if a legacy EtcdRestore is not named after its cluster, as that API requires."""
-    template: dict[str, Any] | None = None
+    template: dict[str, object] | None = None
     """The spec of the cluster to create if it does not exist."""
     context: JobContext | None = None
     """None if the cluster does not exist."""
@@ -243,7 +242,7 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     await create_restored_cluster(call, v1.KIND.resource, client)
 
 
-def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
+def shape_status(status: Mapping[str, object]) -> dict[str, object]:
     """Add the `succeeded` and `reason` fields of the legacy API to the status."""
     phase = status.get("phase", "")
     reason = status.get("message", "") if phase == "Failed" else ""
@@ -275,7 +274,7 @@ def _succeeded(observed: EtcdRestoreObservation, done: FinishedRecovery) -> Plan
     return Plan(status=status, conditions=(_final_condition(status),))
 
 
-def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[str, Any]:
+def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[str, object]:
     status = status_with_start_time(observed.status, observed.now, phase, message)
     active = observed.recovery_state.restoring
     selected = active.chosen if active is not None and active.id == observed.request.id else None
@@ -287,7 +286,7 @@ def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[
     return status
 
 
-def _final_condition(status: Mapping[str, Any]) -> Condition:
+def _final_condition(status: Mapping[str, object]) -> Condition:
     return final_condition(status, "Restored", str(status.get("message", "")))
 
 

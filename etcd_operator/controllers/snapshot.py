@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from msgspec.structs import replace
 
 from common.control.key import Key
@@ -73,5 +71,5 @@ def analyze(observed: EtcdSnapshotObservation) -> Plan:
     return analyze_on_demand_snapshot(observed, "etcd", job, _status_fields)
 
 
-def _status_fields(_: SnapshotOutcome[SnapshotTaken], taken: SnapshotTaken) -> dict[str, Any]:
+def _status_fields(_: SnapshotOutcome[SnapshotTaken], taken: SnapshotTaken) -> dict[str, object]:
     return {"revision": taken.revision, "version": taken.version, "hash": taken.hash}

@@ -8,7 +8,6 @@ import logging
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from typing import Any
 
 import grpc  # type: ignore[import-untyped]
 import msgspec
@@ -244,7 +243,7 @@ def throttled(chunks: Iterable[bytes]) -> Iterator[bytes]:
         time.sleep(max(0.0, min(ahead, len(chunk) * MAX_PAUSE_SECONDS_PER_BYTE)))
 
 
-def _blobs(stub: Any, member: Candidate, timeout: float) -> Iterator[bytes]:
+def _blobs(stub: rpc.MaintenanceStub, member: Candidate, timeout: float) -> Iterator[bytes]:
     left = 1
     try:
         with defer_sigterm():  # a channel never closes if gRPC is interrupted before it starts the call's thread

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
 from urllib.parse import urlsplit
 
 import grpc  # type: ignore[import-untyped]
@@ -106,13 +105,13 @@ class SnapshotClient:
         return list(found.values())
 
     @contextmanager
-    def channel(self, url: str, max_message_bytes: int = MAX_MESSAGE_BYTES) -> Iterator[Any]:
+    def channel(self, url: str, max_message_bytes: int = MAX_MESSAGE_BYTES) -> Iterator[grpc.Channel]:
         """Connect to one member, for any stub. With a password, a call raises Failure if etcd rejects it."""
         with self._connect(url, max_message_bytes) as channel:
             yield channel if self._login is None else BlockingLoginChannel(channel, self._login)
 
     @contextmanager
-    def maintenance(self, url: str) -> Iterator[Any]:
+    def maintenance(self, url: str) -> Iterator[rpc.MaintenanceStub]:
         """Connect to the Maintenance API of one member."""
         with self.channel(url) as channel:
             yield rpc.MaintenanceStub(channel)
@@ -160,7 +159,7 @@ class SnapshotClient:
         usable = ([u for s in schemes for u in m.clientURLs if u.startswith(s)] for m in response.members)
         return [urls[0] for urls in usable if urls]
 
-    def _connect(self, url: str, max_message_bytes: int) -> Any:
+    def _connect(self, url: str, max_message_bytes: int) -> grpc.Channel:
         scheme, _, address = url.partition("://")
         address = address.rstrip("/")
         limit = ("grpc.max_receive_message_length", max_message_bytes)

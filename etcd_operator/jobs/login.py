@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import argparse
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import partial
 from pathlib import Path
-from typing import Any
 
 import grpc  # type: ignore[import-untyped]
 from aetcd import rpc
@@ -42,7 +41,7 @@ class Login:
         """Discard the token."""
         self.token, self.worked_at = "", float("-inf")
 
-    def renew(self, channel: Any) -> None:
+    def renew(self, channel: grpc.Channel) -> None:
         """Log in. Raises Failure for a wrong password, and RpcError on a learner or without a quorum."""
         self.forget()
         try:
@@ -71,26 +70,26 @@ class BlockingLoginChannel:
     unless the token has just worked.
     """
 
-    def __init__(self, channel: Any, login: Login) -> None:
+    def __init__(self, channel: grpc.Channel, login: Login) -> None:
         self._channel = channel
         self._login = login
 
-    def __getattr__(self, name: str) -> Any:
+    def __getattr__(self, name: str) -> object:
         return getattr(self._channel, name)
 
-    def unary_unary(self, *args: Any, **options: Any) -> Callable[..., Any]:
+    def unary_unary(self, *args: object, **options: object) -> Callable[..., object]:
         """Return the function with which a stub calls a method."""
         return partial(self._call, self._channel.unary_unary(*args, **options))
 
-    def unary_stream(self, *args: Any, **options: Any) -> Callable[..., Any]:
+    def unary_stream(self, *args: object, **options: object) -> Callable[..., object]:
         """Return the function with which a stub opens a stream of responses."""
         return partial(self._open, self._channel.unary_stream(*args, **options))
 
-    def stream_stream(self, *args: Any, **options: Any) -> Callable[..., Any]:
+    def stream_stream(self, *args: object, **options: object) -> Callable[..., object]:
         """Return the function with which a stub opens a bidirectional stream."""
         return partial(self._open, self._channel.stream_stream(*args, **options))
 
-    def _call(self, call: Callable[..., Any], request: Any, **options: Any) -> Any:
+    def _call(self, call: Callable[..., object], request: object, **options: object) -> object:
         try:
             response = call(request, metadata=token_metadata(self._login.token), **options)
         except grpc.RpcError as error:
@@ -104,7 +103,9 @@ class BlockingLoginChannel:
             self._login.worked_at = time.monotonic()
         return response
 
-    def _open(self, call: Callable[..., Any], request: Any, metadata: Any = (), **options: Any) -> Any:
+    def _open(
+        self, call: Callable[..., object], request: object, metadata: Iterable[object] = (), **options: object
+    ) -> object:
         if time.monotonic() - self._login.worked_at > TOKEN_TRUSTED_SECONDS:
             self._login.renew(self._channel)
         return call(request, metadata=(*metadata, *token_metadata(self._login.token)), **options)

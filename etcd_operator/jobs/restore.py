@@ -6,7 +6,7 @@ import argparse
 from collections.abc import Callable, Sequence
 from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -37,6 +37,7 @@ from etcd_operator.observation.stream_report import CHAIN_BROKEN, Promotion
 if TYPE_CHECKING:
     from etcd_operator.jobs.restore_select import SnapshotQuery
 
+_Options = Callable[[argparse.ArgumentParser], None]
 _PERMANENT_FAILURES = PERMANENT_REASONS | {
     SNAPSHOT_MISSING, SNAPSHOT_TOO_NEW, SNAPSHOT_TOO_OLD, CHECKSUM_MISMATCH, DRILL_DIFFERS,
     "ObjectMissing", "NotAnEtcdSnapshot", STREAM_MISSING, CHAIN_BROKEN, TARGET_NOT_RECOVERABLE, TIMELINE_AMBIGUOUS,
@@ -54,7 +55,7 @@ def parser() -> argparse.ArgumentParser:
     top = argparse.ArgumentParser(prog="etcd-operator restore", description="Run one step of a restore or drill.")
     commands = top.add_subparsers(required=True)
 
-    def add(name: str, do: Callable[[argparse.Namespace], RestoreResult], text: str, *option_groups: Any) -> None:
+    def add(name: str, do: Callable[[argparse.Namespace], RestoreResult], text: str, *option_groups: _Options) -> None:
         command = commands.add_parser(name, help=text)
         command.set_defaults(do=do)
         for add_options in (add_termination_log_option, *option_groups):
@@ -200,12 +201,14 @@ def _tidy(options: argparse.Namespace) -> RestoreResult:
 
 def _drill(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.replay.drill import replay_for_drill
-    from etcd_operator.jobs.restore_select import download_for_drill
+    from etcd_operator.jobs.restore_select import download_selected, select_snapshot
 
     bucket = open_storage(bucket_config_from(options))
     if (target := target_from(options)) is not None:
         return RestoreResult(chosen=replay_for_drill(bucket, _query(options), target, options.folder))
-    return RestoreResult(chosen=download_for_drill(bucket, _query(options), options.folder))
+    selected = select_snapshot(bucket, _query(options))
+    download_selected(bucket, _query(options), selected, options.folder)
+    return RestoreResult(chosen=selected)
 
 
 def _compare(options: argparse.Namespace) -> RestoreResult:

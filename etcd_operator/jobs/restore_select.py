@@ -133,13 +133,6 @@ def read_manifest(bucket: Storage, key: str) -> Manifest | None:
     return found if found is not None and found.key == key else None
 
 
-def download_for_drill(bucket: Storage, query: SnapshotQuery, folder: Path) -> SelectedSnapshot:
-    """Select a snapshot as a restore would, and download it. Raises Failure."""
-    selected = select_snapshot(bucket, query)
-    download_selected(bucket, query, selected, folder)
-    return selected
-
-
 def download_selected(bucket: Storage, query: SnapshotQuery, selected: SelectedSnapshot, folder: Path) -> None:
     """Write a drill's snapshot and its description to the folder. Raises Failure."""
     remove(folder / "data")  # left by an earlier attempt if the pod restarted

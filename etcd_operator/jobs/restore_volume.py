@@ -125,7 +125,8 @@ def mark_rebuilt(volume: MemberDataDir) -> None:
 
 def _has_space_for_copy(volume: MemberDataDir) -> bool:
     """Whether the copy fits and the data can still double, since the copy stays until all members are healthy."""
-    return shutil.disk_usage(volume.folder).free >= 2 * _tree_size(volume.data) + SPARE_BYTES
+    size = sum(path.stat().st_size for path in volume.data.rglob("*") if path.is_file())
+    return shutil.disk_usage(volume.folder).free >= 2 * size + SPARE_BYTES
 
 
 def _copy_atomically(volume: MemberDataDir, source: Path, target: Path) -> None:
@@ -135,10 +136,6 @@ def _copy_atomically(volume: MemberDataDir, source: Path, target: Path) -> None:
     volume.restored.rename(target)
     fsync_path(volume.folder)
     volume.end()
-
-
-def _tree_size(folder: Path) -> int:
-    return sum(path.stat().st_size for path in folder.rglob("*") if path.is_file())
 
 
 def _copy_and_fsync(source: str, target: str) -> None:

@@ -7,7 +7,6 @@ import socketserver
 from collections.abc import Callable, Mapping
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler
-from typing import Any
 
 REQUEST_TIMEOUT_SECONDS = 10
 
@@ -36,7 +35,7 @@ def create_server(
             self.end_headers()
             self.wfile.write(body)
 
-        def log_message(self, *_: Any) -> None:
+        def log_message(self, *_: object) -> None:
             """Log no requests."""
 
     dual = not address and socket.has_dualstack_ipv6()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -55,7 +54,7 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
 
     key: Key
     """The resource that is reconciled when the Job changes: the cluster, if the operator manages it."""
-    owner: Mapping[str, Any]
+    owner: Mapping[str, object]
     uid: str
     """Identifies the cluster in the bucket."""
     endpoints: tuple[str, ...]
@@ -65,7 +64,7 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     server_name: str = ""
     """The name to verify in the members' certificates, instead of the host that is dialed."""
     image: str
-    pod_template: Mapping[str, Any] = {}
+    pod_template: Mapping[str, object] = {}
     """The members' pod template, from which the Job inherits its user, identity and placement."""
     settings: JobSettings = JobSettings()
     password: PasswordSource | None = None
@@ -181,7 +180,7 @@ def cluster_source(
     tls: TlsObservation,
     credentials: Credentials | None,
     image: str,
-    owner: Mapping[str, Any],
+    owner: Mapping[str, object],
 ) -> SnapshotSource:
     """Return how a Job reaches the cluster with this key and UID."""
     tls_config = tls.config

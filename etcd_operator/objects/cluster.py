@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 import msgspec
 from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.pvc_protection import template_annotations
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import QuantityError, parse, to_bytes
 from common.snapshot.job_pods import container_user, with_job_access
 from common.workload.manifests import container_security, disruption_budget, pod_security
@@ -58,17 +58,17 @@ def maintenance_config_map(observed: Observation, state: MaintenanceState) -> na
     return _config_map(observed.key, observed.owner, name, encode_maintenance_state(state))
 
 
-def auth_config_map(key: Key, owner: Mapping[str, Any], managed: ManagedAuth, settled: str) -> names.Manifest:
+def auth_config_map(key: Key, owner: Mapping[str, object], managed: ManagedAuth, settled: str) -> names.Manifest:
     """Return the ConfigMap that records the managed users and roles."""
     return _config_map(key, owner, auth_config_map_name(key.name), encode_managed_auth(managed, settled))
 
 
-def _config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> names.Manifest:
+def _config_map(key: Key, owner: Mapping[str, object], name: str, data: Mapping[str, str]) -> names.Manifest:
     metadata = names.object_metadata(key.namespace, name, names.object_labels(key), owner)
     return names.TEMPLATES.render("config_map", metadata=metadata, data=data)
 
 
-def pvc_size(pvc: Mapping[str, Any]) -> int | None:
+def pvc_size(pvc: JsonMapping) -> int | None:
     """Return the bytes that a PVC spec requests, or None if it has no size. Raises QuantityError."""
     size = ((pvc.get("resources") or {}).get("requests") or {}).get("storage")
     return None if size is None else to_bytes(size)
@@ -187,7 +187,7 @@ class ClusterObjects:
             return {}
         return {names.PVC_SPEC_ANNOTATION: msgspec.json.encode(requested, order="sorted").decode()}
 
-    def _pvc_template(self) -> dict[str, Any]:
+    def _pvc_template(self) -> JsonDict:
         """Return the desired PVC template, or the existing one if it differs, because the field is immutable."""
         desired = pvc_spec(self._observed.spec.storage)
         stateful_set = self._observed.stateful_set
@@ -195,7 +195,7 @@ class ClusterObjects:
             return desired
         return stateful_set.claim_spec
 
-    def _pod_template(self) -> dict[str, Any]:
+    def _pod_template(self) -> names.Manifest:
         observed = self._observed
         user = with_metrics_listener(observed.spec.pod_template)
         derived = self._record.default_quota
@@ -248,17 +248,17 @@ class ClusterObjects:
         )  # fmt: skip
 
     @property
-    def _member_user(self) -> dict[str, Any]:
+    def _member_user(self) -> Mapping[str, object]:
         return container_user(self._observed.spec.pod_template, names.CONTAINER)
 
-    def _restore_user(self) -> dict[str, Any]:
+    def _restore_user(self) -> Mapping[str, object]:
         """Release 0.1.0 set no user. Adding one to its finished restore would replace the ephemeral members."""
         live, user = self._observed.stateful_set, self._member_user
         if self._record.recovery.restoring is None and live is not None and live.restore_image:
             return user if is_superset(live.restore_security, user) else {}
         return user
 
-    def _restore_resources(self) -> dict[str, Any]:
+    def _restore_resources(self) -> Mapping[str, object]:
         """A finished restore keeps its resources, for the same reason as its image."""
         live = self._observed.stateful_set
         if self._record.recovery.restoring is None and live is not None and live.restore_resources:
@@ -273,13 +273,13 @@ class ClusterObjects:
         return self._observed.restores.image
 
 
-def is_superset(present: Any, desired: Any) -> bool:
+def is_superset(present: object, desired: object) -> bool:
     """Whether `present` contains all of `desired`. Quantities are compared by value, so 1Gi equals 1024Mi."""
     if isinstance(desired, Mapping):
         return isinstance(present, Mapping) and all(is_superset(present.get(k), v) for k, v in desired.items())
     if present == desired:
         return True
     try:
-        return parse(present) == parse(desired)
+        return parse(str(present)) == parse(str(desired))
     except QuantityError:
         return False

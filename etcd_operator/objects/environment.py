@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from typing import Any
 
+from common.kube.json_types import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
 from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from etcd_operator.objects.flags import METRICS_URL, RESERVED_VARIABLES, etcd_env
@@ -15,7 +14,7 @@ METRICS_VARIABLE = "ETCD_LISTEN_METRICS_URLS"
 _PORT = re.compile(r":([0-9]+)/?\Z")
 
 
-def variable_conflict(pod_template: Mapping[str, Any]) -> str:
+def variable_conflict(pod_template: JsonMapping) -> str:
     """Return why the user's variables cannot be combined with the operator's flags, or "" if they can."""
     for variable in as_mappings(find_container(pod_template, CONTAINER).get("env")):
         name, source = variable.get("name"), as_mapping(as_mapping(variable.get("valueFrom")).get("fieldRef"))
@@ -30,7 +29,7 @@ def variable_conflict(pod_template: Mapping[str, Any]) -> str:
     return ""
 
 
-def with_metrics_listener(pod_template: Mapping[str, Any]) -> Mapping[str, Any]:
+def with_metrics_listener(pod_template: JsonMapping) -> JsonMapping:
     """Add the listener of the probes to the user's. It replaces one on the same port, whose addresses it includes."""
     if METRICS_VARIABLE not in etcd_env(pod_template):
         return pod_template
@@ -39,7 +38,7 @@ def with_metrics_listener(pod_template: Mapping[str, Any]) -> Mapping[str, Any]:
     return merge_pod_template(pod_template, {"spec": {"containers": [container]}})
 
 
-def _metrics_urls(pod_template: Mapping[str, Any]) -> list[str]:
+def _metrics_urls(pod_template: JsonMapping) -> list[str]:
     return etcd_env(pod_template).get(METRICS_VARIABLE, "").replace(",", " ").split()
 
 

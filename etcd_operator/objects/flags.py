@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonMapping
 from common.kube.quantity import to_bytes
 from common.resources.fields import duration_seconds, go_duration
 from common.workload.pod_template import as_mapping, as_mappings
@@ -164,7 +164,7 @@ def _compaction_flags(version: Version, options: EtcdOptions, env: frozenset[str
     return {"auto-compaction-mode": mode, "auto-compaction-retention": text}
 
 
-def etcd_env(pod_template: Mapping[str, Any]) -> dict[str, str]:
+def etcd_env(pod_template: JsonMapping) -> dict[str, str]:
     """Return the variables that the user sets on the etcd container. Those that use `valueFrom` have an empty value."""
     containers = as_mappings(as_mapping(pod_template.get("spec")).get("containers"))
     variables = (v for c in containers if c.get("name") == "etcd" for v in as_mappings(c.get("env")))

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from common.control.key import Key
+from common.kube.json_types import JsonDict
 from common.workload.names import labels, selector
 from common.workload.templates import Templates
 from etcd_operator.api.ports import PEER_PORT
@@ -39,7 +39,7 @@ DATA_VOLUME = "data"
 
 TEMPLATES = Templates("etcd_operator.objects")
 
-Manifest = dict[str, Any]
+Manifest = JsonDict
 
 
 def image_for_version(spec: EtcdClusterSpec, version: Version) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Mapping
 
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.fields import Resources
@@ -23,7 +23,7 @@ def spec_resources(spec: EtcdClusterSpec) -> Resources:
     return spec.resources if spec.resources != Resources() else DEFAULT_RESOURCES
 
 
-def restore_resources(spec: EtcdClusterSpec) -> dict[str, Any]:
+def restore_resources(spec: EtcdClusterSpec) -> dict[str, object]:
     """Return the resources of the init containers that restore a member, which are those of the member.
 
     A quota or LimitRange that admits the members must also admit them during a restore, when all have been stopped.
@@ -39,7 +39,7 @@ def restore_resources(spec: EtcdClusterSpec) -> dict[str, Any]:
     return resources | {"limits": {**limits, "memory": MIN_RESTORE_MEMORY}} if too_small else resources
 
 
-def job_etcd_resources(spec: EtcdClusterSpec) -> dict[str, Any]:
+def job_etcd_resources(spec: EtcdClusterSpec) -> Mapping[str, object]:
     """Return the resources of a Job's containers that run the etcd image, which `spec.jobs` has no name for.
 
     If the Job's own container was given resources, the namespace probably requires them, so they get a member's.

@@ -10,6 +10,7 @@ from msgspec import Struct, field
 
 from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
+from common.kube.json_types import JsonMapping
 from common.snapshot.api import Destination, StorageLocation
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
 from common.snapshot.job_pods import fit_job_pod, with_container_user
@@ -69,11 +70,11 @@ class JobContext(Struct, frozen=True):
     namespace: str
     cluster: str
     image: str
-    owner: Mapping[str, Any]
-    pod_template: Mapping[str, Any]
+    owner: Mapping[str, object]
+    pod_template: JsonMapping
     registry: Registry = Registry()
     settings: JobSettings = JobSettings()
-    etcd_resources: Mapping[str, Any] = field(default_factory=lambda: HELPER_RESOURCES)
+    etcd_resources: Mapping[str, object] = field(default_factory=lambda: HELPER_RESOURCES)
 
     @property
     def deadline(self) -> int:

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from common.kube.objects import Pod
 from common.workload.manifests import container_security
 from etcd_operator.api.versions import Version
-from etcd_operator.objects.names import TEMPLATES
+from etcd_operator.objects.names import TEMPLATES, Manifest
 from etcd_operator.objects.restore_args import (
     DATA_DIR,
     fetch_args,
@@ -25,9 +24,9 @@ CLEANUP_CONTAINER = "restore-tidy"
 
 
 def with_restore_containers(
-    pod: dict[str, Any], active: ActiveRestore, *, name: str, image: str, operators_image: str, version: Version,
-    urls: list[str], own_url: str, user: Mapping[str, Any], resources: Mapping[str, Any],
-) -> dict[str, Any]:  # fmt: skip
+    pod: Manifest, active: ActiveRestore, *, name: str, image: str, operators_image: str, version: Version,
+    urls: list[str], own_url: str, user: Mapping[str, object], resources: Mapping[str, object],
+) -> Manifest:  # fmt: skip
     """Add the restore init containers to a pod template. Each restore gets a new cluster token and cluster ID."""
     token = f"{name}-{active.id}"
     added = TEMPLATES.render(
@@ -51,8 +50,8 @@ def with_restore_containers(
 
 
 def with_cleanup_container(
-    pod: dict[str, Any], operators_image: str, user: Mapping[str, Any], resources: Mapping[str, Any]
-) -> dict[str, Any]:
+    pod: Manifest, operators_image: str, user: Mapping[str, object], resources: Mapping[str, object]
+) -> Manifest:
     """Add the init container that deletes the data from before a restore."""
     container = TEMPLATES.render(
         "tidy_container",
@@ -72,7 +71,7 @@ def cleanup_succeeded(pod: Pod) -> bool:
     return any(end is not None and end.exit_code == 0 for end in ends)
 
 
-def operator_container(pod: dict[str, Any]) -> dict[str, Any]:
+def operator_container(pod: Manifest) -> Manifest:
     """Return the restore or cleanup container of a pod template that runs the operator's image, or an empty map."""
     containers = pod.get("spec", {}).get("initContainers") or ()
     return next((c for c in containers if c["name"] in (FETCH_CONTAINER, CLEANUP_CONTAINER)), {})

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from common.control.key import Key
+from common.kube.json_types import JsonMapping
 from common.resources.kind import CustomResource
 from common.workload.manifests import owner_reference
 from common.workload.pod_template import as_mapping, as_mappings
@@ -16,7 +16,7 @@ from etcd_operator.observation.auth import password_history_name, root_secret_na
 from etcd_operator.observation.tls import ca_secret_name
 
 
-def pod_template_secrets(pod_template: Mapping[str, Any]) -> list[str]:
+def pod_template_secrets(pod_template: JsonMapping) -> list[str]:
     """Return the names of the Secrets that a pod needs to start. Pull secrets do not count: the image may be cached."""
     return list(dict.fromkeys(_secret_names(as_mapping(pod_template.get("spec")))))
 
@@ -26,7 +26,7 @@ def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
     return list(dict.fromkeys(name for s in spec.snapshots for name in s.destination.secret_names))
 
 
-def _secret_names(spec: Mapping[str, Any]) -> Iterator[str]:
+def _secret_names(spec: JsonMapping) -> Iterator[str]:
     for container in (*as_mappings(spec.get("initContainers")), *as_mappings(spec.get("containers"))):
         for variable in as_mappings(container.get("env")):
             yield from _required_name(as_mapping(as_mapping(variable.get("valueFrom")).get("secretKeyRef")), "name")
@@ -36,7 +36,7 @@ def _secret_names(spec: Mapping[str, Any]) -> Iterator[str]:
         yield from _required_name(as_mapping(volume.get("secret")), "secretName")
 
 
-def _required_name(reference: Mapping[str, Any], field: str) -> Iterator[str]:
+def _required_name(reference: JsonMapping, field: str) -> Iterator[str]:
     name = reference.get(field)
     if isinstance(name, str) and name and not reference.get("optional"):
         yield name
@@ -48,20 +48,20 @@ def credential_secrets(cluster: str) -> tuple[str, ...]:
 
 
 def certificate_secret(
-    key: Key, owner: Mapping[str, Any] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
+    key: Key, owner: Mapping[str, object] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
 ) -> Manifest:
     """Return a certificate Secret. Only `act` calls this, so that no plan contains a private key."""
     metadata = object_metadata(key.namespace, name, object_labels(key), owner, annotations)
     return TEMPLATES.render("secret", type="kubernetes.io/tls", metadata=metadata, data=data)
 
 
-def password_secret(key: Key, owner: Mapping[str, Any] | None, name: str, data: Mapping[str, str]) -> Manifest:
+def password_secret(key: Key, owner: Mapping[str, object] | None, name: str, data: Mapping[str, str]) -> Manifest:
     """Return a password Secret. Only `act` calls this, so that no plan contains a password."""
     metadata = object_metadata(key.namespace, name, object_labels(key), owner)
     return TEMPLATES.render("secret", type="Opaque", metadata=metadata, data=data)
 
 
-def secret_owner(resource: CustomResource, name: str) -> Mapping[str, Any] | None:
+def secret_owner(resource: CustomResource, name: str) -> Mapping[str, object] | None:
     """Return the owner of a new Secret. Credentials have none if the volumes outlive the resource."""
     storage = hub_of(resource).spec.storage
     retained = not storage.ephemeral and storage.when_deleted == "Retain"

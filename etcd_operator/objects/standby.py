@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from common.snapshot.arguments import key_prefix
 from common.snapshot.job_pods import with_job_access
@@ -24,7 +23,7 @@ def source_prefix(observed: Observation, standby: Standby) -> str:
 
 
 def follower_pod(
-    member: Manifest, observed: Observation, standby: Standby, version: Version, user: Mapping[str, Any]
+    member: Manifest, observed: Observation, standby: Standby, version: Version, user: Mapping[str, object]
 ) -> Manifest:
     """Replace the containers of a member's pod template with the follower, which has the access of a restore."""
     options = [f"--prefix={source_prefix(observed, standby)}", f"--folder={DATA_DIR}", f"--etcd-version={version}"]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from common.certificates import secret_keys
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
@@ -132,13 +131,13 @@ def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
     return {**allowed, f"{prefix}peer-skip-client-san-verification": "true"}
 
 
-def member_volumes(observed: TlsObservation) -> list[dict[str, Any]]:
+def member_volumes(observed: TlsObservation) -> list[dict[str, object]]:
     """Return the TLS volumes of a member pod."""
     secrets = _member_secrets(observed)
     return [secret_keys.certificate_volume(f"{role}-tls", name, observed.keys_of(role)) for role, name in secrets]
 
 
-def member_mounts(observed: TlsObservation) -> list[dict[str, Any]]:
+def member_mounts(observed: TlsObservation) -> list[dict[str, object]]:
     """Return the TLS volume mounts of the etcd container."""
     roles = (role for role, _ in _member_secrets(observed))
     return [{"name": f"{role}-tls", "mountPath": f"{TLS_MOUNT_DIR}/{role}", "readOnly": True} for role in roles]
@@ -154,8 +153,8 @@ def _member_secrets(observed: TlsObservation) -> list[tuple[CertRole, str]]:
 
 
 def cert_manager_certificates(
-    key: Key, spec: EtcdClusterSpec, tls_config: TlsConfig, metadata: Mapping[str, Any]
-) -> Iterator[dict[str, Any]]:
+    key: Key, spec: EtcdClusterSpec, tls_config: TlsConfig, metadata: Mapping[str, object]
+) -> Iterator[dict[str, object]]:
     """Yield a Certificate for each role. Like the operator's own, they renew after two thirds of their lifetime."""
     issuer = spec.tls.issuer_ref
     if issuer is None:

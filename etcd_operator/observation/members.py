@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from enum import Enum
-from typing import Any
 
 from msgspec import Struct
 
+from common.kube.json_types import JsonDict
 from common.workload.pvc import ObservedPVC
 from etcd_operator.api.versions import MinorVersion, Version
 from etcd_operator.observation.tls import TLS_OFF, TlsConfig
@@ -160,9 +160,9 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     image: str = ""
     restore_image: str = ""
     """The operator image that its restore init containers run, if it has any."""
-    claim_spec: dict[str, Any] | None = None
+    claim_spec: JsonDict | None = None
     """The spec of its PVC template; None if the members use an emptyDir."""
-    asked: dict[str, Any] | None = None
+    asked: JsonDict | None = None
     """The PVC spec that it was created for, before defaulting and webhooks; None if that was not recorded."""
     pvc_annotations: dict[str, str] = {}
     """The annotations on its PVC template."""
@@ -178,8 +178,8 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     """Identifies the CAs that its pod template trusts."""
     settled: bool = True
     """True if its controller has observed the current template, so that `ObservedPod.outdated` is reliable."""
-    restore_resources: dict[str, Any] = {}
-    restore_security: dict[str, Any] = {}
+    restore_resources: dict[str, object] = {}
+    restore_security: dict[str, object] = {}
     """The securityContext of its restore init containers, if it has any."""
     default_quota: int = 0
     """The derived quota that it was deployed with, if any."""

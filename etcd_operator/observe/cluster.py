@@ -35,7 +35,6 @@ from etcd_operator.observation import state
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import volume_is_empty
 from etcd_operator.observation.members import MAX_MEMBERS, Member, ObservedPvc, ObservedStatefulSet, VolumeState
-from etcd_operator.observation.recovery import ActiveRestore
 from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
@@ -138,8 +137,9 @@ async def _build_observation(
         report = await query_cluster(running, known, may_authenticate=leaves_3_4, credentials=credentials)
         as_peer = partial(peer_credentials, key, hub.spec, tls.certificates, world)
         report = await with_leaderless_members(report, running, known, as_peer)
-        if record is not None and _is_pre_restore_cluster(record.recovery.restoring, report.cluster_id):
-            report = ClusterReport()
+        restoring = record.recovery.restoring if record is not None else None
+        if restoring is not None and restoring.stage == "Restoring" and report.cluster_id == restoring.old_cluster:
+            report = ClusterReport()  # these members have not been restored yet
     overdue = sum(pod.overdue for pod in pods)
     restores = observe_restores(key, resource, world, hub.spec, objects.stateful_set, report, overdue)
     observed = Observation(
@@ -244,10 +244,6 @@ def _is_refused_for(resource: CustomResource, reason: str) -> bool:
     accepted = resource.condition("Accepted")
     current = resource.submitted is None and accepted.get("observedGeneration") == resource.metadata.generation
     return current and accepted.get("reason") == reason
-
-
-def _is_pre_restore_cluster(restoring: ActiveRestore | None, cluster_id: int) -> bool:
-    return restoring is not None and restoring.stage == "Restoring" and cluster_id == restoring.old_cluster
 
 
 def _effective_tls(

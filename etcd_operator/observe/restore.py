@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import Any
 
 import msgspec
 
@@ -161,7 +160,7 @@ def is_finished(resource: CustomResource) -> bool:
     return resource.status.get("phase") in FINAL_PHASES or legacy_final_status(resource.status) is not None
 
 
-def legacy_final_status(status: Mapping[str, Any]) -> dict[str, Any] | None:
+def legacy_final_status(status: Mapping[str, object]) -> dict[str, object] | None:
     """Convert the final status that coreos/etcd-operator wrote, or return None for any other status.
 
     Running such a restore again would overwrite current data with an old snapshot.

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from datetime import datetime
 
+from common.control.condition import epoch
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.quantity import QuantityError, to_bytes
@@ -47,11 +47,9 @@ async def find_stranded_pods(
 
 
 def _is_long_unschedulable(pod: Pod, now: float) -> bool:
-    return pod.metadata.deletion_timestamp is None and any(
-        c.type == "PodScheduled" and c.status == "False" and c.last_transition_time
-        and now - datetime.fromisoformat(c.last_transition_time).timestamp() >= UNSCHEDULABLE_TIMEOUT_SECONDS
-        for c in pod.status.conditions
-    )  # fmt: skip
+    since = (c.last_transition_time for c in pod.status.conditions if (c.type, c.status) == ("PodScheduled", "False"))
+    overdue = (now - epoch(time) >= UNSCHEDULABLE_TIMEOUT_SECONDS for time in since if time)
+    return pod.metadata.deletion_timestamp is None and any(overdue)
 
 
 async def _volume_node_is_gone(name: str, lookup: Lookup) -> bool:

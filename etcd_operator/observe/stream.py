@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
+from collections.abc import Mapping
 
 import msgspec
 
@@ -62,7 +62,7 @@ def _is_streamer_of(pod: Pod, schedule: str) -> bool:
     return labels.get(APPLICATION) == STREAM_APPLICATION and labels.get(SCHEDULE_LABEL) == schedule and not ended
 
 
-def _previous_status(status: dict[str, Any]) -> tuple[ContinuousBackupStatus, ...]:
+def _previous_status(status: Mapping[str, object]) -> tuple[ContinuousBackupStatus, ...]:
     try:
         return msgspec.convert(status.get("continuousBackup") or (), tuple[ContinuousBackupStatus, ...])
     except msgspec.ValidationError:

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
 import msgspec
 from msgspec import UnsetType
 
 from common.control.pvc_protection import template_annotations
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod, StatefulSet
 from common.workload.full_volumes import exited_on_full_volume
 from common.workload.pvc import observe_pvc as volume_claim
@@ -37,7 +37,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
     """Describe the StatefulSet, or return None if it does not exist."""
     if found is None:
         return None
-    spec: dict[str, Any] = {} if isinstance(found.spec, UnsetType) else msgspec.json.decode(found.spec)
+    spec: JsonDict = {} if isinstance(found.spec, UnsetType) else msgspec.json.decode(found.spec)
     templates, pod = spec.get("volumeClaimTemplates") or [], spec.get("template", {})
     containers, restoring = pod.get("spec", {}).get("containers") or (), operator_container(pod)
     annotations = found.metadata.annotations
@@ -65,14 +65,14 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
     )
 
 
-def _cluster_token(containers: Iterable[Mapping[str, Any]]) -> str:
+def _cluster_token(containers: Iterable[JsonMapping]) -> str:
     flags = (arg.partition("=") for c in containers if c["name"] == "etcd" for arg in c.get("args") or ())
     return next((value for flag, _, value in flags if flag == "--initial-cluster-token"), "")
 
 
-def _requested_pvc_spec(annotation: str) -> dict[str, Any] | None:
+def _requested_pvc_spec(annotation: str) -> JsonDict | None:
     try:
-        return msgspec.json.decode(annotation, type=dict[str, Any]) if annotation else None
+        return msgspec.json.decode(annotation, type=JsonDict) if annotation else None
     except msgspec.MsgspecError:
         return None
 

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Any
+
+import msgspec
 
 from common.certificates.handshake_error import HANDSHAKE_FAILED
 from common.control.condition import timestamp
@@ -17,7 +18,7 @@ from common.snapshot.search import SEARCH_FAILED
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT
-from etcd_operator.api.v1 import pvc_spec
+from etcd_operator.api.v1 import EtcdMember, pvc_spec
 from etcd_operator.api.versions import may_lose_data, parse_version, safe_release
 from etcd_operator.objects.flags import etcd_env, unsupported_settings
 from etcd_operator.objects.names import pod_selector
@@ -271,8 +272,9 @@ def _unsupported_settings(observed: Observation) -> list[str]:
     return [f"{name} (not supported by etcd {version})" for name in unknown]
 
 
-def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
+def build_status(observed: Observation, plan: Plan) -> dict[str, object]:
     """Return the status in the v1 format."""
+    members = sorted(observed.members, key=lambda m: (m.ordinal, m.id))
     oldest = min(observed.versions(), default=None)
     desired = parse_version(observed.spec.version)
     return {
@@ -280,7 +282,7 @@ def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
         "size": len(observed.own_voters if observed.importing else observed.voters),
         "readyMembers": sum(m.alive for m in observed.own_members),
         "alarms": _alarm_names(observed),
-        "members": [_member_status(m) for m in sorted(observed.members, key=lambda m: (m.ordinal, m.id))],
+        "members": [msgspec.to_builtins(_member_status(member)) for member in members],
         "currentVersion": "" if oldest is None else str(oldest),
         "targetVersion": "" if desired is None or oldest in (None, desired) else str(desired),
         "clusterVersion": "" if observed.protocol.line is None else "{}.{}".format(*observed.protocol.line),
@@ -307,19 +309,13 @@ def _phase(observed: Observation, plan: Plan) -> str:
     return "Running" if observed.bootstrapped and not observed.importing else "Creating"
 
 
-def _member_status(member: Member) -> dict[str, Any]:
+def _member_status(member: Member) -> EtcdMember:
     role = "Unreachable"
     if member.alive:
         role = "Leader" if member.leader else "Learner" if member.learner else "Follower"
     version = "" if member.version is None else str(member.version)
-    return {
-        "name": member.pod or member.url,
-        "id": f"{member.id:x}",
-        "role": role,
-        "version": version,
-        "dbSize": _round_size(member.db_size),
-        "dbSizeInUse": _round_size(member.db_size_in_use),
-    }
+    size, in_use = _round_size(member.db_size), _round_size(member.db_size_in_use)
+    return EtcdMember(member.pod or member.url, f"{member.id:x}", role, version, db_size=size, db_size_in_use=in_use)
 
 
 def _round_size(size: int) -> int:

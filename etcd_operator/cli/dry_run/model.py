@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from itertools import count
-from typing import Any, assert_never
+from typing import assert_never
 
 import msgspec
 from msgspec.structs import replace
@@ -93,7 +93,7 @@ class Model:
             case calls.RemoveMember(id=id_):
                 self._set(members=tuple(m for m in observed.members if m.id != id_))
             case UpdatePeerUrls(id=id_, urls=urls):
-                moved: dict[str, Any] = {"url": urls[0], "other_urls": urls[1:]}
+                moved: dict[str, object] = {"url": urls[0], "other_urls": urls[1:]}
                 self._set(members=tuple(replace(m, **moved) if m.id == id_ else m for m in observed.members))
             case calls.MoveLeader(to_id=id_):
                 self._set(members=tuple(replace(m, leader=m.id == id_) for m in observed.members))
@@ -130,10 +130,10 @@ class Model:
             notes=MaintenanceState(),
         )
 
-    def _set(self, **changes: Any) -> None:
+    def _set(self, **changes: object) -> None:
         self.observed = replace(self.observed, **changes)
 
-    def _change_pvc(self, name: str, **changes: Any) -> None:
+    def _change_pvc(self, name: str, **changes: object) -> None:
         self._set(claims=tuple(replace(c, **changes) if c.name == name else c for c in self.observed.claims))
 
     # Kubernetes.
@@ -205,7 +205,7 @@ class Model:
             else:
                 members.append(member)
         self._starting -= started
-        healthy: dict[str, Any] = {"ready": True, "complaint": "", "sign": DataFault.NONE, "needs": None}
+        healthy: dict[str, object] = {"ready": True, "complaint": "", "sign": DataFault.NONE, "needs": None}
         pods = tuple(replace(p, **healthy) if p.name in started else p for p in observed.pods)
         self._set(members=tuple(members), pods=pods)
 

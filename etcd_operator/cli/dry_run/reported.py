@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 import msgspec
 from msgspec import Struct
@@ -36,7 +35,7 @@ class Report(Struct, rename="camel", frozen=True):
     conditions: list[_Condition] = []
 
     @classmethod
-    def of(cls, status: Mapping[str, Any]) -> Report:
+    def of(cls, status: Mapping[str, object]) -> Report:
         """Read a status. One that cannot be read says nothing, since the legacy kinds have no schema."""
         try:
             return msgspec.convert(status, cls)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import threading
 import time
-from typing import Any, NamedTuple
+from typing import NamedTuple
+
+from aetcd import rpc
 
 from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest
 from etcd_operator.jobs.streamer.source import Connection, to_event
@@ -106,7 +108,7 @@ class Assembler:
         self._size = 0
         self._parts: list[bytes] = []
 
-    def add(self, response: Any) -> None:
+    def add(self, response: rpc.WatchResponse) -> None:
         """Add a response. Only what follows a fragment shows whether its last revision is whole."""
         now = time.time()
         events = [(event.kv.mod_revision, to_event(event)) for event in response.events]

@@ -7,7 +7,6 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from typing import Any
 
 import grpc  # type: ignore[import-untyped]
 from aetcd import rpc
@@ -44,7 +43,7 @@ class MessageTooLarge(Exception):
     """A response of a watch would not fit in the streamer's memory."""
 
 
-def to_event(event: Any) -> Event:
+def to_event(event: rpc.Event) -> Event:
     """Convert an event of a watch, without the TTL of its lease."""
     kv = event.kv
     if event.type == _DELETE:
@@ -52,7 +51,7 @@ def to_event(event: Any) -> Event:
     return Event(kv.SerializeToString(), False, kv.lease)
 
 
-def etcd_failure(url: str, error: Any) -> Failure:
+def etcd_failure(url: str, error: grpc.RpcError) -> Failure:
     """Convert an RpcError."""
     details = error.details() or error.code().name
     return Failure(ETCD_REFUSED if is_denial(details) else UNREACHABLE, f"{url}: {details}")
@@ -64,7 +63,7 @@ class Connection:
     A rollback restarts the member, and gRPC would reconnect unnoticed. So an idle watch stays open as a sentinel.
     """
 
-    def __init__(self, channel: Any, member: Candidate) -> None:
+    def __init__(self, channel: grpc.Channel, member: Candidate) -> None:
         self.member = member
         self.clock = RevisionClock()
         self.revision = 0
@@ -121,7 +120,7 @@ class Connection:
                 return
 
     @contextmanager
-    def watch(self, start: int) -> Iterator[Iterator[Any]]:
+    def watch(self, start: int) -> Iterator[Iterator[rpc.WatchResponse]]:
         """Yield the responses with events, for all keys from a revision on.
 
         Reading them can raise Compacted or MessageTooLarge.
@@ -196,13 +195,13 @@ class Connection:
         request = rpc.LeaseTimeToLiveRequest(ID=lease)
         return int(self._leases.LeaseTimeToLive(request, timeout=READ_TIMEOUT_SECONDS).grantedTTL)
 
-    def _range(self, **fields: Any) -> Any:
+    def _range(self, **fields: object) -> rpc.RangeResponse:
         return self._kv.Range(rpc.RangeRequest(**fields), timeout=READ_TIMEOUT_SECONDS)
 
-    def _open_watch(self, **fields: Any) -> Any:
+    def _open_watch(self, **fields: object) -> grpc.Call:
         return self._watch(rpc.WatchRequest(create_request=rpc.WatchCreateRequest(**fields)), metadata=REQUIRE_LEADER)
 
-    def _responses(self, call: Any) -> Iterator[Any]:
+    def _responses(self, call: grpc.Call) -> Iterator[rpc.WatchResponse]:
         """Yield only responses that are certain to be complete.
 
         When a watch reads history from exactly the compaction revision, older releases omit that revision's deletions
@@ -223,7 +222,7 @@ class Connection:
             newest = header.revision
         raise Failure(UNREACHABLE, f"{self.member.url} ended the watch")
 
-    def _check_response(self, response: Any) -> None:
+    def _check_response(self, response: rpc.WatchResponse) -> None:
         self._check_unbroken(response.header)
         if response.compact_revision:
             raise Compacted(response.compact_revision)
@@ -231,7 +230,7 @@ class Connection:
             reason = ETCD_REFUSED if is_denial(response.cancel_reason) else UNREACHABLE
             raise Failure(reason, f"{self.member.url} canceled the watch: {response.cancel_reason}")
 
-    def _check_unbroken(self, header: Any = None) -> None:
+    def _check_unbroken(self, header: rpc.ResponseHeader | None = None) -> None:
         replaced = header is not None and header.cluster_id != self.member.cluster_id
         if replaced or self._closed.is_set() or not self._sentinel.is_active():
             raise self._failure or Failure(UNREACHABLE, f"The connection to {self.member.url} was interrupted")

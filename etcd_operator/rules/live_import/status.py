@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.control.plan import Plan, Reason
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import IMPORT_ANNOTATION, annotation_prefix, encode_import_state
@@ -20,7 +18,7 @@ _COMPLETED = (
 )
 
 
-def import_status(observed: Observation, plan: Plan) -> dict[str, Any]:
+def import_status(observed: Observation, plan: Plan) -> dict[str, object]:
     """Return `status.import`, if the cluster began with one."""
     state = observed.import_state
     if state is None or state.stage == "Unknown":

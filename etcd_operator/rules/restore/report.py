@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from msgspec.structs import replace
 
 from common.control.plan import Event, Plan
@@ -12,10 +10,9 @@ from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, 
 from etcd_operator.rules.backup.snapshots import undo_advice
 
 
-def with_loss_event(plan: Plan, done: FinishedRecovery, *, overwritten: bool = True) -> Plan:
+def with_loss_event(plan: Plan, done: FinishedRecovery) -> Plan:
     """Add a Warning event about the lost writes to the plan that finishes a restore or rebuild."""
-    events = (Event("Warning", "DataRolledBack", describe_recovery(done)),) if overwritten else ()
-    return replace(plan, events=events)
+    return replace(plan, events=(Event("Warning", "DataRolledBack", describe_recovery(done)),))
 
 
 def describe_recovery(done: FinishedRecovery) -> str:
@@ -35,7 +32,7 @@ def describe_recovery(done: FinishedRecovery) -> str:
     return message + f". {done.warning}" * bool(done.warning) + undo_advice(done.safety)
 
 
-def recovery_status(state: RecoveryState) -> dict[str, Any]:
+def recovery_status(state: RecoveryState) -> dict[str, object]:
     """Return the cluster's status field for the last restore or rebuild."""
     done = next(reversed(state.finished), None)
     if done is None:

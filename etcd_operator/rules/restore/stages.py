@@ -259,7 +259,7 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         finished=state.with_finished(done),
     )
     plan = save_recovery_state(observed, ended, Reason(ended.phase or "Restored", describe_recovery(done)))
-    return with_loss_event(plan, done, overwritten=active.asked_by not in (RESTORE_FROM_FIELD, STANDBY_FIELD))
+    return plan if active.asked_by in (RESTORE_FROM_FIELD, STANDBY_FIELD) else with_loss_event(plan, done)
 
 
 def _invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ...]:

@@ -241,10 +241,8 @@ def change_minor_version(observed: Observation) -> Plan | None:
         return None
     if release.prerequisite is not None:
         return proceed(release.blocked_by.code, release.blocked_by.message, release.prerequisite)
-    return Plan(
-        reasons=(release.blocked_by,),
-        requeue_after=REQUEUE_WAIT_SECONDS if release.blocked_by.code == "UpgradeWaits" else REQUEUE_SOON_SECONDS,
-    )
+    delay = REQUEUE_WAIT_SECONDS if release.blocked_by.code == "UpgradeWaits" else REQUEUE_SOON_SECONDS
+    return wait(release.blocked_by.code, release.blocked_by.message, delay)
 
 
 def _await_cluster_version(observed: Observation, version: Version) -> Plan | None:

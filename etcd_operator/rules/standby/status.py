@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+import msgspec
 from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan
 from common.control.verdict import STANDBY
+from etcd_operator.api.v1_standby import StandbyStatus
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.rules.standby.promotion import common_point
@@ -32,26 +32,27 @@ def with_standby_status(observed: Observation, plan: Plan) -> Plan:
     if state == "Progressing":
         health[state] = Condition(state, "True", code, message)
     own = Condition(STANDBY, "True" if state == STANDBY else "False", code, message)
-    lag = {"etcd_standby_lag_seconds": status["lagSeconds"]} if "lagSeconds" in status else {}
+    fields = {} if status is None else {k: v for k, v in msgspec.to_builtins(status).items() if v is not None}
+    lag = {} if status is None or status.lag_seconds is None else {"etcd_standby_lag_seconds": status.lag_seconds}
     return replace(
         plan,
         conditions=(*(health.get(condition.type, condition) for condition in plan.conditions), own),
-        status={**plan.status, "phase": STANDBY, "standby": status},
+        status={**plan.status, "phase": STANDBY, "standby": fields},
         metrics={**plan.metrics, **lag, "etcd_standby_healthy": float(state == STANDBY)},
     )
 
 
-def _standby_status(observed: Observation) -> dict[str, Any]:
+def _standby_status(observed: Observation) -> StandbyStatus | None:
     reports, size = list(observed.followers.values()), observed.spec.size
     shared = common_point(reports, size)
     if shared is None or shared.replay is None:
-        return {}
+        return None
     lags = sorted(report.lag_seconds for report in reports if report.lag_seconds is not None)
-    lag = {"lagSeconds": int(lags[size // 2])} if len(lags) > size // 2 else {}
-    return {"timeline": shared.replay.timeline, "revision": shared.replay.revision, "time": shared.replay.time, **lag}
+    lag, end = int(lags[size // 2]) if len(lags) > size // 2 else None, shared.replay
+    return StandbyStatus(timeline=end.timeline, revision=end.revision, time=end.time, lag_seconds=lag)
 
 
-def _state(observed: Observation, plan: Plan, status: dict[str, Any]) -> tuple[str, str, str]:
+def _state(observed: Observation, plan: Plan, status: StandbyStatus | None) -> tuple[str, str, str]:
     """Return the type of the condition that is True, with its reason and message."""
     if plan.reasons:
         return "Progressing", plan.reasons[0].code, plan.reasons[0].message
@@ -71,9 +72,9 @@ def _state(observed: Observation, plan: Plan, status: dict[str, Any]) -> tuple[s
                 "StandbyCatchingUp",
                 f"{pod} is {'loading a snapshot' if report.loading else 'catching up'}",
             )
-    if not status:
+    if status is None:
         return "Progressing", "StandbyCatchingUp", "The members are switching to another snapshot"
-    return STANDBY, "Following", f"Following timeline {status['timeline']}. To promote it, set {STANDBY_FIELD}.promote"
+    return STANDBY, "Following", f"Following timeline {status.timeline}. To promote it, set {STANDBY_FIELD}.promote"
 
 
 def with_promotion_status(observed: Observation, plan: Plan) -> Plan:

@@ -72,10 +72,7 @@ def remaining_voters(observed: Observation) -> dict[str, int]:
     unrecorded = {pod: id_ for pod, id_ in record.joined_members().items() if pod not in record.volumes}
     lost = lost_voters(observed)
     kept = {pod: entry for pod, entry in record.volumes.items() if entry.voter and pod not in lost}
-    return {
-        **unrecorded,
-        **{pod: entry.id or record.joined_members().get(pod, entry.id) for pod, entry in kept.items()},
-    }
+    return unrecorded | {pod: entry.id or record.joined_members().get(pod, entry.id) for pod, entry in kept.items()}
 
 
 def _lacks_majority(lost: int, voters: int) -> bool:

@@ -11,7 +11,7 @@ import os
 from collections.abc import AsyncIterator, Awaitable, Iterable
 from contextlib import asynccontextmanager, suppress
 from types import ModuleType
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -26,9 +26,6 @@ from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe
 from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials
-
-if TYPE_CHECKING:
-    from google.protobuf.message import Message
 
 os.environ.setdefault("GRPC_VERBOSITY", "NONE")
 """gRPC's core bypasses logging and writes to stderr. The same information arrives in its errors."""
@@ -129,7 +126,7 @@ class Session:
             downgrade_to=downgrade_to,
         )
 
-    def _unknown_status_fields(self, response: Message) -> tuple[str, str]:
+    def _unknown_status_fields(self, response: Any) -> tuple[str, str]:
         """Return the storage version and the downgrade target, which the generated stubs predate."""
         from google.protobuf.unknown_fields import UnknownFieldSet
 

@@ -56,8 +56,8 @@ def read(content: bytes) -> int:
 
 def small(last: int, compacted: dict[bytes, int]) -> bytes:
     keys = leaf([(revision(r), b"value") for r in range(2, last + 1)])
-    meta = leaf([(name, revision(r)) for name, r in compacted.items()])
-    root = leaf([(b"key", bucket(inline=keys)), (b"meta", bucket(inline=meta))], 2)
+    meta_leaf = leaf([(name, revision(r)) for name, r in compacted.items()])
+    root = leaf([(b"key", bucket(inline=keys)), (b"meta", bucket(inline=meta_leaf))], 2)
     return file(meta(0, 2, 7), meta(1, 2, 6), root)
 
 

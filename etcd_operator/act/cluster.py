@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from common.certificates.calls import TlsCall
 from common.control.key import Key
 from common.control.operator import World
@@ -12,18 +14,16 @@ from common.kube.client import Client
 from common.kube.resource import POD, PVC
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.maintenance import act_maintenance
-from etcd_operator.act.membership import add_member
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
-from etcd_operator.act.tls import act_tls
-from etcd_operator.act.tls_switch import act_tls_switch
+from etcd_operator.act.tls import act_tls, act_tls_switch
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation import calls
+from etcd_operator.observation.calls import TlsSwitchCall
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import SourceAddress
-from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.observe.cluster import observe_live
-from etcd_operator.rules.learners import must_join_as_voter
+from etcd_operator.rules.membership.scaling import must_join_as_voter
 
 MAX_LOG_ENTRIES_PER_CALL = 5000
 """Limits how far one reconcile advances the raft log, so that more urgent rules can run in between."""
@@ -68,7 +68,7 @@ async def _check_and_act(call: Call, observed: Observation, world: World, client
     if isinstance(call, calls.RestartMember):
         await client.delete(POD, observed.key.namespace, call.pod, uid=call.uid)
         return
-    if isinstance(call, calls.CareCall | GrowClaim):
+    if isinstance(call, calls.MaintenanceCall | GrowClaim):
         await act_maintenance(call, observed, client, world.store(PVC))
         return
     try:
@@ -81,7 +81,9 @@ async def _call_leader(call: Call, observed: Observation) -> None:
     source = observed.source.addresses.get(observed.leader.id) if observed.leader is not None else None
     address = source or SourceAddress(_leader_address(observed), CLIENT_PORT, observed.credentials)
     if isinstance(call, calls.AddLearner):
-        await add_member(call.url, [address, *_followers(observed)], learner=not must_join_as_voter(observed))
+        pods = (observed.pod(member.pod) for member in observed.voters if member.alive and not member.leader)
+        followers = [SourceAddress(p.address, CLIENT_PORT, observed.credentials) for p in pods if p and p.address]
+        await add_member(call.url, [address, *followers], learner=not must_join_as_voter(observed))
         return
     async with session(address.host, address.port, address.credentials) as leader:
         match call:
@@ -100,14 +102,26 @@ async def _call_leader(call: Call, observed: Observation) -> None:
                 await leader.cancel_downgrade()
 
 
-def _followers(observed: Observation) -> list[SourceAddress]:
-    pods = (observed.pod(member.pod) for member in observed.voters if member.alive and not member.leader)
-    return [SourceAddress(pod.address, CLIENT_PORT, observed.credentials) for pod in pods if pod and pod.address]
-
-
 def _leader_address(observed: Observation) -> str:
     leader = observed.leader
     pod = None if leader is None else observed.pod(leader.pod)
     if pod is None or not pod.address:
         raise PreconditionError("the leader has no running pod")
     return pod.address
+
+
+async def add_member(url: str, voters: Sequence[SourceAddress], *, learner: bool) -> None:
+    """Ask the voters in order. Raises UnhealthyClusterError if all of them refuse.
+
+    A voter judges by its own connections. After one failed request to a peer, it considers that peer disconnected until
+    a new connection succeeds, which may be never while the existing ones work. Source: etcd, rafthttp, peerStatus.
+    """
+    for position, voter in enumerate(voters, 1):
+        try:
+            async with session(voter.host, voter.port, voter.credentials) as member:
+                await (member.add_learner(url) if learner else member.add_voter(url))
+        except UnhealthyClusterError:
+            if position == len(voters):
+                raise
+        else:
+            return

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
 from common.control.plan import Refused
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
 from common.resources.fields import SCHEMALESS, Embedded, EmbeddedList, Image, ObjectName, Resources, Text, doc
-from common.resources.kind import AGE, Column, CustomResource, Kind
+from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import Destination, Retention
 from common.snapshot.job_settings import JobSettings
 from etcd_operator.api.coreos import (
     CLUSTER_API,
+    CLUSTER_COLUMNS,
     NO_TLS,
     LegacyPodPolicy,
     ignored_fields,
@@ -249,7 +250,7 @@ def _prefix(s3: S3Source, resource: CustomResource, cluster: str) -> str:
     return "/".join(p for p in ((s3.prefix or "").strip("/"), "v1", resource.metadata.namespace, cluster) if p)
 
 
-def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
+def shape_status(status: JsonMapping) -> JsonDict:
     """Convert a v1 status to the v1beta1 format. Conditions keep their additional `status` and `message`."""
     shaped = shared_status(status)
     if snapshots := status.get("snapshots"):
@@ -279,13 +280,7 @@ KIND = Kind(
     status=None,
     singular="cluster",
     categories=("triad",),
-    columns=(
-        Column("Size", ".spec.size", "integer"),
-        Column("Version", ".status.currentVersion"),
-        Column("Phase", ".status.phase"),
-        Column("Available", '.status.conditions[?(@.type=="Available")].status'),
-        AGE,
-    ),
+    columns=CLUSTER_COLUMNS,
     to_hub=to_hub,
     preserve_unknown=True,
     legacy=CLUSTER_API,

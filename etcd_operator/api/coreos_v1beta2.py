@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Annotated, Any
+from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
 from common.resources.fields import (
     Embedded,
@@ -19,9 +19,10 @@ from common.resources.fields import (
     doc,
     matching,
 )
-from common.resources.kind import AGE, Column, CustomResource, Kind
+from common.resources.kind import CustomResource, Kind
 from etcd_operator.api.coreos import (
     CLUSTER_API,
+    CLUSTER_COLUMNS,
     LegacyPodPolicy,
     ignored_fields,
     ignored_tls_fields,
@@ -153,7 +154,7 @@ _PROGRESS_CONDITION_TYPES = {
 """The v1beta2 condition type for each reason of the Progressing condition."""
 
 
-def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
+def shape_status(status: JsonMapping) -> JsonDict:
     """Convert a v1 status to the v1beta2 format."""
     shaped = shared_status(status)
     conditions = [*status.get("conditions", ())]
@@ -172,13 +173,7 @@ KIND = Kind(
     singular="etcdcluster",
     short_names=("etcd",),
     categories=("triad",),
-    columns=(
-        Column("Size", ".spec.size", "integer"),
-        Column("Version", ".status.currentVersion"),
-        Column("Phase", ".status.phase"),
-        Column("Available", '.status.conditions[?(@.type=="Available")].status'),
-        AGE,
-    ),
+    columns=CLUSTER_COLUMNS,
     to_hub=to_hub,
     revision=4,
     preserve_unknown=True,

@@ -10,6 +10,7 @@ import asyncio
 import os
 from collections.abc import AsyncIterator, Awaitable, Iterable
 from contextlib import asynccontextmanager, suppress
+from types import ModuleType
 from typing import Any
 
 from msgspec import Struct
@@ -93,7 +94,7 @@ class MemberListEntry(Struct, frozen=True):
 class Session:
     """A connection to one member."""
 
-    def __init__(self, rpc: Any, channel: Any, address: str) -> None:
+    def __init__(self, rpc: ModuleType, channel: Any, address: str) -> None:
         self._rpc = rpc
         self._address = address
         self._channel = channel
@@ -281,7 +282,7 @@ class Session:
         """Get a new token with the session's PasswordCredentials, and return False if every password is wrong."""
         return bool(await self._call(self._channel.log_in()))
 
-    async def auth(self, method: str, **fields: Any) -> Any:
+    async def auth(self, method: str, **fields: object) -> Any:
         """Call a method of the Auth API. The request may contain a password and never appears in an error."""
         if method != "Authenticate":
             await self._require_3_5()
@@ -317,7 +318,7 @@ async def session(
         await channel.close()
 
 
-def _channel(rpc: Any, target: str, credentials: Credentials | None) -> Any:
+def _channel(rpc: ModuleType, target: str, credentials: Credentials | None) -> Any:
     if credentials is None or not credentials.authorities:
         return rpc.insecure_channel(target, options=_CHANNEL_OPTIONS)
     from grpc import ssl_channel_credentials  # type: ignore[import-untyped]

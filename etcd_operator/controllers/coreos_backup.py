@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Condition, Delete, Event, Plan, Reason, Refused, Step
 from common.resources.kind import CustomResource
-from common.snapshot.api import Destination, Retention
+from common.snapshot.api import Retention
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.observation import OnDemandObservation
@@ -24,15 +23,14 @@ from etcd_operator.api.coreos_v1beta2_backup import (
     PERIODIC,
     BackupPolicy,
     BackupSpec,
-    S3Source,
     rejection_condition,
 )
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.backup import DEFAULT_TIMEOUT_SECONDS, SnapshotOptions, SnapshotSource, snapshot_task
-from etcd_operator.objects.names import OPERATOR
 from etcd_operator.observation.backup import BackupObservation, ObservedSnapshotJob
+from etcd_operator.observation.restore import s3_destination
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 from etcd_operator.observe.resources import effective_spec, find_cluster
 
@@ -45,7 +43,7 @@ class EtcdBackupObservation(OnDemandObservation, frozen=True, kw_only=True):
 
     spec: BackupSpec
     snapshots: BackupObservation
-    pod_template: Mapping[str, Any] = {}
+    pod_template: Mapping[str, object] = {}
     """The pod template of the cluster that is backed up, if this operator manages it."""
     settings: JobSettings = JobSettings()
 
@@ -75,13 +73,6 @@ def local_cluster_name(spec: BackupSpec, namespace: str) -> str | None:
     return service.removesuffix("-client") if domain.partition(".")[0] in ("", namespace) else None
 
 
-def s3_destination(s3: S3Source, bucket: str, prefix: str | None = None) -> Destination:
-    """Return the v1 form of an S3 source, given the parts of its path."""
-    return Destination(
-        bucket=bucket, prefix=prefix, endpoint=s3.url, path_style=s3.force_path_style, secret_name=s3.aws_secret
-    )
-
-
 def _managed_cluster(key: Key, spec: BackupSpec, world: World) -> EtcdClusterSpec | None:
     name = local_cluster_name(spec, key.namespace)
     found = find_cluster(world, key.namespace, name) if name else None
@@ -89,7 +80,7 @@ def _managed_cluster(key: Key, spec: BackupSpec, world: World) -> EtcdClusterSpe
     return None if found is None or cluster is None else effective_spec(*found, cluster, world)
 
 
-def _without_rejection(status: dict[str, Any]) -> dict[str, Any]:
+def _without_rejection(status: dict[str, object]) -> dict[str, object]:
     """Drop the `Reason` of a rejection, so that the backup can start once the cause is fixed."""
     return status if rejection_condition(status) is None else {k: v for k, v in status.items() if k != "Reason"}
 
@@ -117,7 +108,7 @@ def analyze(observed: EtcdBackupObservation) -> Plan:
     return _with_status(observed, stale + steps, periodic=bool(policy.interval))
 
 
-def _is_finished(status: dict[str, Any]) -> bool:
+def _is_finished(status: dict[str, object]) -> bool:
     """Whether a one-time backup has ended. It never runs again, even after its Job is deleted."""
     return bool(status.get("succeeded") or status.get("Reason"))
 
@@ -137,7 +128,6 @@ def _source(observed: EtcdBackupObservation) -> SnapshotSource:
         raise Refused(problem.code, problem.message)
     return SnapshotSource(
         key=observed.key,
-        operator=OPERATOR,
         owner=owner_reference(KIND.resource, observed.meta),
         uid=observed.meta.uid,
         endpoints=endpoints,
@@ -192,14 +182,14 @@ def _with_status(observed: EtcdBackupObservation, steps: tuple[Step, ...], *, pe
     return Plan(steps, status=status, conditions=(condition,), events=_events(observed, run, status))
 
 
-def _condition(status: dict[str, Any]) -> Condition:
+def _condition(status: dict[str, object]) -> Condition:
     if status.get("succeeded"):
         return Condition("Succeeded", "True", "Verified", "")
     reason, _, message = str(status.get("reason") or status.get("Reason") or "").partition(": ")
     return Condition("Succeeded", "False", reason or "Failed", message)
 
 
-def _events(observed: EtcdBackupObservation, run: ObservedSnapshotJob, status: dict[str, Any]) -> tuple[Event, ...]:
+def _events(observed: EtcdBackupObservation, run: ObservedSnapshotJob, status: dict[str, object]) -> tuple[Event, ...]:
     """Return an event for each new snapshot. The condition reports failures and recoveries."""
     if run.taken is None or observed.status.get("lastSuccessDate") == status.get("lastSnapshotTime"):
         return ()

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control import accepted_spec, failures
 from common.control.condition import timestamp
@@ -60,9 +59,9 @@ from etcd_operator.observe.restore import (
     restorable_snapshots,
     target_cluster_name,
 )
-from etcd_operator.rules.backup import undo_advice
-from etcd_operator.rules.restore_progress import can_restore_without, insufficient_space, restored_size
-from etcd_operator.rules.restore_report import describe_recovery
+from etcd_operator.rules.backup.snapshots import undo_advice
+from etcd_operator.rules.restore.report import describe_recovery
+from etcd_operator.rules.state.recovery_progress import can_restore_without, insufficient_space, restored_size
 
 REQUEUE_SECONDS = 2.0
 PENDING_REQUEUE_SECONDS = 10.0  # polls for changes that no watch reports
@@ -74,7 +73,7 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     cluster: str
     name_mismatch: bool = False
     """True if a legacy EtcdRestore is not named after its cluster, as that API requires."""
-    template: dict[str, Any] | None = None
+    template: dict[str, object] | None = None
     """The spec of the cluster to create if it does not exist."""
     context: JobContext | None = None
     """None if the cluster does not exist."""
@@ -118,13 +117,13 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     cluster_key, cluster = found
     spec = spec_of(cluster)
     if spec is None:
-        return msgspec.structs.replace(observed, cluster_invalid=True)
+        return replace(observed, cluster_invalid=True)
     named += [] if spec.restore_from is None else [spec.restore_from.snapshot_name]
     taken = restorable_snapshots(world, key.namespace, named, spec.snapshots)
     ours = cluster.metadata.annotations.get(CREATED_BY_RESTORE) == resource.metadata.uid
     request = request_for(resource, spec.snapshots, taken)
     if ours and spec.restore_from is not None:
-        request = msgspec.structs.replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
+        request = replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
     first = next((w for w in pending_requests(cluster_key, cluster, world, spec.snapshots, taken)), None)
     missing: Sequence[str] = ()
     unusable = None
@@ -136,7 +135,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     if members is not None and has_previous_owner(members.metadata, cluster.metadata):
         members = None
     record = read_record(members)
-    return msgspec.structs.replace(
+    return replace(
         observed,
         request=request,
         created_by_restore=ours,
@@ -243,7 +242,7 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     await create_restored_cluster(call, v1.KIND.resource, client)
 
 
-def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
+def shape_status(status: Mapping[str, object]) -> dict[str, object]:
     """Add the `succeeded` and `reason` fields of the legacy API to the status."""
     phase = status.get("phase", "")
     reason = status.get("message", "") if phase == "Failed" else ""
@@ -275,7 +274,7 @@ def _succeeded(observed: EtcdRestoreObservation, done: FinishedRecovery) -> Plan
     return Plan(status=status, conditions=(_final_condition(status),))
 
 
-def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[str, Any]:
+def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[str, object]:
     status = status_with_start_time(observed.status, observed.now, phase, message)
     active = observed.recovery_state.restoring
     selected = active.chosen if active is not None and active.id == observed.request.id else None
@@ -287,7 +286,7 @@ def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[
     return status
 
 
-def _final_condition(status: Mapping[str, Any]) -> Condition:
+def _final_condition(status: Mapping[str, object]) -> Condition:
     return final_condition(status, "Restored", str(status.get("message", "")))
 
 

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 import msgspec
+from msgspec.structs import replace
 
 from common.snapshot.backups_program import BackupFormat, backups_parser, run_backups_program
 from common.snapshot.copying import Copier
@@ -36,8 +37,8 @@ def verify(storage: Storage, request: ListRequest, snapshots: Sequence[StoredSna
         name, bases = f"timeline {timeline}", store.bases(timeline)
         if store.timeline(timeline) is None:
             yield Check(name, "Failed", "Its record is unreadable")
-        elif wanted := [base for base in bases if whole or base.manifest.key in keys]:
-            yield _check_timeline(store, name, wanted)
+        elif selected := [base for base in bases if whole or base.manifest.key in keys]:
+            yield _check_timeline(store, name, selected)
         elif whole:
             newest = timeline == timelines[-1]
             yield Check(name, "Failed" if newest else "Skipped", "It has no full snapshot to start from")
@@ -73,7 +74,7 @@ def copy(copier: Copier, snapshots: Sequence[StoredSnapshot]) -> Iterator[Check]
             if _copy_segments(copier, source, target, bases[0]):
                 break
         for base in bases:
-            moved = msgspec.structs.replace(base, manifest=copier.manifest(base.manifest))
+            moved = replace(base, manifest=copier.manifest(base.manifest))
             copier.record(records[base.manifest.key], msgspec.json.encode(moved))
 
 

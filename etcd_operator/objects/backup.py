@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -32,7 +31,6 @@ from common.snapshot.jobs import (
 )
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names
-from common.workload.manifests import owner_reference
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -56,8 +54,7 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
 
     key: Key
     """The resource that is reconciled when the Job changes: the cluster, if the operator manages it."""
-    operator: str
-    owner: Mapping[str, Any]
+    owner: Mapping[str, object]
     uid: str
     """Identifies the cluster in the bucket."""
     endpoints: tuple[str, ...]
@@ -67,12 +64,11 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     server_name: str = ""
     """The name to verify in the members' certificates, instead of the host that is dialed."""
     image: str
-    pod_template: Mapping[str, Any] = {}
+    pod_template: Mapping[str, object] = {}
     """The members' pod template, from which the Job inherits its user, identity and placement."""
     settings: JobSettings = JobSettings()
     password: PasswordSource | None = None
     """The password to log in with, unless the certificate is enough."""
-    user: str = ROOT
 
 
 class SnapshotOptions(Struct, frozen=True, kw_only=True):
@@ -92,7 +88,7 @@ class SnapshotOptions(Struct, frozen=True, kw_only=True):
 def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTemplate:
     """Return the Job template for one snapshot run."""
     key = source.key
-    labels = names.labels(source.operator, SNAPSHOT_APPLICATION, key.kind, key.name)
+    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
     login = {"login": SecretMount(source.password.name, (source.password.key,))} if source.password else {}
     return JobTemplate(
@@ -116,7 +112,7 @@ def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[s
         "endpoint": list(source.endpoints),
         "tls": TLS_DIR if source.tls_secret else None,
         "tls-server-name": source.server_name or None,
-        "user": source.user if source.password else None,
+        "user": ROOT if source.password else None,
         "password-file": f"{LOGIN_DIR}/{source.password.key}" if source.password else None,
         "bucket": options.destination.name,
         "prefix": options.prefix,
@@ -163,22 +159,17 @@ def snapshot_options(
     prefix = key_prefix(destination, key.namespace, key.name)
     if schedule is None:
         return SnapshotOptions(destination=destination, prefix=prefix, resource_name=resource_name)
+    # coreos v1beta1 clusters keep the keys that their users expect.
+    style: KeyStyle = "2017" if key.kind == coreos_v1beta1.KIND.key else "plain"
     return SnapshotOptions(
-        destination=destination, prefix=prefix, style=key_style(key), schedule=schedule.name,
-        retention=schedule.retention,
-    )  # fmt: skip
-
-
-def key_style(key: Key) -> KeyStyle:
-    """Return the key style for scheduled snapshots. coreos v1beta1 clusters keep the keys that their users expect."""
-    return "2017" if key.kind == coreos_v1beta1.KIND.key else "plain"
+        destination=destination, prefix=prefix, style=style, schedule=schedule.name, retention=schedule.retention
+    )
 
 
 def observed_source(observed: Observation) -> SnapshotSource:
     """Return how a Job reaches the observed cluster."""
-    owner, image = owner_reference(observed.resource, observed.meta), observed.snapshots.image
-    key, uid = observed.key, observed.meta.uid
-    source = cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, owner)
+    key, uid, image = observed.key, observed.meta.uid, observed.snapshots.image
+    source = cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, observed.owner)
     return replace(source, password=observed.auth.login)
 
 
@@ -189,7 +180,7 @@ def cluster_source(
     tls: TlsObservation,
     credentials: Credentials | None,
     image: str,
-    owner: Mapping[str, Any],
+    owner: Mapping[str, object],
 ) -> SnapshotSource:
     """Return how a Job reaches the cluster with this key and UID."""
     tls_config = tls.config
@@ -199,7 +190,6 @@ def cluster_source(
     suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
     return SnapshotSource(
         key=key,
-        operator=OPERATOR,
         owner=owner,
         uid=uid,
         endpoints=(f"{tls_config.client_scheme}://{client_service_host(key)}{suffix}:{CLIENT_PORT}",),

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.pvc_protection import template_annotations
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import QuantityError, parse, to_bytes
 from common.snapshot.job_pods import container_user, with_job_access
-from common.workload.manifests import container_security, disruption_budget, owner_reference, pod_security
+from common.workload.manifests import container_security, disruption_budget, pod_security
 from common.workload.pod_template import merge_pod_template
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import pvc_spec
@@ -23,14 +24,20 @@ from etcd_operator.objects.environment import with_metrics_listener
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.resources import restore_resources, spec_resources
 from etcd_operator.objects.standby import follower_pod
+from etcd_operator.observation.auth import ManagedAuth, auth_config_map_name, encode_managed_auth
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
 from etcd_operator.observation.recovery import ActiveRestore
-from etcd_operator.observation.state import ClusterRecord, MaintenanceState, encode_maintenance_state, encode_record
+from etcd_operator.observation.state import (
+    ClusterRecord,
+    MaintenanceState,
+    encode_maintenance_state,
+    encode_record,
+    maintenance_config_map_name,
+)
 from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, TLS_OFF, encode_tls_config
 from etcd_operator.observation.v2_log import with_frequent_snapshots
 
-"""Without requests, members on a busy node miss heartbeats and are restarted by their probes."""
 _EMPTY_DIR = {"name": names.DATA_VOLUME, "emptyDir": {}}
 
 
@@ -41,33 +48,27 @@ def members_config_map(observed: Observation, record: ClusterRecord) -> names.Ma
     """
     config, live = observed.tls.config, observed.stateful_set
     switching = config.switch is not None or (live is not None and live.terms.switch is not None)
-    record = msgspec.structs.replace(record, tls=config if switching else None)
-    return names.TEMPLATES.render("members", **_template_values(observed), data=encode_record(record))
+    record = replace(record, tls=config if switching else None)
+    return _config_map(observed.key, observed.owner, f"{observed.key.name}-members", encode_record(record))
 
 
 def maintenance_config_map(observed: Observation, state: MaintenanceState) -> names.Manifest:
     """Return the ConfigMap that holds the remediation and maintenance state."""
-    return names.TEMPLATES.render("notes", **_template_values(observed), data=encode_maintenance_state(state))
+    name = maintenance_config_map_name(observed.key.name)
+    return _config_map(observed.key, observed.owner, name, encode_maintenance_state(state))
 
 
-def auth_config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> names.Manifest:
+def auth_config_map(key: Key, owner: Mapping[str, object], managed: ManagedAuth, settled: str) -> names.Manifest:
     """Return the ConfigMap that records the managed users and roles."""
-    return names.TEMPLATES.render(
-        "auth", name=name, namespace=key.namespace, labels=names.object_labels(key), owner=owner, data=data
-    )
+    return _config_map(key, owner, auth_config_map_name(key.name), encode_managed_auth(managed, settled))
 
 
-def _template_values(observed: Observation) -> dict[str, Any]:
-    return {
-        "name": observed.key.name,
-        "namespace": observed.key.namespace,
-        "labels": names.pod_labels(observed),
-        "selector": names.pod_selector(observed),
-        "owner": owner_reference(observed.resource, observed.meta),
-    }
+def _config_map(key: Key, owner: Mapping[str, object], name: str, data: Mapping[str, str]) -> names.Manifest:
+    metadata = names.object_metadata(key.namespace, name, names.object_labels(key), owner)
+    return names.TEMPLATES.render("config_map", metadata=metadata, data=data)
 
 
-def pvc_size(pvc: Mapping[str, Any]) -> int | None:
+def pvc_size(pvc: JsonMapping) -> int | None:
     """Return the bytes that a PVC spec requests, or None if it has no size. Raises QuantityError."""
     size = ((pvc.get("resources") or {}).get("requests") or {}).get("storage")
     return None if size is None else to_bytes(size)
@@ -86,11 +87,12 @@ class ClusterObjects:
         self._replicas = replicas
         self._version = version
         self._image = image
-        self._values = _template_values(observed)
+        self._name = observed.key.name
+        self._labels, self._selector = names.object_labels(observed.key), names.pod_selector(observed)
 
     def __iter__(self) -> Iterator[names.Manifest]:
-        yield self.members()
-        yield self.headless_service()
+        yield members_config_map(self._observed, self._record)
+        yield self._render("headless_service", metadata=self._metadata(self._name))
         yield self.client_service()
         yield self.budget()
         yield from self.certificates()
@@ -100,26 +102,26 @@ class ClusterObjects:
         if self._observed.monitored:
             yield self.pod_monitor()
 
-    def members(self) -> names.Manifest:
-        """Return the members ConfigMap."""
-        return members_config_map(self._observed, self._record)
+    def _metadata(self, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, object]:
+        observed = self._observed
+        return names.object_metadata(observed.key.namespace, name, self._labels, observed.owner, annotations)
+
+    def _render(self, file: str, **values: object) -> names.Manifest:
+        return names.TEMPLATES.render(file, name=self._name, labels=self._labels, selector=self._selector, **values)
 
     def certificates(self) -> Iterator[names.Manifest]:
         """Yield the cert-manager Certificates, if the cluster uses cert-manager."""
         observed = self._observed
         target = observed.tls.config.target
         if target.mode == "CertManager" and observed.tls.cert_manager_installed:
-            metadata = {k: self._values[k] for k in ("namespace", "labels")}
-            metadata["ownerReferences"] = [self._values["owner"]]
+            metadata = {field: value for field, value in self._metadata("").items() if field != "name"}
             yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, target, metadata)
-
-    def headless_service(self) -> names.Manifest:
-        """Return the Service that gives each member a DNS name."""
-        return names.TEMPLATES.render("headless_service", **self._values)
 
     def client_service(self) -> names.Manifest:
         """Return the Service that clients connect to."""
-        return names.TEMPLATES.render("client_service", **self._values, service=self._observed.spec.service)
+        service = self._observed.spec.service
+        metadata = self._metadata(f"{self._name}-client", service.annotations or None)
+        return self._render("client_service", metadata=metadata, service=service)
 
     def budget(self) -> names.Manifest:
         """Return a PodDisruptionBudget that preserves quorum. A lone member may move, unless its PVC is terminating."""
@@ -127,13 +129,7 @@ class ClusterObjects:
         if self._replicas == 1 and not self._observed.ephemeral:
             spare = 1
         pinned = any(holds_last_copy(self._observed, pod.name) for pod in self._observed.pods)
-        metadata = {
-            "name": self._observed.key.name,
-            "namespace": self._observed.key.namespace,
-            "labels": self._values["labels"],
-            "ownerReferences": [self._values["owner"]],
-        }
-        budget = disruption_budget(metadata, self._values["selector"], 0 if pinned else spare)
+        budget = disruption_budget(self._metadata(self._name), self._selector, 0 if pinned else spare)
         if self._observed.ephemeral or pinned:
             # A pod that is not ready still holds the only copy of its member's data.
             del budget["spec"]["unhealthyPodEvictionPolicy"]
@@ -143,26 +139,26 @@ class ClusterObjects:
         """Return the PodMonitor through which Prometheus discovers the members."""
         port = "metrics" if flags.health_endpoints(self._version).port == METRICS_PORT else "client"
         streams = len(streaming_schedules(self._observed.spec.snapshots))
-        return names.TEMPLATES.render("pod_monitor", **self._values, port=port, streams=streams)
+        return self._render("pod_monitor", metadata=self._metadata(self._name), port=port, streams=streams)
 
     def stateful_set(self) -> names.Manifest:
         """Return the StatefulSet that runs the members."""
-        storage = self._observed.spec.storage
-        return names.TEMPLATES.render(
+        observed = self._observed
+        annotations = {
+            names.VERSION_ANNOTATION: str(self._version),
+            names.IMAGE_ANNOTATION: self._image,
+            **self._pvc_spec_annotation(),
+            **({} if observed.tls.config == TLS_OFF else {TLS_ANNOTATION: encode_tls_config(observed.tls.config)}),
+            **self._quota_annotation(),
+        }
+        return self._render(
             "stateful_set",
-            **self._values,
-            annotations={
-                names.VERSION_ANNOTATION: str(self._version),
-                names.IMAGE_ANNOTATION: self._image,
-                **self._pvc_spec_annotation(),
-                **self._tls_annotation(),
-                **self._quota_annotation(),
-            },
+            metadata=self._metadata(self._name, annotations),
             replicas=self._replicas,
             template=self._pod_template(),
-            claim=None if self._observed.ephemeral else self._pvc_template(),
-            when_deleted=storage.when_deleted,
-            claim_notes=self._pvc_annotations(),
+            claim=None if observed.ephemeral else self._pvc_template(),
+            when_deleted=observed.spec.storage.when_deleted,
+            claim_annotations=self._pvc_annotations(),
         )
 
     def _pvc_annotations(self) -> dict[str, str]:
@@ -183,10 +179,6 @@ class ClusterObjects:
         live = self._observed.stateful_set
         return (live.token if live is not None else "") or f"{self._observed.key.name}-{self._observed.meta.uid}"
 
-    def _tls_annotation(self) -> dict[str, str]:
-        effective = self._observed.tls.config
-        return {} if effective == TLS_OFF else {TLS_ANNOTATION: encode_tls_config(effective)}
-
     def _pvc_spec_annotation(self) -> dict[str, str]:
         """Record the PVC spec that the StatefulSet was created for. Like the PVC template, it never changes."""
         stateful_set = self._observed.stateful_set
@@ -195,7 +187,7 @@ class ClusterObjects:
             return {}
         return {names.PVC_SPEC_ANNOTATION: msgspec.json.encode(requested, order="sorted").decode()}
 
-    def _pvc_template(self) -> dict[str, Any]:
+    def _pvc_template(self) -> JsonDict:
         """Return the desired PVC template, or the existing one if it differs, because the field is immutable."""
         desired = pvc_spec(self._observed.spec.storage)
         stateful_set = self._observed.stateful_set
@@ -203,16 +195,15 @@ class ClusterObjects:
             return desired
         return stateful_set.claim_spec
 
-    def _pod_template(self) -> dict[str, Any]:
+    def _pod_template(self) -> names.Manifest:
         observed = self._observed
         user = with_metrics_listener(observed.spec.pod_template)
         derived = self._record.default_quota
         options = with_frequent_snapshots(self._version, quota.with_derived_quota(observed.spec, derived), self._record)
         domain = names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)
         tls = observed.tls.config.mounted
-        generated = names.TEMPLATES.render(
+        generated = self._render(
             "pod",
-            **self._values,
             image=self._image,
             domain=domain,
             token=self._token(),
@@ -224,7 +215,7 @@ class ClusterObjects:
             peer_scheme=observed.tls.config.peer_scheme,
             listen_client_urls=tls_objects.client_urls(tls, "0.0.0.0"),  # noqa: S104 - the pod's own addresses
             advertise_client_urls=tls_objects.client_urls(tls, f"$(POD_NAME).{domain}"),
-            notes=tls_objects.member_annotations(observed.tls),
+            annotations=tls_objects.member_annotations(observed.tls),
             mounts=tls_objects.member_mounts(observed.tls),
             volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
             health=flags.health_endpoints(self._version, secured=bool(tls.server)),
@@ -257,17 +248,17 @@ class ClusterObjects:
         )  # fmt: skip
 
     @property
-    def _member_user(self) -> dict[str, Any]:
+    def _member_user(self) -> Mapping[str, object]:
         return container_user(self._observed.spec.pod_template, names.CONTAINER)
 
-    def _restore_user(self) -> dict[str, Any]:
+    def _restore_user(self) -> Mapping[str, object]:
         """Release 0.1.0 set no user. Adding one to its finished restore would replace the ephemeral members."""
         live, user = self._observed.stateful_set, self._member_user
         if self._record.recovery.restoring is None and live is not None and live.restore_image:
             return user if is_superset(live.restore_security, user) else {}
         return user
 
-    def _restore_resources(self) -> dict[str, Any]:
+    def _restore_resources(self) -> Mapping[str, object]:
         """A finished restore keeps its resources, for the same reason as its image."""
         live = self._observed.stateful_set
         if self._record.recovery.restoring is None and live is not None and live.restore_resources:
@@ -282,13 +273,13 @@ class ClusterObjects:
         return self._observed.restores.image
 
 
-def is_superset(present: Any, desired: Any) -> bool:
+def is_superset(present: object, desired: object) -> bool:
     """Whether `present` contains all of `desired`. Quantities are compared by value, so 1Gi equals 1024Mi."""
     if isinstance(desired, Mapping):
         return isinstance(present, Mapping) and all(is_superset(present.get(k), v) for k, v in desired.items())
     if present == desired:
         return True
     try:
-        return parse(present) == parse(desired)
+        return parse(str(present)) == parse(str(desired))
     except QuantityError:
         return False

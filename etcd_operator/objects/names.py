@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import Mapping
 
 from common.control.key import Key
+from common.kube.json_types import JsonDict
 from common.workload.names import labels, selector
 from common.workload.templates import Templates
 from etcd_operator.api.ports import PEER_PORT
@@ -38,7 +39,7 @@ DATA_VOLUME = "data"
 
 TEMPLATES = Templates("etcd_operator.objects")
 
-Manifest = dict[str, Any]
+Manifest = JsonDict
 
 
 def image_for_version(spec: EtcdClusterSpec, version: Version) -> str:
@@ -46,14 +47,22 @@ def image_for_version(spec: EtcdClusterSpec, version: Version) -> str:
     return spec.image or f"{spec.repository}:v{version}"
 
 
-def pod_labels(observed: Observation) -> dict[str, str]:
-    """Return the labels of the member pods."""
-    return object_labels(observed.key)
-
-
 def object_labels(key: Key) -> dict[str, str]:
     """Return the standard labels and the two coreos/etcd-operator labels that users' selectors rely on."""
     return {**labels(OPERATOR, APPLICATION, key.kind, key.name), **_legacy_labels(key)}
+
+
+def object_metadata(
+    namespace: str,
+    name: str,
+    labels: Mapping[str, str],
+    owner: Mapping[str, object] | None,
+    annotations: Mapping[str, str] | None = None,
+) -> dict[str, object]:
+    """Return the metadata of an object that the operator creates."""
+    optional = {"annotations": annotations, "ownerReferences": None if owner is None else [owner]}
+    given = {field: value for field, value in optional.items() if value is not None}
+    return {"name": name, "namespace": namespace, "labels": labels, **given}
 
 
 def pod_selector(observed: Observation) -> dict[str, str]:

@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from common.control.key import Key
+from common.kube.json_types import JsonMapping
 from common.resources.kind import CustomResource
 from common.workload.manifests import owner_reference
+from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
-from etcd_operator.objects.names import TEMPLATES, Manifest, object_labels
+from etcd_operator.objects.names import TEMPLATES, Manifest, object_labels, object_metadata
 from etcd_operator.observation.auth import password_history_name, root_secret_name
 from etcd_operator.observation.tls import ca_secret_name
 
 
-def pod_template_secrets(pod_template: Mapping[str, Any]) -> list[str]:
+def pod_template_secrets(pod_template: JsonMapping) -> list[str]:
     """Return the names of the Secrets that a pod needs to start. Pull secrets do not count: the image may be cached."""
-    return list(dict.fromkeys(_secret_names(_mapping(pod_template.get("spec")))))
+    return list(dict.fromkeys(_secret_names(as_mapping(pod_template.get("spec")))))
 
 
 def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
@@ -25,28 +26,20 @@ def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
     return list(dict.fromkeys(name for s in spec.snapshots for name in s.destination.secret_names))
 
 
-def _secret_names(spec: Mapping[str, Any]) -> Iterator[str]:
-    for container in (*_mappings(spec.get("initContainers")), *_mappings(spec.get("containers"))):
-        for variable in _mappings(container.get("env")):
-            yield from _required_name(_mapping(_mapping(variable.get("valueFrom")).get("secretKeyRef")), "name")
-        for source in _mappings(container.get("envFrom")):
-            yield from _required_name(_mapping(source.get("secretRef")), "name")
-    for volume in _mappings(spec.get("volumes")):
-        yield from _required_name(_mapping(volume.get("secret")), "secretName")
+def _secret_names(spec: JsonMapping) -> Iterator[str]:
+    for container in (*as_mappings(spec.get("initContainers")), *as_mappings(spec.get("containers"))):
+        for variable in as_mappings(container.get("env")):
+            yield from _required_name(as_mapping(as_mapping(variable.get("valueFrom")).get("secretKeyRef")), "name")
+        for source in as_mappings(container.get("envFrom")):
+            yield from _required_name(as_mapping(source.get("secretRef")), "name")
+    for volume in as_mappings(spec.get("volumes")):
+        yield from _required_name(as_mapping(volume.get("secret")), "secretName")
 
 
-def _required_name(reference: Mapping[str, Any], field: str) -> Iterator[str]:
+def _required_name(reference: JsonMapping, field: str) -> Iterator[str]:
     name = reference.get(field)
     if isinstance(name, str) and name and not reference.get("optional"):
         yield name
-
-
-def _mapping(value: Any) -> Mapping[str, Any]:
-    return value if isinstance(value, Mapping) else {}
-
-
-def _mappings(value: Any) -> list[Mapping[str, Any]]:
-    return [item for item in value if isinstance(item, Mapping)] if isinstance(value, list) else []
 
 
 def credential_secrets(cluster: str) -> tuple[str, ...]:
@@ -55,23 +48,20 @@ def credential_secrets(cluster: str) -> tuple[str, ...]:
 
 
 def certificate_secret(
-    key: Key, owner: Mapping[str, Any] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
+    key: Key, owner: Mapping[str, object] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
 ) -> Manifest:
     """Return a certificate Secret. Only `act` calls this, so that no plan contains a private key."""
-    return TEMPLATES.render(
-        "certificate_secret", name=name, namespace=key.namespace, labels=object_labels(key), annotations=annotations,
-        owner=owner, data=data,
-    )  # fmt: skip
+    metadata = object_metadata(key.namespace, name, object_labels(key), owner, annotations)
+    return TEMPLATES.render("secret", type="kubernetes.io/tls", metadata=metadata, data=data)
 
 
-def password_secret(key: Key, owner: Mapping[str, Any] | None, name: str, data: Mapping[str, str]) -> Manifest:
+def password_secret(key: Key, owner: Mapping[str, object] | None, name: str, data: Mapping[str, str]) -> Manifest:
     """Return a password Secret. Only `act` calls this, so that no plan contains a password."""
-    return TEMPLATES.render(
-        "password_secret", name=name, namespace=key.namespace, labels=object_labels(key), owner=owner, data=data
-    )
+    metadata = object_metadata(key.namespace, name, object_labels(key), owner)
+    return TEMPLATES.render("secret", type="Opaque", metadata=metadata, data=data)
 
 
-def secret_owner(resource: CustomResource, name: str) -> Mapping[str, Any] | None:
+def secret_owner(resource: CustomResource, name: str) -> Mapping[str, object] | None:
     """Return the owner of a new Secret. Credentials have none if the volumes outlive the resource."""
     storage = hub_of(resource).spec.storage
     retained = not storage.ephemeral and storage.when_deleted == "Retain"

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-import msgspec
-from msgspec import UnsetType
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -27,6 +26,7 @@ from etcd_operator.observation.login import (
     with_passwords,
 )
 from etcd_operator.observation.tls import Credentials, TlsObservation
+from etcd_operator.observe.resources import config_map_data
 
 
 def root_login(key: Key, spec: EtcdClusterSpec, tls: TlsObservation, world: World) -> PasswordSource | None:
@@ -79,13 +79,13 @@ async def observe_auth(
         return auth_state.NO_AUTH
     managed, settled = read_auth_config_map(config_map)
     if spec.auth is None:
-        return msgspec.structs.replace(await _read_live_auth(leader, credentials, None), managed=managed)
+        return replace(await _read_live_auth(leader, credentials, None), managed=managed)
     desired = auth_state.desired_auth(key.name, spec.auth)
     secrets, missing, unusable = await _password_versions(key, desired, managed, world)
     current = auth_digest(desired, secrets, spec.auth.enabled, logs_in=login is not None)
     synced_revision = settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
     found = await _read_live_auth(leader, credentials, synced_revision)
-    return msgspec.structs.replace(
+    return replace(
         found,
         managed=managed,
         secrets=secrets,
@@ -98,9 +98,7 @@ async def observe_auth(
 
 def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.ManagedAuth, str]:
     """Return the record of managed users and roles, and the value of SYNCED_KEY."""
-    if config_map is None or isinstance(config_map.data, UnsetType):
-        return auth_state.ManagedAuth(), ""
-    data = msgspec.json.decode(config_map.data, type=dict[str, str])
+    data = config_map_data(config_map)
     return auth_state.decode_managed_auth(data), data.get(auth_state.SYNCED_KEY, "")
 
 

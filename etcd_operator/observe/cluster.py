@@ -5,10 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Sequence
 from functools import partial
-from typing import Any
 
-import msgspec
-from msgspec import Struct, UnsetType
+from msgspec import Struct
+from msgspec.structs import replace
 
 from common.control import accepted_spec
 from common.control.condition import epoch
@@ -22,7 +21,7 @@ from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, RawObjec
 from common.kube.resource import CONFIG_MAP, CRD, POD, POD_MONITOR, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.operations.observe import observe_imbalance, observe_operations
 from common.resources.kind import CustomResource
-from common.snapshot.observe import observe_snapshot_jobs, with_destinations
+from common.snapshot.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
 from etcd_operator.api import v1
@@ -36,22 +35,20 @@ from etcd_operator.observation import state
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import volume_is_empty
 from etcd_operator.observation.members import MAX_MEMBERS, Member, ObservedPvc, ObservedStatefulSet, VolumeState
-from etcd_operator.observation.recovery import ActiveRestore
 from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
-from etcd_operator.observe.backup import SNAPSHOT_FORMAT
-from etcd_operator.observe.backup_search import observe_backup_search
+from etcd_operator.observe.backup import SNAPSHOT_FORMAT, observe_backup_search
 from etcd_operator.observe.leaderless import with_leaderless_members
-from etcd_operator.observe.live_import import current_import_state, with_source
-from etcd_operator.observe.resources import effective_spec, find_cluster
+from etcd_operator.observe.live_import import current_import_state, with_source, with_status
+from etcd_operator.observe.resources import config_map_data, effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores, restore_destinations
 from etcd_operator.observe.standby import observe_followers
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
 from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
-from etcd_operator.rules.state import volume_state
+from etcd_operator.rules.state.record import volume_state
 
 POD_MONITOR_CRD = f"{POD_MONITOR.plural}.{POD_MONITOR.group}"
 
@@ -85,12 +82,12 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
         followers = await observe_followers(
             {p.name: p.address for p in asked if p.ordinal < observed.spec.size}, fresh=fresh
         )
-        return msgspec.structs.replace(observed, followers=followers)
+        return replace(observed, followers=followers)
     voters = [pod for pod in objects.pods if any(m.pod == pod.metadata.name for m in observed.voters)]
     if resource.kind.operations is None or len(voters) != observed.spec.size:
         return observed
     imbalance = await observe_imbalance(voters, len(voters) - len(voters) // 2, world, world.lookup)
-    return msgspec.structs.replace(observed, imbalance=imbalance)
+    return replace(observed, imbalance=imbalance)
 
 
 async def observe_live(key: Key, resource: CustomResource, world: World, client: Client) -> Observation:
@@ -118,7 +115,7 @@ async def _build_observation(
     former = _previous_owner_objects(key.name, resource.metadata, objects)
     objects = OwnedObjects() if former else objects
     stateful_set = observe_stateful_set(objects.stateful_set)
-    record = state.decode_record(_config_map_data(objects.members)) if objects.members is not None else None
+    record = state.decode_record(config_map_data(objects.members)) if objects.members is not None else None
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_pod(p, objects.stateful_set, world.now) for p in members)
     pvcs = tuple(observe_pvc(key.name, c) for c in objects.claims)
@@ -140,8 +137,9 @@ async def _build_observation(
         report = await query_cluster(running, known, may_authenticate=leaves_3_4, credentials=credentials)
         as_peer = partial(peer_credentials, key, hub.spec, tls.certificates, world)
         report = await with_leaderless_members(report, running, known, as_peer)
-        if record is not None and _is_pre_restore_cluster(record.recovery.restoring, report.cluster_id):
-            report = ClusterReport()
+        restoring = record.recovery.restoring if record is not None else None
+        if restoring is not None and restoring.stage == "Restoring" and report.cluster_id == restoring.old_cluster:
+            report = ClusterReport()  # these members have not been restored yet
     overdue = sum(pod.overdue for pod in pods)
     restores = observe_restores(key, resource, world, hub.spec, objects.stateful_set, report, overdue)
     observed = Observation(
@@ -153,7 +151,7 @@ async def _build_observation(
         former=former,
         rival=_conflicting_cluster(key, resource.metadata, world),
         now=world.now,
-        unsettled_since=_unsettled_since(resource.status),
+        unsettled_since=_unsettled_since(resource),
         was_short_of_members=resource.condition("Degraded").get("status") == "True",
         stateful_set=stateful_set,
         record=record,
@@ -166,8 +164,8 @@ async def _build_observation(
         outvoted=report.outvoted,
         alike=report.alike,
         protocol=report.protocol,
-        notes=state.decode_maintenance_state({} if objects.notes is None else _config_map_data(objects.notes)),
-        missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
+        notes=state.decode_maintenance_state(config_map_data(objects.notes)),
+        missing_secrets=find_missing_secrets(key, world, pod_template_secrets(hub.spec.pod_template)),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=await with_destinations(
             observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
@@ -190,15 +188,15 @@ async def _build_observation(
     growth = await allows_expansion(pvcs, hub.spec.storage, lookup)
     before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
     search = observe_backup_search(key, resource, observed.spec, world)
-    observed = msgspec.structs.replace(observed, expandable=growth, has_predecessor=before, backup_search=search)
+    observed = replace(observed, expandable=growth, has_predecessor=before, backup_search=search)
     ages = {p.metadata.name: world.now - epoch(p.metadata.creation_timestamp) for p in objects.pods}
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
     progress = current_import_state(hub.spec, resource.metadata, record, is_new=observed.is_new)
     to_members = partial(_observe_members, observed, ages=ages, stranded=gone)
-    observed = msgspec.structs.replace(observed, members=to_members(report), import_state=progress)
+    observed = replace(observed, members=to_members(report), import_state=progress)
     observed = await with_source(observed, report, running, to_members, world, lookup)
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
-    return msgspec.structs.replace(observed, auth=await observe_auth(key, hub.spec, leader, credentials, world, login))
+    return replace(observed, auth=await observe_auth(key, hub.spec, leader, credentials, world, login))
 
 
 async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: World, lookup: Lookup | None) -> bool:
@@ -231,9 +229,9 @@ def _conflicting_cluster(key: Key, meta: ObjectMeta, world: World) -> str:
     return ""
 
 
-def _unsettled_since(status: dict[str, Any]) -> float:
+def _unsettled_since(resource: CustomResource) -> float:
     """Return when Progressing or Degraded became True in the previous status, or 0 if neither is."""
-    busy = [c for c in status.get("conditions") or () if c.get("type") in ("Progressing", "Degraded")]
+    busy = map(resource.condition, ("Progressing", "Degraded"))
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
 
 
@@ -246,10 +244,6 @@ def _is_refused_for(resource: CustomResource, reason: str) -> bool:
     accepted = resource.condition("Accepted")
     current = resource.submitted is None and accepted.get("observedGeneration") == resource.metadata.generation
     return current and accepted.get("reason") == reason
-
-
-def _is_pre_restore_cluster(restoring: ActiveRestore | None, cluster_id: int) -> bool:
-    return restoring is not None and restoring.stage == "Restoring" and cluster_id == restoring.old_cluster
 
 
 def _effective_tls(
@@ -286,34 +280,28 @@ def _observe_members(
         )
         if volume is not VolumeState.GONE and pod in stranded and not alive and listed.started:
             volume = VolumeState.STRANDED
-        members.append(
-            Member(
-                id=listed.id,
-                pod=pod,
-                url=url,
-                other_urls=listed.peer_urls[1:],
-                name=listed.name,
-                ordinal=pod_ordinal(observed.key.name, pod),
-                learner=listed.learner,
-                started=listed.started,
-                alive=alive,
-                leader=member_status is not None and member_status.leader_id == listed.id and alive,
-                raft_index=member_status.raft_index if member_status is not None else 0,
-                revision=member_status.revision if member_status is not None else 0,
-                db_size=member_status.db_size if member_status is not None else 0,
-                db_size_in_use=member_status.db_size_in_use if member_status is not None else 0,
-                version=parse_version(member_status.version) if member_status is not None else None,
-                storage=parse_version(member_status.storage_version) if member_status is not None else None,
-                volume=volume,
-                pod_seconds=ages.get(pod, 0.0),
-            )
+        member = Member(
+            id=listed.id,
+            pod=pod,
+            url=url,
+            other_urls=listed.peer_urls[1:],
+            name=listed.name,
+            ordinal=pod_ordinal(observed.key.name, pod),
+            learner=listed.learner,
+            started=listed.started,
+            volume=volume,
+            pod_seconds=ages.get(pod, 0.0),
         )
+        if member_status is not None:  # which may be that of another member in the same pod
+            member, storage = with_status(member, member_status), parse_version(member_status.storage_version)
+            member = replace(member, alive=alive, leader=member.leader and alive, storage=storage)
+        members.append(member)
     return tuple(members)
 
 
 def _pod_by_member_id(observed: Observation, report: ClusterReport, member_id: int) -> str:
     """Return the pod of a member whose peer URL was changed manually, from its response or from the record."""
-    recorded = observed.record.volumes if observed.record is not None else {}
+    recorded = observed.recorded_volumes
     answering = (pod for pod, member_status in report.answers.items() if member_status.member_id == member_id)
     return next(answering, "") or next((pod for pod, entry in recorded.items() if entry.id == member_id), "")
 
@@ -326,12 +314,3 @@ def pod_for_peer_url(key: Key, url: str) -> str:
     pod, _, domain = re.sub(r"^https?://", "", url).partition(".")
     ours = domain.startswith(f"{key.name}.{key.namespace}.svc") and pod_ordinal(key.name, pod) >= 0
     return pod if ours else ""
-
-
-def _missing_secrets(key: Key, pod_template: dict[str, Any], world: World) -> tuple[str, ...]:
-    secrets = world.store(SECRET)
-    return tuple(name for name in pod_template_secrets(pod_template) if secrets.get(key.namespace, name) is None)
-
-
-def _config_map_data(config_map: RawObject) -> dict[str, str]:
-    return {} if isinstance(config_map.data, UnsetType) else msgspec.json.decode(config_map.data, type=dict[str, str])

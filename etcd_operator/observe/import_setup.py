@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 
 import msgspec
 from msgspec import Struct, UnsetType
+from msgspec.structs import replace
 
 from common.control.operator import World
 from common.kube.lookup import Lookup, LookupForbidden
@@ -16,7 +17,7 @@ from common.snapshot.observe import find_missing_secrets
 from common.workload.names import MANAGED_BY
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.objects.live_import import import_secrets
-from etcd_operator.objects.names import DATA_VOLUME, OPERATOR, pod_labels
+from etcd_operator.objects.names import DATA_VOLUME, OPERATOR, object_labels
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import SourceObservation
 from etcd_operator.observation.login import password_text, with_passwords
@@ -39,12 +40,12 @@ async def source_access(
         secret = await world.secret(namespace, requested.client_secret)
         tls, keys = _client_certificate(secret.data if secret is not None else {})
         problem = f"spec.importFrom.clientSecret: Secret {requested.client_secret} needs the key ca.crt; add it"
-        source = msgspec.structs.replace(source, tls_keys=keys, problem="" if tls else problem)
+        source = replace(source, tls_keys=keys, problem="" if tls else problem)
     elif requested.uses_tls:
         tls = observed.credentials
         if tls is None or not tls.authorities:
             problem = "spec.importFrom.clientSecret: https endpoints need a Secret with the source's ca.crt; set it"
-            source = msgspec.structs.replace(source, problem=problem)
+            source = replace(source, problem=problem)
     login = auth.root_password_secret if auth is not None else None
     secret = await world.secret(namespace, login.name) if login is not None else None
     if login is None or secret is None or not secret.data.get(login.key):
@@ -80,20 +81,22 @@ async def find_conflicts(observed: Observation, requested: ImportFrom, lookup: L
     hosts = [(urlsplit(url).hostname or "").split(".") for url in requested.endpoints]
     conflicts = []
     try:
-        for kind, wanted in needed:
-            found = await lookup.get(kind, namespace, wanted, RawObject if kind == SERVICE else Object)
+        for kind, candidate in needed:
+            found = await lookup.get(kind, namespace, candidate, RawObject if kind == SERVICE else Object)
             if found is not None and found.metadata.labels.get(MANAGED_BY) != OPERATOR:
                 conflicts.append(
-                    f"{kind.kind} {wanted} already exists, and an import never adopts an object; create the "
+                    f"{kind.kind} {candidate} already exists, and an import never adopts an object; create the "
                     "EtcdCluster under another name"
                 )
-        for wanted in sorted({label for labels in hosts for label in labels[:2] if label} - {name, f"{name}-client"}):
-            service = await lookup.get(SERVICE, namespace, wanted, RawObject)
+        for candidate in sorted(
+            {label for labels in hosts for label in labels[:2] if label} - {name, f"{name}-client"}
+        ):
+            service = await lookup.get(SERVICE, namespace, candidate, RawObject)
             if isinstance(service, RawObject) and not isinstance(service.spec, UnsetType):
                 selector = msgspec.json.decode(service.spec, type=_ServiceSpec).selector
-                if selector and selector.items() <= pod_labels(observed).items():
+                if selector and selector.items() <= object_labels(observed.key).items():
                     conflicts.append(
-                        f"Service {wanted} would also select the new pods and send clients to a learner; narrow its "
+                        f"Service {candidate} would also select the new pods and send clients to a learner; narrow its "
                         "selector, or create the EtcdCluster under another name or in another namespace"
                     )
     except LookupForbidden as forbidden:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import Any
+
+import msgspec
 
 from common.certificates.handshake_error import HANDSHAKE_FAILED
 from common.control.condition import timestamp
@@ -17,7 +18,7 @@ from common.snapshot.search import SEARCH_FAILED
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT
-from etcd_operator.api.v1 import pvc_spec
+from etcd_operator.api.v1 import EtcdMember, pvc_spec
 from etcd_operator.api.versions import may_lose_data, parse_version, safe_release
 from etcd_operator.objects.flags import etcd_env, unsupported_settings
 from etcd_operator.objects.names import pod_selector
@@ -27,14 +28,14 @@ from etcd_operator.observation.members import Member, ObservedStatefulSet, Volum
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
 from etcd_operator.observation.volume_move import can_move, deployed_volume, desired_move
-from etcd_operator.rules.auth import auth_blocker
-from etcd_operator.rules.backup import volume_sharers
-from etcd_operator.rules.import_status import ignored_import_fields, import_status
-from etcd_operator.rules.restore_report import recovery_status
-from etcd_operator.rules.tls import handshake_failure
-from etcd_operator.rules.tls_switch import ignored_tls_change, plaintext_risks
-from etcd_operator.rules.volume_growth import volume_usages
-from etcd_operator.rules.volume_space import warn_quota_exceeds_volume, warn_volume_full
+from etcd_operator.rules.backup.snapshots import volume_sharers
+from etcd_operator.rules.live_import.status import ignored_import_fields, import_status
+from etcd_operator.rules.restore.report import recovery_status
+from etcd_operator.rules.security.auth import auth_blocker
+from etcd_operator.rules.security.tls import handshake_failure
+from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
+from etcd_operator.rules.state.volume_space import warn_quota_exceeds_volume, warn_volume_full
+from etcd_operator.rules.storage.growth import volume_usages
 
 NEWEST_KNOWN_MINOR = (3, 7)
 _FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})
@@ -135,7 +136,7 @@ def _member_health(observed: Observation) -> Condition:
 
 def _has_lost_voter(observed: Observation) -> bool:
     """Whether a missing voter is being replaced, rather than added by a scale-up."""
-    recorded = observed.record.volumes if observed.record is not None else {}
+    recorded = observed.recorded_volumes
     voting = {m.pod for m in observed.own_voters}
     desired = [observed.pod_name(i) for i in range(observed.spec.size)]
     removed = any(pod in recorded and recorded[pod].voter for pod in desired if pod not in voting)
@@ -190,7 +191,7 @@ def _risks(observed: Observation) -> list[tuple[str, str]]:
         risks.append(
             ("EvenSize", f"{observed.spec.size} members tolerate no more failures than {observed.spec.size - 1}")
         )
-    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    deployed = observed.deployed_version
     present = observed.stateful_set is not None and observed.stateful_set.settled
     settled = present and bool(observed.pods) and not any(p.outdated or not p.ready for p in observed.pods)
     running = {m.version for m in observed.own_members if m.version is not None}
@@ -271,8 +272,9 @@ def _unsupported_settings(observed: Observation) -> list[str]:
     return [f"{name} (not supported by etcd {version})" for name in unknown]
 
 
-def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
+def build_status(observed: Observation, plan: Plan) -> dict[str, object]:
     """Return the status in the v1 format."""
+    members = sorted(observed.members, key=lambda m: (m.ordinal, m.id))
     oldest = min(observed.versions(), default=None)
     desired = parse_version(observed.spec.version)
     return {
@@ -280,7 +282,7 @@ def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
         "size": len(observed.own_voters if observed.importing else observed.voters),
         "readyMembers": sum(m.alive for m in observed.own_members),
         "alarms": _alarm_names(observed),
-        "members": [_member_status(m) for m in sorted(observed.members, key=lambda m: (m.ordinal, m.id))],
+        "members": [msgspec.to_builtins(_member_status(member)) for member in members],
         "currentVersion": "" if oldest is None else str(oldest),
         "targetVersion": "" if desired is None or oldest in (None, desired) else str(desired),
         "clusterVersion": "" if observed.protocol.line is None else "{}.{}".format(*observed.protocol.line),
@@ -307,19 +309,13 @@ def _phase(observed: Observation, plan: Plan) -> str:
     return "Running" if observed.bootstrapped and not observed.importing else "Creating"
 
 
-def _member_status(member: Member) -> dict[str, Any]:
+def _member_status(member: Member) -> EtcdMember:
     role = "Unreachable"
     if member.alive:
         role = "Leader" if member.leader else "Learner" if member.learner else "Follower"
     version = "" if member.version is None else str(member.version)
-    return {
-        "name": member.pod or member.url,
-        "id": f"{member.id:x}",
-        "role": role,
-        "version": version,
-        "dbSize": _round_size(member.db_size),
-        "dbSizeInUse": _round_size(member.db_size_in_use),
-    }
+    size, in_use = _round_size(member.db_size), _round_size(member.db_size_in_use)
+    return EtcdMember(member.pod or member.url, f"{member.id:x}", role, version, db_size=size, db_size_in_use=in_use)
 
 
 def _round_size(size: int) -> int:

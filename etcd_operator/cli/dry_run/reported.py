@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 import msgspec
 from msgspec import Struct
@@ -36,14 +35,14 @@ class Report(Struct, rename="camel", frozen=True):
     conditions: list[_Condition] = []
 
     @classmethod
-    def of(cls, status: Mapping[str, Any]) -> Report:
+    def of(cls, status: Mapping[str, object]) -> Report:
         """Read a status. One that cannot be read says nothing, since the legacy kinds have no schema."""
         try:
             return msgspec.convert(status, cls)
         except msgspec.ValidationError:
             return cls()
 
-    def says(self, condition: str) -> bool:
+    def has_condition(self, condition: str) -> bool:
         """Whether the condition is True."""
         return _Condition(condition, "True") in self.conditions
 
@@ -79,7 +78,7 @@ def recorded_members(observed: Observation) -> tuple[Member, ...]:
 
 def is_out_of_reach(observed: Observation, report: Report) -> bool:
     """Whether a member that the kubelet and the operator see as healthy gave this process no response at all."""
-    if observed.denying or observed.handshake_errors or observed.foreign or not report.says("Available"):
+    if observed.denying or observed.handshake_errors or observed.foreign or not report.has_condition("Available"):
         return False
     responding = {m.pod for m in observed.members if m.alive}
     return any(_is_healthy(observed, report, pod.name) and pod.name not in responding for pod in observed.pods)
@@ -87,7 +86,7 @@ def is_out_of_reach(observed: Observation, report: Report) -> bool:
 
 def with_reported_members(observed: Observation, report: Report) -> Observation:
     """Return the observation with the members that the operator last reported."""
-    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    deployed = observed.deployed_version
     members = []
     for member in recorded_members(observed):
         entry, pod = report.member(member.pod), observed.pod(member.pod)

@@ -24,7 +24,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls import TlsConfig, desired_tls_config
 from etcd_operator.observe.tls import observe_tls
 from etcd_operator.operator import OPERATOR
-from etcd_operator.rules.tls import certificate_steps
+from etcd_operator.rules.security.tls import certificate_steps
 from tests.support.etcd.observations import KEY, cluster
 from tests.support.kube.api_server import ApiServer
 
@@ -89,9 +89,9 @@ class TlsHarness:
         for pod in pods or self.trusts:
             self.trusts[pod] = self.template
 
-    def annotate(self, **notes: str) -> None:
-        meta = msgspec.structs.replace(self.resource.metadata, annotations={f"triad.dev/{k.replace('_', '-')}": v
-                                                                            for k, v in notes.items()})  # fmt: skip
+    def annotate(self, **annotations: str) -> None:
+        prefixed = {f"triad.dev/{k.replace('_', '-')}": v for k, v in annotations.items()}
+        meta = msgspec.structs.replace(self.resource.metadata, annotations=prefixed)
         self.resource.metadata = meta
 
     async def secret(self, name: str) -> Secret:

@@ -1,0 +1,111 @@
+"""Restore drills run in a CronJob and are reported in the status."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+import pytest
+
+from common.control.plan import Delete
+from common.snapshot.observation import ObservedCronJob, ObservedDrills
+from etcd_operator.analyze import analyze
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.restore import ObservedRestoreJob, RestoreObservation
+from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
+from etcd_operator.observe.restore import observe_drill
+from tests.support.etcd.observations import applied, cluster
+
+CHOSEN = SelectedSnapshot(bucket="b", key="default/db/1.db", size=1, sha256="s", revision=41)
+
+
+def drilled(*runs: ObservedRestoreJob, drill: str | None = "@daily", **observed: Any) -> Observation:
+    schedule: dict[str, Any] = {
+        "name": "h",
+        "schedule": "@hourly",
+        "destination": {"bucket": "backups", "secretName": "s3"},
+    }
+    if drill is not None:
+        schedule["drill"] = drill
+    restores = RestoreObservation(
+        image="ours", drills=ObservedDrills(ended=tuple(map(observe_drill, runs)), **observed)
+    )
+    return msgspec.structs.replace(cluster("abc", snapshots=[schedule]), restores=restores)
+
+
+def run(at: float, **fields: Any) -> ObservedRestoreJob:
+    return ObservedRestoreJob(name=f"d{at}", id="", part="drill", schedule="h", ended=True, ended_at=at, **fields)
+
+
+def condition(observed: Observation) -> tuple[str, str]:
+    found = next(c for c in analyze(observed).conditions if c.type == "DrillFailed")
+    return found.status, found.reason
+
+
+def test_etcd_of_a_drill_gets_the_resources_of_a_member_if_the_job_has_some() -> None:
+    member, job = {"limits": {"cpu": "2", "memory": "4Gi"}}, {"limits": {"cpu": "1", "memory": "256Mi"}}
+
+    def limits(**jobs: Any) -> dict[str, Any]:
+        schedules = msgspec.to_builtins(drilled().spec.snapshots)
+        observed = cluster("abc", snapshots=schedules, resources=member, jobs=jobs)
+        (drill,) = (
+            step.action.object
+            for step in analyze(msgspec.structs.replace(observed, restores=drilled().restores)).steps
+            if step.action.object["kind"] == "CronJob" and "drill" in step.action.object["metadata"]["name"]
+        )
+        pod = drill["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+        return {c["name"]: c["resources"].get("limits") for c in (*pod["initContainers"], *pod["containers"])}
+
+    assert not any(limits().values())
+    assert limits(podTemplate={"spec": {"containers": [{"name": "job", "resources": job}]}}) == {
+        **dict.fromkeys(("bring", "restore"), job["limits"]),
+        **dict.fromkeys(("put", "etcd"), member["limits"]),
+    }
+
+
+def test_the_newest_snapshot_is_restored_by_the_version_of_the_cluster_and_compared() -> None:
+    spec = applied(drilled(), "CronJob", ["db-drill-snapshot-h"])["spec"]
+    assert spec["schedule"] == "@daily"
+    pod = spec["jobTemplate"]["spec"]["template"]["spec"]
+    bring, put, etcd = pod["initContainers"]
+    assert "--prefix=default/db" in bring["args"]
+    assert put["image"] == etcd["image"] == "quay.io/coreos/etcd:v3.6.16"
+    assert put["args"][:2] == ["snapshot", "restore"]
+    assert etcd["restartPolicy"] == "Always"
+    assert pod["containers"][0]["args"][:3] == ["etcd_operator", "restore", "compare"]
+    assert pod["volumes"][0] == {"name": "data", "emptyDir": {}}
+
+
+def test_drill_cron_job_exists_only_while_it_is_requested() -> None:
+    observed = drilled(drill=None, cron_jobs=(ObservedCronJob("db-drill-snapshot-h", "u", "h"),))
+    gone = [s.action for s in analyze(observed).steps if isinstance(s.action, Delete)]
+    assert [(g.kind, g.name) for g in gone] == [("CronJob", "db-drill-snapshot-h")]
+    assert not any(c.type == "DrillFailed" for c in analyze(observed).conditions)
+
+
+def test_last_drill_is_reported() -> None:
+    failed = run(100.0, outcome=RestoreResult(reason="ChecksumMismatch", message="it is cut"))
+    good = run(200.0, succeeded=True, outcome=RestoreResult(chosen=CHOSEN, revision=41))
+    assert condition(drilled()) == ("Unknown", "NoneYet")
+    assert condition(drilled(failed)) == ("True", "ChecksumMismatch")
+    assert condition(drilled(failed, good)) == ("False", "Restored")
+    assert analyze(drilled(good)).status["drill"]["key"] == "default/db/1.db"
+
+
+@pytest.mark.parametrize("succeeded", [True, False])
+def test_drill_result_outlives_its_job(succeeded: bool) -> None:
+    reported = {"time": "2026-11-25T03:00:00Z", "key": "k", "succeeded": succeeded, "message": "Reason: words"}
+    assert analyze(drilled(told=reported)).status["drill"] == reported
+    assert condition(drilled(told=reported))[0] == ("False" if succeeded else "True")
+
+
+def test_invalid_drill_schedule_is_reported_and_not_applied() -> None:
+    observed = drilled(drill="whenever")
+    assert condition(observed) == ("Unknown", "InvalidSchedule")
+    assert "db-drill-snapshot-h" not in str(analyze(observed).steps)
+
+
+def test_the_status_says_what_a_successful_drill_did_not_compare() -> None:
+    outcome = RestoreResult(chosen=CHOSEN, revision=41, message="Only the revision was compared")
+    status = analyze(drilled(run(100.0, succeeded=True, outcome=outcome))).status["drill"]
+    assert (status["succeeded"], status["message"]) == (True, outcome.message)

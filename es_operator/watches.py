@@ -16,7 +16,7 @@ from common.workload.names import MANAGED_BY
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.objects.names import OPERATOR
-from es_operator.objects.restore import RESTORE_LABEL as RESTORE_BY_HAND
+from es_operator.objects.restore import RESTORE_LABEL
 from es_operator.observation.environment import CSI_DRIVER, zone_of
 from es_operator.observe.cache import CLUSTER_KINDS, cluster_keys
 
@@ -31,7 +31,7 @@ def affected_keys(resource: Resource, old: Any, new: Any, world: World) -> Itera
         return (*on_demand, *_REFERENCES.referrers(world, observed.namespace, observed.name))
     if resource in (JOB, POD) and (on_demand := (new or old).metadata.labels.get(ON_DEMAND_LABEL)):
         return [Key(v1_snapshot.KIND.key, (new or old).metadata.namespace, on_demand)]
-    if resource in (JOB, POD) and (on_demand := (new or old).metadata.labels.get(RESTORE_BY_HAND)):
+    if resource in (JOB, POD) and (on_demand := (new or old).metadata.labels.get(RESTORE_LABEL)):
         return [Key(v1_restore.KIND.key, (new or old).metadata.namespace, on_demand)]
     if resource == NODE:
         before, after = (zone_of(node) if node is not None else None for node in (old, new))

@@ -153,8 +153,8 @@ async def _act_on_security(
 ) -> None:
     """Execute a TLS or user call. Raises Conflict if the state has changed since it was planned."""
     if isinstance(call, calls.TellPods):
-        note = {FILES_ANNOTATION: str(call.told)}
-        await asyncio.gather(*(annotate_pod(kubernetes, key.namespace, name, uid, note) for name, uid in call.pods))
+        mark = {FILES_ANNOTATION: str(call.told)}
+        await asyncio.gather(*(annotate_pod(kubernetes, key.namespace, name, uid, mark) for name, uid in call.pods))
         return
     observed = await observe_security(key, resource, world)
     match call:

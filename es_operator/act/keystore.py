@@ -28,8 +28,7 @@ from es_operator.objects import keystore
 from es_operator.objects.names import OPERATOR, cluster_labels, layout_of
 from es_operator.observation import state
 from es_operator.observation.calls import KeepKeys, MoveKeys
-from es_operator.observation.key_sources import parse_key_source
-from es_operator.observation.s3 import DEFAULT_CLIENT
+from es_operator.observation.repositories import DEFAULT_CLIENT, parse_key_source
 from es_operator.observe.cache import node_pods
 
 ENTRIES_KEY = "entries.json"
@@ -102,9 +101,9 @@ def stored_entries(before: Secret | None) -> dict[str, str]:
 
 def _desired_entries(
     stored: Mapping[str, str], known: state.KeystoreState, sources: Mapping[str, Secret | None]
-) -> tuple[dict[str, state.S3KeySource], dict[str, str]]:
+) -> tuple[dict[str, state.KeyOrigin], dict[str, str]]:
     """Return the credential sources and the keystore entries, which include each Secret's previous credentials."""
-    origins: dict[str, state.S3KeySource] = {}
+    origins: dict[str, state.KeyOrigin] = {}
     desired = {SEED_ENTRY: stored[SEED_ENTRY]}
     for name, secret in sorted(sources.items()):
         source, before = parse_key_source(name), known.origins.get(name)
@@ -112,12 +111,12 @@ def _desired_entries(
             continue
         version = secret.metadata.resource_version if secret is not None else ""
         if isinstance(found := client_settings(source, secret.data if secret is not None else {}), str):
-            origins[name] = state.S3KeySource(version=version, complaint=found)
+            origins[name] = state.KeyOrigin(version=version, complaint=found)
             continue
-        client = keystore.s3_client_name(name, found, stored[SEED_ENTRY]) if found else DEFAULT_CLIENT
+        client = keystore.client_name(name, found, stored[SEED_ENTRY]) if found else DEFAULT_CLIENT
         previous = "" if before is None else before.former if before.client == client else before.client
-        origins[name] = state.S3KeySource(version=version, client=client, former=previous)
-        desired |= keystore.s3_client_entries(client, found, source.provider)
+        origins[name] = state.KeyOrigin(version=version, client=client, former=previous)
+        desired |= keystore.client_entries(client, found, source.provider)
         if previous:
             start = f"{source.provider}.client.{previous}."
             desired |= {entry: value for entry, value in stored.items() if entry.startswith(start)}

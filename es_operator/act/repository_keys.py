@@ -7,8 +7,7 @@ import json
 from collections.abc import Mapping
 
 from common.snapshot import secret_keys
-from es_operator.observation.key_sources import KeySource
-from es_operator.observation.s3 import has_only_ca
+from es_operator.observation.repositories import KeySource, has_only_ca
 
 _S3_SETTINGS = dict(zip(secret_keys.SETTINGS, ("access_key", "secret_key", "session_token"), strict=True))
 

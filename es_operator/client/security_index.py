@@ -28,8 +28,10 @@ class SecurityIndexClient:
 
     async def state(self, kinds: Collection[str]) -> SecurityIndex:
         """Return the versions of these documents, and the operator's record."""
-        wanted = [{"_id": RECORD_ID}, *({"_id": kind, "_source": False} for kind in kinds)]
-        record, *documents = (await self._client.request("POST", f"/{SECURITY_INDEX}/_mget", {"docs": wanted}))["docs"]
+        requested = [{"_id": RECORD_ID}, *({"_id": kind, "_source": False} for kind in kinds)]
+        record, *documents = (await self._client.request("POST", f"/{SECURITY_INDEX}/_mget", {"docs": requested}))[
+            "docs"
+        ]
         if "error" in record:
             return SecurityIndex(readable=record["error"].get("type") == "index_not_found_exception")
         versions = {found["_id"]: found["_version"] for found in documents if found.get("found")}

@@ -18,19 +18,18 @@ from es_operator.api import v1_snapshot
 from es_operator.objects.backup import job_target
 from es_operator.observation.backup import JobTarget
 from es_operator.observation.calls import KeepKeys
-from es_operator.observation.key_sources import key_source
+from es_operator.observation.repositories import key_source
 from es_operator.observation.state import KeystoreState
 from es_operator.observe.cache import find_cluster, observe_cached
 from es_operator.observe.cluster import current_tls_config, keystore_blocker, observe_keystore, observe_s3_keys_blocker
-from es_operator.observe.s3 import with_s3
-from es_operator.rules.keystore import await_s3_keys
-from es_operator.rules.repositories import PLUGIN_MISSING
-from es_operator.rules.s3_access import awaited_restart, unsupported_destination
+from es_operator.observe.repositories import with_repositories
+from es_operator.rules.keystore import await_repository_keys
+from es_operator.rules.repositories import PLUGIN_MISSING, awaited_restart, unsupported_destination
 from es_operator.rules.takeover import jobs_blocker
 
 
 class ClusterAccess(Struct, frozen=True):
-    """How a Job reaches the cluster, and which S3 credentials the nodes have."""
+    """How a Job reaches the cluster, and which storage credentials the nodes have."""
 
     target: JobTarget
     keystore: KeystoreState | None = None
@@ -38,11 +37,11 @@ class ClusterAccess(Struct, frozen=True):
     blocker: Reason | None = None
     """Why the nodes cannot use the destination, whatever its keys."""
 
-    def s3_client(self, destination: Destination) -> str | Plan:
-        """Return the name of the S3 client with the destination's credentials, or the plan that waits for them."""
+    def repository_client(self, destination: Destination) -> str | Plan:
+        """Return the name of the client with the destination's credentials, or the plan that waits for them."""
         if self.blocker is not None:
             return pending_plan(self.blocker.code, self.blocker.message)
-        if (waiting := await_s3_keys(self.keystore, destination, self.keys_withheld)) is not None:
+        if (waiting := await_repository_keys(self.keystore, destination, self.keys_withheld)) is not None:
             return waiting
         return (self.keystore.client(key_source(destination)) if self.keystore is not None else None) or ""
 
@@ -61,7 +60,7 @@ async def observe_access(
     if observed.operations.hibernation.stopped:
         message = f"Waiting for cluster {key.name}, which is hibernated. To start it, run `triad resume`"
         return ClusterAccess(target, keystore, blocker=Reason("ClusterHibernated", message))
-    observed = await with_s3(observed, world)
+    observed = await with_repositories(observed, world)
     writes = resource.kind.key == v1_snapshot.KIND.key
     blocker = unsupported_destination(observed, destination, writes=writes)
     blocker = blocker or jobs_blocker(observed) or awaited_restart(observed, destination, starting=True)
@@ -74,8 +73,8 @@ async def observe_access(
     return ClusterAccess(target, keystore, withheld, blocker)
 
 
-async def add_s3_keys(call: Call, key: Key, world: World, client: Client) -> None:
-    """Add S3 credentials to the keystore of the cluster that a snapshot or restore resource names."""
+async def add_repository_keys(call: Call, key: Key, world: World, client: Client) -> None:
+    """Add storage credentials to the keystore of the cluster that a snapshot or restore resource names."""
     if not isinstance(call, KeepKeys):
         raise TypeError(f"Unknown call for {key.kind}: {type(call).__name__}")
     resource = world.resource(key)

@@ -28,7 +28,7 @@ from common.snapshot.on_demand import (
 from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
 from es_operator.api import v1
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
-from es_operator.controllers.access import ClusterAccess, add_s3_keys, observe_access
+from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
 from es_operator.objects.backup import RESTORE_APPLICATION, repository_for
 from es_operator.objects.restore import restore_task
 from es_operator.observation.restore import RestoreResult, SnapshotLocation
@@ -122,7 +122,7 @@ def analyze(observed: RestoreObservation) -> Plan:
             f"Waiting for all nodes to join cluster {observed.spec.cluster_name} ({observed.absent_nodes} missing)"
         )
         return _in_progress(observed, "Pending", message)
-    client = observed.source.s3_client(observed.place.destination)
+    client = observed.source.repository_client(observed.place.destination)
     if isinstance(client, Plan):
         return _in_progress(observed, "Pending", client.reasons[0].message, client.steps)
     target, meta, safety = observed.source.target, observed.meta, observed.safety_repository
@@ -147,7 +147,7 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, CreateCluster):
         await create_restored_cluster(call, v1.KIND.resource, client)
     else:
-        await add_s3_keys(call, key, world, client)
+        await add_repository_keys(call, key, world, client)
 
 
 def _report_job(observed: RestoreObservation, run: ObservedJob[RestoreResult]) -> Plan:

@@ -17,7 +17,7 @@ from common.snapshot.observation import OnDemandSnapshot, SnapshotOutcome
 from common.snapshot.observe import observe_snapshot_request, observe_snapshot_run
 from common.snapshot.on_demand import analyze_on_demand_snapshot
 from es_operator.api.snapshots import SnapshotSummary
-from es_operator.controllers.access import ClusterAccess, add_s3_keys, observe_access
+from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
 from es_operator.objects.backup import repository_for, snapshot_task
 from es_operator.observation.backup import SnapshotJobSpec
 from es_operator.observe.cache import find_cluster
@@ -25,7 +25,7 @@ from es_operator.observe.jobs import SNAPSHOT_JOBS
 
 JOB_SUFFIX = "essnapshot"
 SnapshotObservation = OnDemandSnapshot[SnapshotSummary, ClusterAccess]
-act = add_s3_keys
+act = add_repository_keys
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
@@ -47,7 +47,7 @@ def analyze(observed: SnapshotObservation) -> Plan:
     """Create the snapshot Job once and report its state. Raises Refused if manual action is required."""
 
     def job(access: ClusterAccess, destination: Destination) -> JobTemplate | Plan:
-        client = access.s3_client(destination)
+        client = access.repository_client(destination)
         if isinstance(client, Plan):
             return client
         repository = repository_for(access.target.key, access.target.uid, destination)

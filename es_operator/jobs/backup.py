@@ -35,7 +35,7 @@ from es_operator.jobs.repository import (
     repository_settings,
     retry_while_busy,
 )
-from es_operator.jobs.s3_errors import BUCKET_FULL, SNAPSHOT_FAILED, SNAPSHOT_PARTIAL, with_remedy
+from es_operator.jobs.storage_errors import BUCKET_FULL, SNAPSHOT_FAILED, SNAPSHOT_PARTIAL, with_remedy
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 
 log = logging.getLogger(__name__)

@@ -11,7 +11,7 @@ from common.snapshot.failure import PREFIX_TAKEN, Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.storage import BucketConfig, Storage
 from es_operator.client.snapshots import SnapshotInfo
-from es_operator.observation.s3 import DEFAULT_CLIENT
+from es_operator.observation.repositories import DEFAULT_CLIENT
 
 log = logging.getLogger(__name__)
 

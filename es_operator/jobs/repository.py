@@ -22,7 +22,7 @@ from es_operator.client.cluster import RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials, parse_credentials
 from es_operator.client.snapshots import BUSY, KEYS_NOT_LOADED, UNREACHABLE, SnapshotClient, SnapshotInfo
 from es_operator.jobs.repository_settings import ENCRYPTION, KMS_KEY, settings_for_nodes
-from es_operator.jobs.s3_errors import SNAPSHOT_FAILED, with_remedy
+from es_operator.jobs.storage_errors import SNAPSHOT_FAILED, with_remedy
 from es_operator.observation.backup import TRUST_MOUNT, USER_MOUNT
 
 log = logging.getLogger(__name__)

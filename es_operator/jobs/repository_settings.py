@@ -9,7 +9,13 @@ from common.snapshot.failure import Failure
 from es_operator.api import s3_support
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
-from es_operator.observation.s3 import DEFAULT_CLIENT, DEFAULT_REGION, NO_ROLE, ROLE_ATTRIBUTE, WEB_IDENTITY_CLIENT
+from es_operator.observation.repositories import (
+    DEFAULT_CLIENT,
+    DEFAULT_REGION,
+    NO_ROLE,
+    ROLE_ATTRIBUTE,
+    WEB_IDENTITY_CLIENT,
+)
 from es_operator.observation.settings import flatten_settings
 
 ENCRYPTION, KMS_KEY = "server_side_encryption_type", "server_side_encryption_kms_key_id"

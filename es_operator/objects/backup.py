@@ -31,8 +31,8 @@ from es_operator.observation.backup import (
     SnapshotJobSpec,
 )
 from es_operator.observation.cluster import Observation
-from es_operator.observation.key_sources import key_source
 from es_operator.observation.layout import Layout
+from es_operator.observation.repositories import key_source
 from es_operator.observation.state import TlsConfig
 
 SNAPSHOT_APPLICATION = "elasticsearch-snapshot"

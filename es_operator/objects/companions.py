@@ -64,7 +64,7 @@ def network_policies(observed: Observation) -> Iterator[dict[str, Any]]:
         "network_policy",
         metadata=_auxiliary_metadata(observed, observed.layout.budget, "network-policy"),
         selector=selector(APPLICATION, observed.key.kind, observed.key.name),
-        ours={INSTANCE: observed.key.name, MANAGED_BY: OPERATOR},
+        own_labels={INSTANCE: observed.key.name, MANAGED_BY: OPERATOR},
         operator=OPERATOR,
         http=same_namespace if spec.http is None else [*spec.http, *companions],
         transport=spec.transport,
@@ -128,8 +128,8 @@ def _application_values(observed: Observation, companion: Companion) -> Mapping[
     }
 
 
-def _auxiliary_metadata(observed: Observation, name: str, beside: str) -> dict[str, Any]:
-    labels = {**cluster_labels(observed.key, observed.layout), AUXILIARY_LABEL: beside}
+def _auxiliary_metadata(observed: Observation, name: str, role: str) -> dict[str, Any]:
+    labels = {**cluster_labels(observed.key, observed.layout), AUXILIARY_LABEL: role}
     return {**metadata(observed, name), "labels": labels}
 
 

@@ -1,4 +1,4 @@
-"""The format and entries of the Elasticsearch keystore: S3 clients and secure settings."""
+"""The format and entries of the Elasticsearch keystore: repository clients and secure settings."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def keystore_file_name(format_version: int) -> str:
     return f"{KEYSTORE_FILE}.{format_version}"
 
 
-def s3_client_name(secret: str, credentials: Mapping[str, str], seed: str) -> str:
+def client_name(secret: str, credentials: Mapping[str, str], seed: str) -> str:
     """Return a client name that changes with the credentials, so that a node with a stale keystore can be detected.
 
     The hash is keyed with the seed, so the name reveals nothing about the credentials.
@@ -55,7 +55,7 @@ def s3_client_name(secret: str, credentials: Mapping[str, str], seed: str) -> st
     return f"{_INVALID_NAME_CHARACTERS.sub('-', secret)[:50]}-{digest}"
 
 
-def s3_client_entries(client: str, credentials: Mapping[str, str], provider: str = "s3") -> dict[str, str]:
+def client_entries(client: str, credentials: Mapping[str, str], provider: str = "s3") -> dict[str, str]:
     """Return the keystore entries of a repository's client."""
     return {f"{provider}.client.{client}.{name}": value for name, value in credentials.items()}
 

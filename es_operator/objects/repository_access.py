@@ -1,4 +1,4 @@
-"""Gives the nodes what `fs` and `azure` repositories need: the backup PVCs, and a token for workload identity."""
+"""Gives a node's pod what its repositories need: plugins, CAs, a cloud identity and the backup PVCs."""
 
 from __future__ import annotations
 
@@ -13,18 +13,118 @@ from common.snapshot.job_pods import AZURE_IDENTITY_LABEL, backup_volume
 from common.snapshot.jobs import Manifest, build_job, job_name
 from common.snapshot.search import Location, listing_template
 from common.workload import names
+from common.workload.pod_template import merge_pod_template
+from es_operator.api.distribution import DISTRIBUTIONS
+from es_operator.api.versions import Version
 from es_operator.objects.backup import SNAPSHOT_APPLICATION, observed_job_target, with_node_user
+from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import CONTAINER, OPERATOR
-from es_operator.objects.s3_needs import desired_volumes
+from es_operator.objects.repository_needs import desired_access, desired_volumes
+from es_operator.observation import repositories
 from es_operator.observation.cluster import Observation
-from es_operator.observation.s3 import PROBE_APPLICATION, PROBED_CLAIM, NodeAccess
+from es_operator.observation.layout import NodeGroup
+from es_operator.observation.repositories import PROBE_APPLICATION, PROBED_CLAIM, NodeAccess
+from es_operator.observation.upgrade import Release
 
 PROBE_SECONDS = 300
 """The time limit of a probe, and how long its result is kept. A failed one is repeated after that."""
 _AZURE_TOKEN = "node-azure-token"  # noqa: S105 - a volume name
+TOKEN_FILE = "aws-web-identity-token-file"  # noqa: S105 - a file name, which Elasticsearch prescribes
+_SHARED_FIELDS = ("image", "imagePullPolicy", "securityContext", "resources")
+_STS_PROPERTIES = {
+    "elasticsearch": (
+        "com.amazonaws.sdk.stsMetadataServiceEndpointOverride",
+        "org.elasticsearch.repositories.s3.stsEndpointOverride",
+    ),
+    "opensearch": ("com.amazonaws.sdk.stsEndpointOverride", "aws.stsEndpointOverride"),
+}
+"""The system properties for the STS endpoint, in the versions with the AWS SDK v1 and v2."""
 
 
-def repository_patch(access: NodeAccess, home: str, field: str) -> dict[str, Any]:
+def plugin_installer(
+    observed: Observation,
+    group: NodeGroup,
+    release: Release,
+    security: Mapping[str, Any],
+    *,
+    old_defaults: bool = False,
+) -> dict[str, Any] | None:
+    """Return the init container that installs `spec.plugins` and repository-s3, or None if it has nothing to do."""
+    access = desired_access(observed, release, old_defaults=old_defaults)
+    # An OpenSearch node with an identity has a setting that it rejects without the plugin.
+    required = access.plugin and access.identity is not None
+    plugins = [*observed.hub.plugins, repositories.S3_PLUGIN] if required else observed.hub.plugins
+    if not plugins and not access.plugin:
+        return None
+    return TEMPLATES.render(
+        "plugins",
+        plugins=plugins,
+        optional_s3=access.plugin and not required,
+        old_defaults=old_defaults,
+        image=release.image,
+        pull_policy=observed.hub.image_pull_policy,
+        security=security,
+        resources=group.node_set.resources,
+        **DISTRIBUTIONS[observed.hub.distribution].template_values,
+    )
+
+
+def with_repository_access(
+    pod: Mapping[str, Any], observed: Observation, release: Release, *, old_defaults: bool = False
+) -> dict[str, Any]:
+    """Add the CAs, the identity and the backup PVCs to the pod template of a cluster node or of a drill's node.
+
+    The template has an init container `settings` that fills the volume of that name, and a container or sidecar
+    `elasticsearch`. Its plugins come from `plugin_installer`.
+    """
+    access = desired_access(observed, release, old_defaults=old_defaults)
+    if access == repositories.NodeAccess():
+        return dict(pod)
+    record = msgspec.json.encode(access, order="sorted").decode()
+    annotated = merge_pod_template(pod, {"metadata": {"annotations": {repositories.ACCESS_ANNOTATION: record}}})
+    distribution, before = DISTRIBUTIONS[observed.hub.distribution], pod["spec"]["initContainers"]
+    sidecar = next((index for index, found in enumerate(before) if found["name"] == CONTAINER), None)
+    field = "containers" if sidecar is None else "initContainers"
+    if access.volumes or access.azure_identity:
+        annotated = merge_pod_template(annotated, _repository_patch(access, distribution.home, field))
+    if not access.cas and access.identity is None:
+        return annotated
+    identity = access.identity.web_identity if access.identity is not None else None
+    endpoint = identity.sts_endpoint if identity is not None else None
+    added = TEMPLATES.render(
+        "s3_access",
+        home=distribution.home,
+        secrets=list(access.cas),
+        identity=identity,
+        region=access.identity.region if access.identity is not None else "",
+        options=[f"-D{name}={endpoint}" for name in _STS_PROPERTIES[observed.hub.distribution] if endpoint],
+        token_file=TOKEN_FILE,
+        variables=_node_variables(access.identity, release.version, distribution.home),
+    )
+    node = {field: [{"name": CONTAINER, **added["node"]}]}
+    merged = merge_pod_template(annotated, {"spec": {**node, "volumes": added["volumes"]}})
+    settings = next(found for found in before if found["name"] == "settings")
+    setup = added["setup"] | {name: settings[name] for name in _SHARED_FIELDS if name in settings}
+    containers = list(merged["spec"]["initContainers"])
+    containers.insert(len(containers) if sidecar is None else sidecar, setup)
+    return {**merged, "spec": {**merged["spec"], "initContainers": containers}}
+
+
+def _node_variables(identity: repositories.NodeIdentity | None, version: Version, home: str) -> dict[str, str]:
+    """Return the environment of the node. The OpenSearch image turns a name with dots into a setting."""
+    if identity is None:
+        return {}
+    token = f"{home}/config/repository-s3/{TOKEN_FILE}"
+    variables = {"AWS_ROLE_SESSION_NAME": "triad"}  # some versions have no default
+    if identity.web_identity is not None:
+        variables |= {"AWS_ROLE_ARN": identity.web_identity.role_arn, "AWS_WEB_IDENTITY_TOKEN_FILE": token}
+    if version.is_opensearch:
+        variables[f"s3.client.{repositories.WEB_IDENTITY_CLIENT}.identity_token_file"] = token
+        variables[f"node.attr.{repositories.ROLE_ATTRIBUTE}"] = f"${{AWS_ROLE_ARN:{repositories.NO_ROLE}}}"
+    return variables
+
+
+def _repository_patch(access: NodeAccess, home: str, field: str) -> dict[str, Any]:
     """Return the patch for a pod whose list `field` has the node's container."""
     mounted = [backup_volume(BackupVolume(claim_name=claim)) for claim in access.volumes]
     node: dict[str, Any] = {"name": CONTAINER}

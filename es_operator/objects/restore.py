@@ -24,7 +24,7 @@ from es_operator.objects.backup import (
 from es_operator.objects.drill_node import drill_settings, with_pod_templates
 from es_operator.objects.keystore import keystore_file_name, keystore_format
 from es_operator.objects.metadata import TEMPLATES
-from es_operator.objects.s3_access import plugin_installer, with_s3_access
+from es_operator.objects.repository_access import plugin_installer, with_repository_access
 from es_operator.objects.settings import java_options, render_settings
 from es_operator.objects.storage import group_pvcs, storage_class_for, volume_bytes
 from es_operator.observation.backup import JobTarget
@@ -123,4 +123,4 @@ def _drill_node(observed: Observation, release: Release) -> dict[str, Any]:
         storage_size=str(grown + sum(volume_bytes(group) * group.count for group in data_groups)),
     )
     node_sets = {group.node_set.name: group.node_set for group in data_groups}
-    return with_pod_templates(with_s3_access(pod, observed, release), observed, list(node_sets.values()))
+    return with_pod_templates(with_repository_access(pod, observed, release), observed, list(node_sets.values()))

@@ -27,7 +27,7 @@ from es_operator.objects.names import (
     cluster_labels,
     settings_file,
 )
-from es_operator.objects.s3_access import plugin_installer, with_s3_access
+from es_operator.objects.repository_access import plugin_installer, with_repository_access
 from es_operator.objects.security_plugin import enable_security_plugin
 from es_operator.objects.settings import java_options, node_settings, settings_hash
 from es_operator.objects.storage import desired_volume, storage_class_for
@@ -153,7 +153,7 @@ def pod_template(
         config_key=settings_file(group.name, config),
         keystore=layout.keystore,
         keystore_file=keystore_file_name(keystore_format(version)),
-        reads_ours=supports_generated_keystore(version),
+        generated_keystore=supports_generated_keystore(version),
         data_volume=layout.claim_of(group),
         http_port=layout.http_port,
         data_path=layout.data_path,
@@ -168,7 +168,7 @@ def pod_template(
         folder, *others = container["volumeMounts"]
         container["volumeMounts"] = [folder, *tls_mounts(), *others]
         generated["spec"]["volumes"] += tls_volumes(layout)
-    generated = with_s3_access(generated, observed, release, old_defaults=old_defaults)
+    generated = with_repository_access(generated, observed, release, old_defaults=old_defaults)
     return merge_pod_template(generated, node_set.pod_template)
 
 

@@ -27,7 +27,7 @@ from es_operator.observation.backup import BackupObservation
 from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState, FullDisks
 from es_operator.observation.environment import AuxiliaryObject, Environment, LegacyOptions
 from es_operator.observation.layout import Layout, NodeGroup
-from es_operator.observation.s3 import S3Observation
+from es_operator.observation.repositories import RepositoryObservation
 from es_operator.observation.state import ClusterRecord, KeystoreState, TakeoverRecord
 from es_operator.observation.takeover import Source
 from es_operator.observation.tls import NO_TLS, TlsObservation
@@ -36,7 +36,10 @@ from es_operator.observation.workloads import Pod, Pvc, Workload
 
 
 class Observation(Struct, frozen=True, kw_only=True, dict=True):
-    """The observed state of one cluster."""
+    """The observed state of one cluster.
+
+    Released fields cannot be renamed, because `msgspec.structs.replace` accepts no alias.
+    """
 
     key: Key
     resource: Resource
@@ -64,7 +67,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     keystore: KeystoreState | None = None
     """None if the keystore Secret does not exist."""
     s3_secrets: dict[str, str] = field(default_factory=dict)
-    """The resourceVersion of each existing Secret with S3 credentials for a schedule."""
+    """The resourceVersion of each key source's Secret, whatever its storage provider."""
     keys_to_move: str | None = None
     """The Secret that the S3 credentials of a legacy resource have yet to be copied to."""
     wrongly_owned: tuple[str, ...] = ()
@@ -72,7 +75,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     snapshots: BackupObservation = BackupObservation()
     drills: ObservedDrills = ObservedDrills()
     now: float = 0.0
-    s3: S3Observation = S3Observation()
+    s3: RepositoryObservation = RepositoryObservation()
     initial_restore_phase: str = ""
     """The phase of the ElasticsearchRestore for spec.restoreFrom; empty if there is none."""
     was_restored: bool = False

@@ -86,15 +86,15 @@ class ClusterRecord(Struct, frozen=True):
     takeover: TakeoverRecord | None = None
 
 
-class S3KeySource(Struct, frozen=True, rename="camel", omit_defaults=True, kw_only=True):
-    """A Secret whose S3 credentials are in the keystore."""
+class KeyOrigin(Struct, frozen=True, rename="camel", omit_defaults=True, kw_only=True):
+    """A Secret whose storage credentials are in the keystore."""
 
     version: str
     """Its resourceVersion when it was read."""
     client: str = ""
-    """The S3 client with its credentials; empty if it has none."""
+    """The repository client with its credentials; empty if it has none."""
     former: str = ""
-    """The S3 client with its previous credentials, which a running snapshot may still use."""
+    """The repository client with its previous credentials, which a running snapshot may still use."""
     complaint: str = ""
     """Why the Secret has no usable credentials."""
 
@@ -112,11 +112,11 @@ class KeystoreState(Struct, frozen=True, kw_only=True):
     """The contents of a cluster's keystore. `origins` is keyed by Secret name."""
 
     formats: frozenset[int] = frozenset()
-    origins: Mapping[str, S3KeySource] = {}
+    origins: Mapping[str, KeyOrigin] = {}
     settings: SecureSettingsState = SecureSettingsState()
 
     def client(self, secret: str | None) -> str | None:
-        """Return a Secret's S3 client: empty for the nodes' own identity, None if the credentials are missing."""
+        """Return a Secret's client: empty for the nodes' own identity, None if the credentials are missing."""
         if secret is None:
             return ""
         origin = self.origins.get(secret)

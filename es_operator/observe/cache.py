@@ -29,8 +29,8 @@ from es_operator.objects.secrets import has_wrong_owner
 from es_operator.observation import state
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import CSI_DRIVER, AuxiliaryObject, Environment, zone_of
-from es_operator.observation.key_sources import key_source
 from es_operator.observation.layout import Layout
+from es_operator.observation.repositories import key_source
 from es_operator.observation.volume_move import decode_progress, with_extra_node
 from es_operator.observation.workloads import Pvc
 from es_operator.observe.backup_search import is_restoring, observe_backup_search, was_restored

@@ -21,25 +21,22 @@ from es_operator.api.security import TLS
 from es_operator.client.cluster import Client, RequestFailed, Unauthorized, Unreachable, connect
 from es_operator.client.credentials import Credentials
 from es_operator.objects.names import OPERATOR, layout_of
-from es_operator.objects.s3_needs import destinations
+from es_operator.objects.repository_needs import s3_destinations
 from es_operator.objects.storage import volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
-from es_operator.observation.key_sources import CLOUD_PLUGINS, parse_key_source
-from es_operator.observation.s3 import S3_PLUGIN
+from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, parse_key_source
 from es_operator.observation.state import KeystoreState, TlsConfig, decode_keystore_state
 from es_operator.observation.workloads import Pod
-from es_operator.observe.auth import observe_auth as users_of
-from es_operator.observe.auth import read_credentials, with_security_index
+from es_operator.observe.auth import observe_auth, read_credentials, with_security_index
 from es_operator.observe.cache import node_pods, observe_cached
 from es_operator.observe.disks import observe_full_disks
 from es_operator.observe.eck import with_eck_pvcs
 from es_operator.observe.elasticsearch import observe_elasticsearch
 from es_operator.observe.metrics import HEALTH_METRICS
-from es_operator.observe.s3 import with_s3
+from es_operator.observe.repositories import with_repositories
 from es_operator.observe.takeover import with_source, with_source_nodes
-from es_operator.observe.tls import observe_ca_rotation, with_handshake_errors
-from es_operator.observe.tls import observe_tls as certificates_of
+from es_operator.observe.tls import observe_ca_rotation, observe_tls, with_handshake_errors
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
 from es_operator.rules.tls_mode import effective_tls_config
@@ -63,7 +60,7 @@ async def observe_s3_keys_blocker(key: Key, resource: CustomResource, world: Wor
 
 async def with_cluster_state(observed: Observation, world: World, *, needs_s3: bool = False) -> Observation:
     """Add the state that Elasticsearch reports."""
-    key, observed = observed.key, await with_s3(observed, world)
+    key, observed = observed.key, await with_repositories(observed, world)
     if legacy_workload := await _legacy_operator_workload(observed, world):
         environment = msgspec.structs.replace(observed.around, legacy_workload=legacy_workload)
         return msgspec.structs.replace(observed, around=environment)
@@ -109,7 +106,7 @@ def _address(observed: Observation, pod: Pod, world: World) -> str:
 
 def _uses_s3(observed: Observation) -> bool:
     origins = observed.keystore.origins if observed.keystore is not None else {}
-    return bool(destinations(observed)) or any(parse_key_source(name).provider == "s3" for name in origins)
+    return bool(s3_destinations(observed)) or any(parse_key_source(name).provider == "s3" for name in origins)
 
 
 async def _with_s3_plugin(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
@@ -161,10 +158,10 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
     current = current_tls_config(observed, world)
     if not current.secured:
         return observed
-    tls = await certificates_of(key, resource, layout, hub.tls, current, world)
+    tls = await observe_tls(key, resource, layout, hub.tls, current, world)
     addresses = {p.name: _address(observed, p, world) for p in observed.pods if not p.leaving}
     tls = await observe_ca_rotation(tls, layout, key.namespace, addresses, world)
-    return msgspec.structs.replace(observed, tls=tls, auth=await users_of(key, layout, hub.auth, world))
+    return msgspec.structs.replace(observed, tls=tls, auth=await observe_auth(key, layout, hub.auth, world))
 
 
 async def with_volume_expansion(observed: Observation, world: World) -> Observation:

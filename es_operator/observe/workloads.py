@@ -18,7 +18,7 @@ from es_operator.api.versions import image_tag, parse_version
 from es_operator.objects import workloads
 from es_operator.objects.names import ADOPTED_ANNOTATION, CONTAINER, FILES_ANNOTATION, GROUP_LABEL, MASTER_LABEL
 from es_operator.observation.environment import AuxiliaryObject
-from es_operator.observation.s3 import ACCESS_ANNOTATION
+from es_operator.observation.repositories import ACCESS_ANNOTATION
 from es_operator.observation.state import TLS_ANNOTATION, decode_tls_config
 from es_operator.observation.workloads import Pod, Workload
 
@@ -115,8 +115,8 @@ def parse_deployment(found: kube.Deployment) -> Workload:
     """Convert a Deployment."""
     spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
     meta = found.metadata
-    made_of = _template_fields(meta, spec.template)
-    return Workload(meta.name, meta.uid, meta.resource_version, spec.replicas, kind="Deployment", **made_of)
+    template = _template_fields(meta, spec.template)
+    return Workload(meta.name, meta.uid, meta.resource_version, spec.replicas, kind="Deployment", **template)
 
 
 def parse_companion(found: kube.Deployment) -> AuxiliaryObject:

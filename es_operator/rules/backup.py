@@ -22,12 +22,11 @@ from common.workload.schedule import schedule_error
 from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
 from es_operator.api.versions import Version
 from es_operator.objects.backup import snapshot_cron_job, snapshot_cron_job_name, snapshot_job, verification_job
-from es_operator.objects.s3_needs import desired_volumes
+from es_operator.objects.repository_needs import desired_volumes
 from es_operator.observation.cluster import Observation
-from es_operator.observation.key_sources import key_source
+from es_operator.observation.repositories import key_source
 from es_operator.rules.keystore import s3_keys_blocker
-from es_operator.rules.repositories import PLUGIN_MISSING, VOLUME_SHARERS
-from es_operator.rules.s3_access import awaited_restart, unsupported_destination
+from es_operator.rules.repositories import PLUGIN_MISSING, VOLUME_SHARERS, awaited_restart, unsupported_destination
 
 
 def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
@@ -47,7 +46,7 @@ def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
 
 
 def usable_schedules(observed: Observation) -> Iterator[tuple[IndexSchedule, str]]:
-    """Yield each valid schedule with the S3 client that has its credentials. `plan` uses the Secret's name."""
+    """Yield each valid schedule with the repository client that has its credentials. `plan` uses the Secret's name."""
     for schedule in observed.hub.snapshots:
         if unsupported_destination(observed, schedule.destination) is not None:
             continue

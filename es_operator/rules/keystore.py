@@ -11,14 +11,12 @@ from common.snapshot.api import Destination
 from common.snapshot.on_demand import pending_plan
 from common.snapshot.secret_keys import has_key_pair
 from es_operator.objects.keystore import keystore_format
-from es_operator.objects.s3_needs import has_keys
+from es_operator.objects.repository_needs import has_keys
 from es_operator.observation.calls import KeepKeys, MoveKeys
 from es_operator.observation.cluster import Observation
-from es_operator.observation.key_sources import CLOUD_PLUGINS, key_source, parse_key_source
-from es_operator.observation.s3 import S3_PLUGIN
+from es_operator.observation.repositories import CLOUD_PLUGINS, S3_PLUGIN, key_source, parse_key_source
 from es_operator.observation.state import KeystoreState
-from es_operator.rules.repositories import PLUGIN_MISSING, PLUGIN_UNCONFIRMED, cloud_keys_blocker
-from es_operator.rules.s3_access import plugin_advice
+from es_operator.rules.repositories import PLUGIN_MISSING, PLUGIN_UNCONFIRMED, cloud_keys_blocker, plugin_advice
 
 IMMEDIATE_REQUEUE_SECONDS = 0.1  # the operator's own writes do not trigger a reconcile
 _UNKNOWN_S3_SETTING_ERROR = "unknown secure setting [s3.client."
@@ -116,7 +114,7 @@ def s3_keys_blocker(observed: Observation) -> Reason | None:
     )
 
 
-def await_s3_keys(
+def await_repository_keys(
     keystore: KeystoreState | None, destination: Destination, withheld: Reason | None = None
 ) -> Plan | None:
     """Wait until the keystore has the destination's keys. Return None once it does."""

@@ -93,8 +93,8 @@ def delete_empty_workloads(observed: Observation) -> Plan | None:
     health = observed.cluster.health if observed.cluster else None
     complete = health is not None and health.status != "red"
     for workload in observed.workloads:
-        unwanted = observed.layout.group(workload.name) is None
-        if unwanted and workload.replicas == 0 and not any(p.group == workload.name for p in observed.pods):
+        removed = observed.layout.group(workload.name) is None
+        if removed and workload.replicas == 0 and not any(p.group == workload.name for p in observed.pods):
             if not complete and any(c.group == workload.name for c in observed.claims):
                 continue
             delete = Delete("apps/v1", workload.kind, observed.key.namespace, workload.name, workload.uid)

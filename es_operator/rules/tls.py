@@ -41,10 +41,10 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
             return (Step(call, f"Copying the source's transport certificate from Secret {source}"),)
         issuer, subject = tls.authority.key_id if tls.authority else "", needed.subjects[TRANSPORT].digest
         # Until the commit, the source's certificate has to appear current.
-        held = replace(
+        current = replace(
             leaf, issuer=issuer, subject=subject, not_before=observed.now, not_after=observed.now + needed.life
         )
-        tls = replace(tls, leaves={**tls.leaves, TRANSPORT: held})
+        tls = replace(tls, leaves={**tls.leaves, TRANSPORT: current})
     return (*rules.certificate_steps(needed, tls, _rotation_state(observed)), *_copy_steps(observed))
 
 

@@ -86,8 +86,8 @@ class Config:
         return self.read()["status"].get("items")
 
     def reconcile(self):
-        note = {"metadata": {"annotations": {"test/reconcile": str(time.time())}}}
-        return self.search.cluster.patch(V1, KIND, self.search.namespace, self.name, note)["metadata"][
+        patch = {"metadata": {"annotations": {"test/reconcile": str(time.time())}}}
+        return self.search.cluster.patch(V1, KIND, self.search.namespace, self.name, patch)["metadata"][
             "resourceVersion"
         ]
 
@@ -146,9 +146,9 @@ def test_items_are_applied_kept_and_deleted(image, search, kubeconfig, tmp_path)
     assert rest.ask("GET", "/_cluster/settings?flat_settings=true")["persistent"]["search.max_buckets"] == "500"
 
     pipelines = {**config.spec["ingestPipelines"], "app": {"description": "two", "processors": []}}
-    notes = config.planned(kubeconfig, tmp_path, ingestPipelines=pipelines, remoteClusters={})
-    assert "spec.ingestPipelines[app] is replaced. description: one -> two" in notes, notes
-    assert "spec.remoteClusters[east] is deleted" in notes, notes
+    messages = config.planned(kubeconfig, tmp_path, ingestPipelines=pipelines, remoteClusters={})
+    assert "spec.ingestPipelines[app] is replaced. description: one -> two" in messages, messages
+    assert "spec.remoteClusters[east] is deleted" in messages, messages
 
     rest.ask("PUT", "/_ingest/pipeline/theirs", {"description": "theirs", "processors": []})
     mine = {"description": "mine", "processors": []}

@@ -84,7 +84,7 @@ def test_kibana_and_cerebro_are_created_and_deleted(clusters: Clusters) -> None:
     kibana = {"image": "docker.elastic.co/kibana/kibana:8.19.0"}
     clusters.create("old", OLD, **TODAY, kibana=kibana, cerebro={"image": "lmenezes/cerebro:0.9.4"})
 
-    def beside() -> set[str]:
+    def auxiliary_objects() -> set[str]:
         found = [*clusters.apps.list_namespaced_deployment(clusters.namespace).items]
         found += clusters.core.list_namespaced_service(clusters.namespace).items
         found += clusters.core.list_namespaced_config_map(clusters.namespace).items
@@ -96,10 +96,10 @@ def test_kibana_and_cerebro_are_created_and_deleted(clusters: Clusters) -> None:
 
     both = {"Deployment kibana-old", "Service kibana-old", "Deployment cerebro-old", "Service cerebro-old",
             "ConfigMap old-cerebro"}  # fmt: skip
-    eventually(lambda: beside() == both, beside)
+    eventually(lambda: auxiliary_objects() == both, auxiliary_objects)
     eventually(lambda: "es-kibana-user-old" in secrets(clusters))
     clusters.edit("old", OLD, cerebro=None)
-    eventually(lambda: beside() == {"Deployment kibana-old", "Service kibana-old"}, beside)
+    eventually(lambda: auxiliary_objects() == {"Deployment kibana-old", "Service kibana-old"}, auxiliary_objects)
     assert clusters.condition("old", "FieldsNotActedOn", OLD) == {}
 
 

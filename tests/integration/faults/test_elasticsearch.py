@@ -119,9 +119,9 @@ async def test_snapshot_and_restore_converge_when_cut_off_after_each_write(with_
         async with with_s3() as cluster:
             await cluster.create(version=NEWER, **all_(2))
             taken = await cluster.ask(v1_snapshot.KIND, "s", rules, clusterName=NAME, destination=bucket(s3))
-            beside = {"pattern": "(.+)", "replacement": "again-$1"}
+            rename = {"pattern": "(.+)", "replacement": "again-$1"}
             source = {"snapshotName": "s"}
-            back = await cluster.ask(v1_restore.KIND, "r", rules, clusterName=NAME, source=source, rename=beside)
+            back = await cluster.ask(v1_restore.KIND, "r", rules, clusterName=NAME, source=source, rename=rename)
             return taken, back, await cluster.state()
 
     calm_taken, calm_back, baseline = await live()

@@ -8,12 +8,12 @@ import msgspec
 
 from es_operator.objects.workloads import workload_manifest
 from es_operator.observation.cluster import Observation
-from es_operator.observation.s3 import ACCESS_ANNOTATION, S3Observation
+from es_operator.observation.repositories import ACCESS_ANNOTATION, RepositoryObservation
 from es_operator.rules.upgrade import target_release
 from tests.support.es.observations import replaced, spec_of
 
 ROLE = {"roleArn": "arn:aws:iam::111122223333:role/search"}
-WITH_CA = S3Observation(cas={"s3": "digest-1"})
+WITH_CA = RepositoryObservation(cas={"s3": "digest-1"})
 
 
 def scheduled(version: str = "8.19.0", *, to: dict[str, Any] | None = None, **spec: Any) -> dict[str, Any]:

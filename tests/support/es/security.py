@@ -76,14 +76,14 @@ class Stage:
             pass
         self.runs = True
 
-    async def told(self) -> Plan:
+    async def refresh_plan(self) -> Plan:
         return sync_mounted_secrets(await self.see()) or Plan()
 
     def edit(self, spec: dict[str, Any], **annotations: str) -> None:
         """Apply a user's edit to the resource."""
         self.resource = resource(spec, self.kind)
-        notes = {f"triad.dev/{k.replace('_', '-')}": v for k, v in annotations.items()}
-        self.resource.metadata = msgspec.structs.replace(self.resource.metadata, annotations=notes)
+        prefixed = {f"triad.dev/{k.replace('_', '-')}": v for k, v in annotations.items()}
+        self.resource.metadata = msgspec.structs.replace(self.resource.metadata, annotations=prefixed)
 
     async def secret(self, name: str) -> Secret:
         found = await read_secret(self.client, "ns", name)

@@ -33,16 +33,16 @@ def planned(path: Path, capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
 
 def objects(plan: dict[str, Any], kind: str = "") -> list[dict[str, Any]]:
     """Return the applied objects, except those of the companion applications."""
-    applied = [s["object"] for s in plan["steps"] if s["action"] == "apply" and not beside(s["object"])]
+    applied = [s["object"] for s in plan["steps"] if s["action"] == "apply" and not is_auxiliary(s["object"])]
     return [o for o in applied if not kind or o["kind"] == kind]
 
 
-def beside(manifest: dict[str, Any]) -> bool:
+def is_auxiliary(manifest: dict[str, Any]) -> bool:
     return "triad.dev/beside" in manifest["metadata"].get("labels", {})
 
 
 def companions(plan: dict[str, Any]) -> dict[tuple[str, str], dict[str, Any]]:
-    applied = [s["object"] for s in plan["steps"] if s["action"] == "apply" and beside(s["object"])]
+    applied = [s["object"] for s in plan["steps"] if s["action"] == "apply" and is_auxiliary(s["object"])]
     return {(o["kind"], o["metadata"]["name"]): o for o in applied}
 
 
@@ -76,10 +76,10 @@ def test_golden_manifest_plans_a_complete_cluster(path: Path, capsys: pytest.Cap
     assert objects(plan)[0]["kind"] == "ConfigMap", "the initial masters are recorded before any pod can start"
     assert (kinds["ConfigMap"], kinds["PodDisruptionBudget"]) == (1, 1)
     assert kinds["Service"] == (3 if resource["apiVersion"].startswith("enterprises") else 2)
-    wanted = sum(s.get("count", 1) for s in resource["spec"].get("nodeSets", [])) + sum(
+    desired = sum(s.get("count", 1) for s in resource["spec"].get("nodeSets", [])) + sum(
         count for field, count in resource["spec"].items() if field.endswith("-node-replicas")
     )
-    assert sum(o["spec"]["replicas"] for o in objects(plan) if o["kind"] in ("StatefulSet", "Deployment")) == wanted
+    assert sum(o["spec"]["replicas"] for o in objects(plan) if o["kind"] in ("StatefulSet", "Deployment")) == desired
     for manifest in objects(plan):
         assert "finalizers" not in manifest["metadata"]
         if manifest["kind"] == "StorageClass":

@@ -93,7 +93,7 @@ def test_elasticsearch_only_features_are_refused(spec: dict[str, Any], code: str
 
 
 @pytest.mark.parametrize(
-    ("oldest", "wanted", "allowed"),
+    ("oldest", "desired", "allowed"),
     [
         ("2.18.0", "2.19.1", True),
         ("1.3.20", "2.19.1", True),
@@ -104,8 +104,8 @@ def test_elasticsearch_only_features_are_refused(spec: dict[str, Any], code: str
         ("3.2.0", "4.0.0", False),
     ],
 )
-def test_upgrade_path(oldest: str, wanted: str, allowed: bool) -> None:
-    from_, to = parse_version(oldest), parse_version(wanted)
+def test_upgrade_path(oldest: str, desired: str, allowed: bool) -> None:
+    from_, to = parse_version(oldest), parse_version(desired)
     assert from_ is not None
     assert to is not None
     why_not = upgrade_error(from_, to)
@@ -114,7 +114,7 @@ def test_upgrade_path(oldest: str, wanted: str, allowed: bool) -> None:
 
 
 @pytest.mark.parametrize(
-    ("created", "wanted", "opens"),
+    ("created", "desired", "opens"),
     [
         (136408427, "3.2.0", True),  # via 2.19.6
         (135248027, "3.2.0", False),  # via 1.3.2
@@ -124,7 +124,7 @@ def test_upgrade_path(oldest: str, wanted: str, allowed: bool) -> None:
         (6082399, "2.19.1", False),
     ],
 )
-def test_index_compatibility_with_the_next_major(created: int, wanted: str, opens: bool) -> None:
-    to = parse_version(wanted)
+def test_index_compatibility_with_the_next_major(created: int, desired: str, opens: bool) -> None:
+    to = parse_version(desired)
     assert to is not None
     assert _is_compatible({"index.version.created": str(created)}, to) is opens

@@ -151,7 +151,7 @@ async def test_user_who_cannot_reach_the_nodes_gets_the_same_pods_from_the_statu
     sets = edited(world, d={"count": 2})
     predicted = await carried_out(world, lambda: world.edit_spec(config=SETTING, nodeSets=sets), access)
     assert [restart.wave for restart in predicted.restarts] == [1, 2, 3, 3, 3]
-    assert any("could not be queried" in note for note in predicted.messages)
+    assert any("could not be queried" in message for message in predicted.messages)
 
 
 @pytest.mark.parametrize("node_sets", [(MASTERS, DATA), (node_set("all", 1),)])

@@ -35,16 +35,16 @@ class Revisions:
 
 def read(world: EsWorld, access: str = "admin") -> World:
     """Return the current objects as a user sees them who has the role admin or view, or whose port-forwards fail."""
-    seen = world.new_operator().world
-    seen.lookup = Revisions(world)
+    caches = world.new_operator().world
+    caches.lookup = Revisions(world)
     if access == "view":
-        seen.stores[SECRET] = type(seen.store(SECRET))()
-        seen.store(SECRET).unknown = seen.offline = True
+        caches.stores[SECRET] = type(caches.store(SECRET))()
+        caches.store(SECRET).unknown = caches.offline = True
     else:
-        seen.secrets = SecretCache(world.client)
+        caches.secrets = SecretCache(world.client)
     if access == "no-port-forward":
-        seen.route = lambda namespace, pod, port: (f"unrouted-{pod}", port)
-    return seen
+        caches.route = lambda namespace, pod, port: (f"unrouted-{pod}", port)
+    return caches
 
 
 async def forecast_since(before: World, world: EsWorld, access: str = "admin") -> Forecast:

@@ -85,7 +85,7 @@ async def test_changed_kibana_password_is_detected() -> None:
 
 
 @pytest.mark.parametrize(
-    ("data", "said"),
+    ("data", "problem"),
     [
         (None, "app: Secret mine does not exist"),
         ({"word": b"x"}, "app: Secret mine has no key password"),
@@ -94,13 +94,13 @@ async def test_changed_kibana_password_is_detected() -> None:
     ],
 )
 async def test_missing_password_is_reported_and_the_previous_one_is_kept(
-    data: dict[str, bytes] | None, said: str
+    data: dict[str, bytes] | None, problem: str
 ) -> None:
     async with stage(SPEC) as play:
         if data is not None:
             await play.put("mine", data)
         await play.turn()
-        assert (await play.see()).auth.problems == (said,)
+        assert (await play.see()).auth.problems == (problem,)
         assert "app" not in await hashes(play)
         await play.put("mine", {"password": b"good"})
         assert await play.turn() == ["WriteUsers"]
@@ -110,14 +110,14 @@ async def test_missing_password_is_reported_and_the_previous_one_is_kept(
         else:
             await play.put("mine", data)
         assert await play.turn() == ["WriteUsers"]
-        assert (await play.see()).auth.problems == (said,)
+        assert (await play.see()).auth.problems == (problem,)
         assert knows((await hashes(play))["app"], b"good")
 
 
 async def test_pods_are_refreshed_exactly_twice_after_a_change() -> None:
     async with stage() as play:
         await play.start()
-        plan = await play.told()
+        plan = await play.refresh_plan()
         assert len(plan.steps) == 1
         assert plan.requeue_after == 5
         assert plan.steps[0].quiet
@@ -169,5 +169,7 @@ def test_reserved_user_names_are_rejected() -> None:
 @pytest.mark.parametrize(("seconds", "reason"), [(10, "PasswordSpreads"), (600, "PasswordRejected")])
 def test_wait_for_a_new_operator_password_is_bounded(seconds: int, reason: str) -> None:
     observed = running(rejected=True)
-    told = tuple(msgspec.structs.replace(p, told=VolumeRefresh("x", 1, observed.now - seconds)) for p in observed.pods)
-    assert waits_for(replaced(observed, cluster=None, pods=told)) == reason
+    refreshed = tuple(
+        msgspec.structs.replace(p, told=VolumeRefresh("x", 1, observed.now - seconds)) for p in observed.pods
+    )
+    assert waits_for(replaced(observed, cluster=None, pods=refreshed)) == reason

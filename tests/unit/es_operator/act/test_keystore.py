@@ -26,10 +26,10 @@ from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore
 from es_operator.act.repository_keys import parse_s3_credentials
 from es_operator.api import v1
 from es_operator.api.versions import Version
-from es_operator.objects.keystore import keystore_file_name, keystore_format, s3_client_name
+from es_operator.objects.keystore import client_name, keystore_file_name, keystore_format
 from es_operator.observation import state
 from es_operator.observation.calls import KeepKeys
-from es_operator.observation.state import KeystoreState, S3KeySource
+from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.operator import OPERATOR
 from tests.support.es.observations import calls, new, replaced, resource, running, spec_of
 from tests.support.kube.api_server import ApiServer
@@ -94,9 +94,9 @@ def test_credentials_are_read_from_either_secret_format() -> None:
 
 def test_client_name_changes_with_the_credentials_without_revealing_them() -> None:
     one, other = {"access_key": "a", "secret_key": "b"}, {"access_key": "a", "secret_key": "c"}
-    assert s3_client_name("my.s3", one, "seed") != s3_client_name("my.s3", other, "seed")
-    assert s3_client_name("my.s3", one, "seed").startswith("my-s3-"), "a dot would end the client's name"
-    assert s3_client_name("my.s3", one, "seed") != s3_client_name("my.s3", one, "another cluster's seed")
+    assert client_name("my.s3", one, "seed") != client_name("my.s3", other, "seed")
+    assert client_name("my.s3", one, "seed").startswith("my-s3-"), "a dot would end the client's name"
+    assert client_name("my.s3", one, "seed") != client_name("my.s3", one, "another cluster's seed")
 
 
 def test_a_cluster_has_a_keystore_before_its_first_node() -> None:
@@ -114,7 +114,7 @@ def calls_and_kinds(observed: Any) -> list[str]:
 
 
 def test_only_changed_credentials_and_new_formats_are_written() -> None:
-    held = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", client="s3-a")})
+    held = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client="s3-a")})
     observed = running(spec_of(snapshots=[SCHEDULE]), keystore=held, s3_secrets={"s3": "1"})
     assert [c for c in calls(analyzed(observed)) if isinstance(c, KeepKeys)] == []
     changed = replaced(observed, s3_secrets={"s3": "2"})
@@ -144,7 +144,7 @@ class Stage:
         manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s3", "namespace": "ns"}, "data": data}
         await self.api.put("secrets", manifest)
 
-    async def keep(self, *formats: int) -> tuple[dict[str, str], S3KeySource | None]:
+    async def keep(self, *formats: int) -> tuple[dict[str, str], KeyOrigin | None]:
         """Write the keystore, and return its entries and the recorded state of the source Secret."""
         await write_keystore(KeepKeys(("s3",), formats or (7,)), KEY, self.resource, self.world, self.client)
         found = await self.secret()
@@ -224,7 +224,7 @@ async def test_s3_keys_can_be_removed(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_aws_key_names_are_read_even_if_an_earlier_release_rejected_the_secret() -> None:
     data = {"AWS_ACCESS_KEY_ID": b"a", "AWS_SECRET_ACCESS_KEY": b"b\n"}
     assert parse_s3_credentials(data) == {"access_key": "a", "secret_key": "b"}
-    held = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", complaint="needs the keys")})
+    held = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", complaint="needs the keys")})
     observed = running(spec_of(snapshots=[SCHEDULE]), keystore=held, s3_secrets={"s3": "1"})
     assert KeepKeys(("s3",), (7,)) not in calls(analyzed(observed))
     snapshots = msgspec.structs.replace(observed.snapshots, secret_keys={"s3": frozenset(data)})

@@ -4,9 +4,9 @@ import pytest
 from msgspec.structs import replace
 
 from es_operator.cli.forecast import predict
-from es_operator.cli.forecast_model import joined_node
-from es_operator.cli.forecast_observe import Start
-from es_operator.cli.forecast_templates import Templates, desired_templates
+from es_operator.cli.forecast.model import joined_node
+from es_operator.cli.forecast.start import Start
+from es_operator.cli.forecast.templates import Templates, desired_templates
 from es_operator.observation.environment import AuxiliaryObject
 from es_operator.observation.upgrade import UpgradeObservation
 from es_operator.observation.workloads import Pvc
@@ -46,10 +46,10 @@ def cluster(spec=SPEC, kind="v1"):
         Pvc(name=f"data-{p.name}", uid=p.name, group=p.group, node=p.name, requested=10 * GIB, capacity=10 * GIB)
         for p in observed.pods
     )
-    beside = (
+    companions = (
         AuxiliaryObject("apps/v1", "Deployment", c.name, "u", observed.version) for c in observed.layout.companions
     )
-    observed = replace(observed, pods=(*observed.pods, *clients), claims=claims, beside=tuple(beside))
+    observed = replace(observed, pods=(*observed.pods, *clients), claims=claims, beside=tuple(companions))
     elected = observed.layout.masters[0]
     nodes = (replace(joined_node(observed, p), elected=p.name == elected) for p in observed.pods)
     return with_cluster(observed, nodes=tuple(nodes))
@@ -69,7 +69,7 @@ def order(predicted):
 
 
 def noted(predicted, text):
-    return any(text in note for note in predicted.messages)
+    return any(text in message for message in predicted.messages)
 
 
 def test_tiers_restart_from_cold_to_hot_and_the_elected_master_last():

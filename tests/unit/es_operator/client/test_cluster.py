@@ -27,7 +27,7 @@ class Transport:
         self.answer = SimpleNamespace(meta=SimpleNamespace(status=status), body=body)
 
     async def perform_request(self, *_: Any, request_timeout: float, **_more: Any) -> Any:
-        self.patience = request_timeout
+        self.timeout = request_timeout
         return self.answer
 
 
@@ -76,7 +76,7 @@ async def test_shard_listings_get_a_longer_timeout(question: str) -> None:
     """Otherwise a large cluster would appear unreachable whenever a node has to be restarted or removed."""
     there = Transport([])
     await getattr(Client(there), question)()
-    assert there.patience >= 30.0
+    assert there.timeout >= 30.0
 
 
 async def test_slow_flush_does_not_block_a_restart(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -100,14 +100,14 @@ async def test_overloaded_cluster_counts_as_unreachable(question: str) -> None:
 
 async def test_tier_preferences_are_parsed() -> None:
     name = "index.routing.allocation.include._tier_preference"
-    said = {"logs": {"settings": {name: "data_warm,data_hot"}}, "any": {"settings": {}}}
-    assert await Client(Transport(said)).tiers() == {"logs": ("data_warm", "data_hot"), "any": ()}
+    response = {"logs": {"settings": {name: "data_warm,data_hot"}}, "any": {"settings": {}}}
+    assert await Client(Transport(response)).tiers() == {"logs": ("data_warm", "data_hot"), "any": ()}
 
 
 async def test_auto_expand_replicas_are_parsed() -> None:
     settings = {".kibana_1": "0-1", "wide": "2-all", "plain": "false"}
-    said = {name: {"settings": {"index.auto_expand_replicas": value}} for name, value in settings.items()}
-    assert await Client(Transport({**said, "more": {"settings": {}}})).least_copies() == {".kibana_1": 1, "wide": 3}
+    response = {name: {"settings": {"index.auto_expand_replicas": value}} for name, value in settings.items()}
+    assert await Client(Transport({**response, "more": {"settings": {}}})).least_copies() == {".kibana_1": 1, "wide": 3}
 
 
 async def test_closed_indices_with_listed_shards_are_not_unallocated() -> None:

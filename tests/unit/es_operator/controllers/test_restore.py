@@ -18,12 +18,12 @@ from common.snapshot.restore import CreateCluster
 from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.observation import state
 from es_operator.observation.calls import KeepKeys
-from es_operator.observation.state import KeystoreState, S3KeySource
+from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.operator import OPERATOR
 from tests.support.es.observations import spec_of
 
 PLACE = {"bucket": "backups", "secretName": "s3"}
-KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", client="s3-a1")})
+KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client="s3-a1")})
 
 
 class FakeCaches:
@@ -137,9 +137,9 @@ async def test_final_status_is_permanent() -> None:
     meta: Any = step.action.object["metadata"]
     end = {"type": "Complete", "status": "True", "lastTransitionTime": "2026-11-25T12:00:00Z"}
     env.world.store(JOB).put(msgspec.convert({"metadata": dict(meta), "status": {"conditions": [end]}}, Job))
-    said = {"name": "restore", "state": {"terminated": {"message": '{"key":"k","indices":2}', "exitCode": 0}}}
+    container = {"name": "restore", "state": {"terminated": {"message": '{"key":"k","indices":2}', "exitCode": 0}}}
     labels = {**meta["labels"], "batch.kubernetes.io/job-name": meta["name"]}
-    pod = {"metadata": {"name": "p", "namespace": "ns", "labels": labels}, "status": {"containerStatuses": [said]}}
+    pod = {"metadata": {"name": "p", "namespace": "ns", "labels": labels}, "status": {"containerStatuses": [container]}}
     env.world.store(POD).put(msgspec.convert(pod, Pod))
     status = dict((await env.plan(key)).status)
     assert (status["phase"], status["key"], status["indices"]) == ("Succeeded", "k", 2)

@@ -225,10 +225,10 @@ def test_result_lists_as_many_recent_snapshots_as_fit() -> None:
         SnapshotEntry(f"20261125t0254{n:02}z-{'x' * 200}", "2026-11-25T02:54:11Z", 3, 10, "8.19.0") for n in range(20)
     ]
     message = encode_with_newest(SnapshotResult(taken=many[0]), many)
-    told = decode_result(message.decode(), SnapshotResult)
-    assert told is not None
+    result = decode_result(message.decode(), SnapshotResult)
+    assert result is not None
     assert len(message) <= MAX_MESSAGE_BYTES
-    assert 0 < len(told.newest) < len(many)
+    assert 0 < len(result.newest) < len(many)
 
 
 def test_parser_accepts_the_job_arguments() -> None:

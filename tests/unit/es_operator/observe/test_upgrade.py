@@ -37,13 +37,13 @@ class Server:
 
 
 @pytest.mark.parametrize(
-    ("wanted", "incompatible_indices"),
+    ("desired", "incompatible_indices"),
     [(Version(7, 17, 29), ()), (Version(8, 19, 0), ("by-6",)), (Version(9, 2, 0), ("by-6", "by-7"))],
 )
 async def test_indices_from_two_majors_earlier_are_incompatible_unless_read_only_on_9(
-    wanted: Version, incompatible_indices: tuple[str, ...]
+    desired: Version, incompatible_indices: tuple[str, ...]
 ) -> None:
-    assert await observe_upgrade(Client(Server(_settings=INDICES)), Version(7, 17, 0), wanted) == UpgradeObservation(
+    assert await observe_upgrade(Client(Server(_settings=INDICES)), Version(7, 17, 0), desired) == UpgradeObservation(
         incompatible_indices=incompatible_indices
     )
 

@@ -15,11 +15,11 @@ from es_operator.api.snapshots import SnapshotSummary
 from es_operator.api.versions import Version
 from es_operator.observation.backup import BackupObservation, SnapshotRun
 from es_operator.observation.cluster import Observation
-from es_operator.observation.state import KeystoreState, S3KeySource
+from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.rules.backup import pre_upgrade_snapshot
 from tests.support.es.observations import NOW, new, replaced, running, spec_of
 
-KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", client="s3-a1")})
+KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client="s3-a1")})
 
 
 def schedule(name: str = "hourly", when: str = "@hourly", **more: Any) -> dict[str, Any]:
@@ -72,7 +72,7 @@ def test_repository_is_verified_as_soon_as_the_cluster_responds() -> None:
     ((name, trial),) = made(analyze(observed), "Job").items()
     assert "--only-repository" in arguments(trial)
     assert made(analyze(replaced(observed, cluster=None)), "Job") == {}
-    other_keys = msgspec.structs.replace(KEYS, origins={"s3": S3KeySource(version="1", client="s3-b2")})
+    other_keys = msgspec.structs.replace(KEYS, origins={"s3": KeyOrigin(version="1", client="s3-b2")})
     assert set(made(analyze(replaced(observed, keystore=other_keys)), "Job")) != {name}, (
         "new credentials are verified again"
     )
@@ -106,7 +106,7 @@ def test_no_job_runs_without_credentials_in_the_keystore() -> None:
     assert made(analyze(observed), "CronJob") == {}
     assert condition(replaced(observed, snapshots=missing))[1] == "SecretMissing"
     empty = KeystoreState(
-        formats=frozenset({7}), origins={"s3": S3KeySource(version="1", complaint="the Secret s3 holds no")}
+        formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", complaint="the Secret s3 holds no")}
     )
     assert condition(replaced(observed, keystore=empty, s3_secrets={"s3": "1"}))[1] == "SecretIncomplete"
 
@@ -153,7 +153,7 @@ OLD = {
 
 
 def test_legacy_schedule_keeps_its_names() -> None:
-    keys = KeystoreState(formats=frozenset({7}), origins={"elastic-c-snapshot": S3KeySource(version="1", client="k")})
+    keys = KeystoreState(formats=frozenset({7}), origins={"elastic-c-snapshot": KeyOrigin(version="1", client="k")})
     observed = running(OLD, "2017", keystore=keys, s3_secrets={"elastic-c-snapshot": "1"})
     found = made(analyze(observed), "CronJob")["elastic-c-snapshot"]
     assert found["spec"]["schedule"] == "@every 2m"
@@ -163,8 +163,8 @@ def test_legacy_schedule_keeps_its_names() -> None:
     )
     assert not [w for w in args if w.startswith("--base-path")], "the repository is at the root of the bucket"
     assert condition(observed, "CredentialsInSecrets")[0] == "False"
-    (told,) = [c.message for c in analyze(observed).conditions if c.type == "CredentialsInSecrets"]
-    assert "instance role" in told, "removing the credentials must not stop snapshots"
+    (message,) = [c.message for c in analyze(observed).conditions if c.type == "CredentialsInSecrets"]
+    assert "instance role" in message, "removing the credentials must not stop snapshots"
 
 
 def test_legacy_schedule_supports_a_custom_endpoint() -> None:

@@ -204,8 +204,8 @@ def test_stuck_drain_waits_for_masters_to_restart_with_new_settings() -> None:
 
 def test_leaving_elected_master_steps_down_when_its_drain_is_stuck() -> None:
     """It keeps its node set's old zones, so it would never allocate to the new nodes, which have none."""
-    before, wanted = node_set("zoned", 3), node_set("plain", 3)
-    observed = asks_for(running(spec_of(before, wanted)), spec_of(wanted))
+    before, desired = node_set("zoned", 3), node_set("plain", 3)
+    observed = asks_for(running(spec_of(before, desired)), spec_of(desired))
     going = tuple(n.name for n in observed.cluster.nodes if n.name.startswith("c-es-zoned")) if observed.cluster else ()
     stuck = with_cluster(
         observed, copies=copies("i", *going), settings=emptying(*going), explanation="i[0] cannot move to any node; …"
@@ -333,8 +333,8 @@ def test_removed_node_set_is_deleted_once_empty() -> None:
 
 def test_a_leaving_node_that_is_newer_than_the_rest_waits_for_their_upgrade() -> None:
     """Shards never move from a newer node to an older one, so the upgrade must not wait for the drain."""
-    wanted = spec_of(MASTERS, {**DATA, "count": 3}, version="8.19.4")
-    observed = asks_for(outdated(shrinking(placed=FULL), "c-es-d-0", "c-es-d-1", "c-es-d-2"), wanted)
+    desired = spec_of(MASTERS, {**DATA, "count": 3}, version="8.19.4")
+    observed = asks_for(outdated(shrinking(placed=FULL), "c-es-d-0", "c-es-d-1", "c-es-d-2"), desired)
     assert waits_for(observed) == "Draining"
     assert next_calls(on(observed, "8.19.4", "c-es-d-3"))[-1] == RestartNode("c-es-d-2", "uid-c-es-d-2")
 

@@ -74,8 +74,8 @@ def test_before_7_minimum_masters_replaces_voting_exclusions() -> None:
 
 def test_before_7_masters_count_until_they_have_restarted_into_another_role() -> None:
     """Six nodes can vote, so a quorum of two would allow a second master to be elected."""
-    wanted = spec_of(MASTERS, DATA, version="6.8.23")
-    observed = running(wanted)
+    desired = spec_of(MASTERS, DATA, version="6.8.23")
+    observed = running(desired)
     assert observed.cluster is not None
     nodes = tuple(msgspec.structs.replace(n, roles="md") for n in observed.cluster.nodes)
     four = {"discovery.zen.minimum_master_nodes": "4"}

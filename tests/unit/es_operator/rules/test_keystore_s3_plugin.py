@@ -8,13 +8,13 @@ from es_operator.analyze import analyze
 from es_operator.api import v1, v1_snapshot
 from es_operator.client.cluster import Client
 from es_operator.observation.calls import KeepKeys
-from es_operator.observation.state import S3KeySource
+from es_operator.observation.state import KeyOrigin
 from es_operator.observe.workloads import parse_exit_error
 from tests.support.es.observations import KEYSTORE, asks_for, new, next_calls, replaced, running, spec_of, with_cluster
 from tests.unit.es_operator.controllers.test_restore import PLACE, FakeCaches
 
 SCHEDULES = [{"name": "daily", "schedule": "@daily", "destination": PLACE}]
-WITH_KEYS = msgspec.structs.replace(KEYSTORE, origins={"s3": S3KeySource(version="1", client="s3-a1")})
+WITH_KEYS = msgspec.structs.replace(KEYSTORE, origins={"s3": KeyOrigin(version="1", client="s3-a1")})
 OLD = [{"version": "6.8.23"}, {"version": "7.17.29"}, {"version": "2.19.6", "distribution": "opensearch"}]
 
 

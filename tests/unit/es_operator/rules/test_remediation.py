@@ -116,11 +116,11 @@ def test_before_7_the_quorum_is_raised_before_masters_are_added() -> None:
 
 def test_before_7_masters_are_added_one_by_one_if_the_quorum_cannot_be_raised() -> None:
     """Elasticsearch 6 rejects a quorum above its number of masters, which would block scaling from one to three."""
-    wanted = spec_of(node_set(count=3), version="6.8.23")
+    desired = spec_of(node_set(count=3), version="6.8.23")
 
     def grown(to: int, agree: int) -> Observation:
         one = running(spec_of(node_set(count=to), version="6.8.23"))
-        return asks_for(with_cluster(one, settings={MINIMUM_MASTERS_SETTING: str(agree)}), wanted)
+        return asks_for(with_cluster(one, settings={MINIMUM_MASTERS_SETTING: str(agree)}), desired)
 
     assert next_calls(grown(1, 1)) == []
     assert next_replicas(grown(1, 1), grown(1, 1).layout.groups[0]) == 2

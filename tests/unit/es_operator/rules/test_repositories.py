@@ -8,9 +8,8 @@ from common.snapshot.storage import BucketConfig
 from es_operator.act.repository_keys import client_settings
 from es_operator.jobs.repository import repository_settings
 from es_operator.objects.settings import node_settings
-from es_operator.observation.key_sources import parse_key_source
-from es_operator.observation.s3 import S3Observation
-from es_operator.observation.state import KeystoreState, S3KeySource
+from es_operator.observation.repositories import RepositoryObservation, parse_key_source
+from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.rules.backup import schedules_condition
 from es_operator.rules.keystore import keystore_step
 from es_operator.rules.repositories import volume_probe_steps
@@ -32,7 +31,7 @@ def claims(observed):
 
 
 def volume(state, *, probed=False):
-    return S3Observation(volumes={"backups": state}, probed=frozenset(["backups"] * probed))
+    return RepositoryObservation(volumes={"backups": state}, probed=frozenset(["backups"] * probed))
 
 
 def test_running_nodes_mount_a_pvc_only_after_a_job_has():
@@ -96,7 +95,7 @@ def test_keys_enter_the_keystore_after_every_node_has_the_plugin_and_leave_befor
         observed = replaced(observed, keystore=KeystoreState(origins=origins))
         return keystore_step(with_cluster(observed, cloud_plugins={"azure": nodes})).action
 
-    listed, stored = ["repository-azure"], {SOURCE: S3KeySource(version="1", client="c")}
+    listed, stored = ["repository-azure"], {SOURCE: KeyOrigin(version="1", client="c")}
     assert call(listed, {"other": False}).secrets == ()
     assert call(listed, {}).secrets == (SOURCE,)
     assert call(listed, {}, **stored).remove_cloud_keys == ()

@@ -72,6 +72,6 @@ def test_last_drill_is_reported_and_kept_in_the_status() -> None:
     )  # fmt: skip
     both = replaced(observed, drills=ObservedDrills(ended=(good, failed)))
     assert condition(both, "DrillFailed")[:2] == ("False", "Restored")
-    told = analyze(both).status["drill"]
-    assert (told["key"], told["message"]) == (good.key, "Skipped .a")
-    assert analyze(replaced(observed, drills=ObservedDrills(told=told))).status["drill"] == told
+    status = analyze(both).status["drill"]
+    assert (status["key"], status["message"]) == (good.key, "Skipped .a")
+    assert analyze(replaced(observed, drills=ObservedDrills(told=status))).status["drill"] == status

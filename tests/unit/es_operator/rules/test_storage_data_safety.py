@@ -193,8 +193,8 @@ def test_a_pvc_that_waits_for_an_existing_volume_may_hold_data():
 
 
 def test_a_spec_is_not_recorded_as_accepted_before_it_has_been_validated():
-    for around in (Environment(previous_objects=("c-es-config",)), Environment(secure_settings=(("ldap", "1"),))):
-        assert analyze(running(around=around)).provisional
+    for environment in (Environment(previous_objects=("c-es-config",)), Environment(secure_settings=(("ldap", "1"),))):
+        assert analyze(running(around=environment)).provisional
     assert not analyze(running()).provisional
 
 

@@ -45,8 +45,8 @@ async def test_everything_is_issued_in_the_first_reconcile() -> None:
         assert await play.turn() == []
         shown = parse_certificate((await play.secret(HTTP)).data["tls.crt"])
         assert {"c-es", "c-es.ns.svc", "*.c-es-discovery.ns.svc", "localhost"} <= set(shown.names)
-        seen = await play.see()
-        found = await read_credentials(seen, seen.tls.config, play.world)
+        observed = await play.see()
+        found = await read_credentials(observed, observed.tls.config, play.world)
         assert found is not None
         assert (found.user, found.server_name) == ("triad-operator", "c-es.ns.svc")
         assert found.password not in repr(found)
@@ -69,13 +69,13 @@ async def test_http_certificate_is_not_accepted_as_a_node_certificate() -> None:
 async def test_certificates_are_renewed_in_time_and_pods_are_refreshed() -> None:
     async with stage() as play:
         await play.start()
-        (first,) = {step.action.told.digest for step in (await play.told()).steps}
+        (first,) = {step.action.told.digest for step in (await play.refresh_plan()).steps}
         play.now += 59 * DAY
         assert await play.turn() == []
         play.now += 2 * DAY
         assert await play.turn() == ["Certify http transport"]
         assert await play.turn() == []
-        (second,) = {step.action.told.digest for step in (await play.told()).steps}
+        (second,) = {step.action.told.digest for step in (await play.refresh_plan()).steps}
         assert first != second
 
 
@@ -148,8 +148,8 @@ async def test_user_certificate_is_copied_whenever_it_changes() -> None:
         assert await play.turn() == ["CopyCertificate"]
         assert await play.turn() == []
         assert await fingerprint(play) == parse_certificate(pair.certificate).fingerprint
-        seen = await play.see()
-        found = await read_credentials(seen, seen.tls.config, play.world)
+        observed = await play.see()
+        found = await read_credentials(observed, observed.tls.config, play.world)
         assert found is not None
         assert found.server_name == "search.example.com"
         another = issue_certificate(authority, Subject(common_name="search", server=True), play.now, DAY)

@@ -40,10 +40,10 @@ from tests.support.es.observations import (
 OF_2017 = {"client-node-replicas": 2, "master-node-replicas": 3, "data-node-replicas": 2}
 
 
-def upgrade(before: str, wanted: str, *node_sets: dict[str, Any], **survey: Any) -> Observation:
+def upgrade(before: str, desired: str, *node_sets: dict[str, Any], **survey: Any) -> Observation:
     """Return a healthy cluster of one version whose spec requests another."""
     observed = with_cluster(running(spec_of(*node_sets, version=before)), survey=UpgradeObservation(**survey))
-    return asks_for(observed, spec_of(*node_sets, version=wanted))
+    return asks_for(observed, spec_of(*node_sets, version=desired))
 
 
 def on(observed: Observation, version: str, *names: str) -> Observation:
@@ -73,10 +73,10 @@ def blocked_by(observed: Observation) -> str:
 
 
 @pytest.mark.parametrize(
-    ("before", "wanted"), [("6.8.23", "7.17.29"), ("7.17.29", "8.19.0"), ("8.19.0", "9.2.0"), ("8.19.0", "8.19.4")]
+    ("before", "desired"), [("6.8.23", "7.17.29"), ("7.17.29", "8.19.0"), ("8.19.0", "9.2.0"), ("8.19.0", "8.19.4")]
 )
-def test_supported_upgrade_is_applied_to_the_templates(before: str, wanted: str) -> None:
-    assert (given(upgrade(before, wanted)), blocked_by(upgrade(before, wanted))) == (wanted, "")
+def test_supported_upgrade_is_applied_to_the_templates(before: str, desired: str) -> None:
+    assert (given(upgrade(before, desired)), blocked_by(upgrade(before, desired))) == (desired, "")
 
 
 def test_version_jump_is_refused_with_the_upgrade_path_and_blocks_nothing_else() -> None:
@@ -148,10 +148,10 @@ def test_refused_version_keeps_the_running_image() -> None:
     assert target_release(without_sets).image == "mine/es:a"
 
 
-@pytest.mark.parametrize(("wanted", "then"), [("8.19.4", ("8.19.4", "")), ("9.2.0", ("7.17.29", "UpgradeRefused"))])
-def test_unformed_cluster_upgrades_immediately_but_skips_no_major(wanted: str, then: Any) -> None:
+@pytest.mark.parametrize(("desired", "then"), [("8.19.4", ("8.19.4", "")), ("9.2.0", ("7.17.29", "UpgradeRefused"))])
+def test_unformed_cluster_upgrades_immediately_but_skips_no_major(desired: str, then: Any) -> None:
     """Nodes that started on 7 may have formed a cluster unobserved, and have marked their volumes in any case."""
-    started = replaced(new(spec_of(version=wanted)), record=ClusterRecord(("c-es-all-0",), "", Version(7, 17, 29)))
+    started = replaced(new(spec_of(version=desired)), record=ClusterRecord(("c-es-all-0",), "", Version(7, 17, 29)))
     assert (given(started), blocked_by(started)) == then
 
 

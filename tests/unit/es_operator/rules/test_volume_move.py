@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from common.control.plan import Delete
 from common.operations.moves import VolumeSpec
 from es_operator.analyze import analyze
-from es_operator.cli.forecast_model import with_annotations
+from es_operator.cli.forecast.model import with_annotations
 from es_operator.observation import calls
 from es_operator.observation.elasticsearch import Node, VotingConfiguration
 from es_operator.observation.settings import Watermark

@@ -51,7 +51,7 @@ def test_another_name_or_another_tools_stateful_set_is_no_source():
     assert find(Reads([make("StatefulSet", "search", {"release": "search", "chart": "redis"})]), "ns", "search") is None
 
 
-def test_eck_keeps_its_awareness_users_and_plugins_and_is_told_to_let_go():
+def test_eck_keeps_its_awareness_users_and_plugins_and_is_released():
     def edit(source):
         install = {"name": "install", "command": ["sh", "-c", "bin/elasticsearch-plugin install --batch analysis-icu"]}
         pod(source)["initContainers"].append(install)

@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from common.snapshot.api import Destination
-from es_operator.observation.s3 import S3Observation
+from es_operator.observation.repositories import RepositoryObservation
 from tests.support.es.observations import asks_for, new, replaced, running, spec_of, with_cluster
 from tests.support.es.s3_access import ROLE, WITH_CA, container, node_pod, rolled_out, scheduled, with_pods
 
@@ -60,11 +60,11 @@ def test_a_running_custom_image_restarts_only_if_it_lacks_the_plugin(reported, i
 
 
 def test_what_an_on_demand_snapshot_needed_outlives_it():
-    requested = S3Observation(requested=(Destination(bucket="backups", secret_name="s3"),), cas=WITH_CA.cas)
+    requested = RepositoryObservation(requested=(Destination(bucket="backups", secret_name="s3"),), cas=WITH_CA.cas)
     during = rolled_out(running(spec_of(version="7.17.29"), s3=requested))
     assert installs_s3(during)
     assert node_pod(replaced(during, s3=WITH_CA)) == node_pod(during)
-    assert node_pod(replaced(during, s3=S3Observation())) == node_pod(during), "even if the Secret is deleted"
+    assert node_pod(replaced(during, s3=RepositoryObservation())) == node_pod(during), "even if the Secret is deleted"
     assert node_pod(replaced(during, s3=WITH_CA, workloads=())) == node_pod(during), "or the StatefulSet is recreated"
 
 
@@ -78,10 +78,10 @@ def test_pods_of_0_1_0_get_the_plugin_and_the_ca_with_their_next_rollout():
 
 def test_new_keys_restart_nothing_but_a_new_ca_does():
     plain = running(spec_of())
-    assert node_pod(running(scheduled(to=KEYS), s3=S3Observation(cas={"s3": ""}))) == node_pod(plain)
+    assert node_pod(running(scheduled(to=KEYS), s3=RepositoryObservation(cas={"s3": ""}))) == node_pod(plain)
     trusting = rolled_out(running(scheduled(to=KEYS), s3=WITH_CA))
-    assert node_pod(replaced(trusting, s3=S3Observation(cas={"s3": "digest-2"}))) != node_pod(trusting)
-    assert node_pod(replaced(trusting, s3=S3Observation(cas={"s3": ""}))) == node_pod(plain)
+    assert node_pod(replaced(trusting, s3=RepositoryObservation(cas={"s3": "digest-2"}))) != node_pod(trusting)
+    assert node_pod(replaced(trusting, s3=RepositoryObservation(cas={"s3": ""}))) == node_pod(plain)
 
 
 def test_the_ca_is_mounted_without_the_keys_and_may_be_missing():

@@ -12,16 +12,16 @@ from common.cli.preview.retention import retention_losses
 from common.control.plan import Reason, Refused
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from es_operator.api import v1_config, v1_restore
-from es_operator.cli.forecast_calls import KnownCall as KnownCall
-from es_operator.cli.forecast_config import predict_config
-from es_operator.cli.forecast_observe import Start, observe_edit
-from es_operator.cli.forecast_projection import Projection
-from es_operator.cli.forecast_restore import closed_indices, predict_restore
-from es_operator.cli.forecast_takeover import commit_notes, predict_takeover
-from es_operator.cli.forecast_templates import changed_access, desired_templates
-from es_operator.observe import config
+from es_operator.cli.forecast.calls import KnownCall as KnownCall
+from es_operator.cli.forecast.config import predict_config
+from es_operator.cli.forecast.projection import Projection
+from es_operator.cli.forecast.restore import closed_indices, predict_restore
+from es_operator.cli.forecast.start import Start, observe_edit
+from es_operator.cli.forecast.takeover import commit_messages, predict_takeover
+from es_operator.cli.forecast.templates import changed_access, desired_templates
 from es_operator.observe.cache import find_cluster
 from es_operator.observe.cluster import observe
+from es_operator.observe.config import observe as observe_config
 from es_operator.rules.restore import await_backup_search
 
 
@@ -29,13 +29,13 @@ async def forecast(edit: Edit) -> Forecast:
     """Return the effects of an edit. Nothing is written to Kubernetes or to Elasticsearch."""
     resource = edit.after.resource(edit.key)
     if resource is not None and resource.kind.key == v1_config.KIND.key:
-        return predict_config(await config.observe(edit.key, resource, edit.after))
+        return predict_config(await observe_config(edit.key, resource, edit.after))
     if resource is not None and resource.kind.one_shot is None and resource.hub.takeover is not None:
         observed = await observe(edit.key, resource, edit.after)
         if observed.taking_over and not observed.workloads:
             return predict_takeover(observed, edit.plan)
         effects = predict(await observe_edit(edit))
-        return replace(effects, messages=(*effects.messages, *commit_notes(observed)))
+        return replace(effects, messages=(*effects.messages, *commit_messages(observed)))
     if resource is None or resource.kind.one_shot is None:
         new = resource is not None and not resource.status and resource.hub.restore_from is None
         return (

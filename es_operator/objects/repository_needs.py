@@ -15,8 +15,7 @@ from common.workload.pod_template import as_mapping, as_mappings
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.s3_support import supports_azure_identity, supports_web_identity
 from es_operator.observation.cluster import Observation
-from es_operator.observation.key_sources import parse_key_source
-from es_operator.observation.s3 import DEFAULT_REGION, S3_PLUGIN, NodeAccess, NodeIdentity
+from es_operator.observation.repositories import DEFAULT_REGION, S3_PLUGIN, NodeAccess, NodeIdentity, parse_key_source
 from es_operator.observation.upgrade import Release
 from es_operator.observation.workloads import Pod, Workload
 
@@ -26,7 +25,7 @@ def all_destinations(observed: Observation) -> tuple[Destination, ...]:
     return (*(schedule.destination for schedule in observed.hub.snapshots), *observed.s3.requested)
 
 
-def destinations(observed: Observation) -> tuple[Destination, ...]:
+def s3_destinations(observed: Observation) -> tuple[Destination, ...]:
     """Return the destinations in S3."""
     return tuple(to for to in all_destinations(observed) if to.provider == "s3")
 
@@ -78,7 +77,7 @@ def desired_cas(observed: Observation) -> dict[str, str]:
 
 def desired_identity(observed: Observation) -> NodeIdentity | None:
     """Return the identity of the first keyless destination, because a node has only one."""
-    first = next((to for to in destinations(observed) if is_keyless(observed, to)), None)
+    first = next((to for to in s3_destinations(observed) if is_keyless(observed, to)), None)
     if first is None:
         return next((access.identity for access in _recorded(observed) if access.identity), None)
     if first.web_identity is None and not _names_service_account(observed):
@@ -97,10 +96,10 @@ def _installs_plugin(observed: Observation, release: Release, *, required: bool)
     if required or any(access.plugin for access in _recorded(observed)):
         return True
     if release.image.startswith(f"{DISTRIBUTIONS[observed.hub.distribution].repository}:"):
-        return bool(destinations(observed)) or has_keys(observed, "s3")
+        return bool(s3_destinations(observed)) or has_keys(observed, "s3")
     # Another image may contain the plugin, so running nodes restart only if one of them reports that it does not.
     reported = observed.cluster.s3_plugin.values() if observed.cluster is not None else ()
-    return bool(destinations(observed)) and not ((observed.workloads or observed.pods) and all(reported))
+    return bool(s3_destinations(observed)) and not ((observed.workloads or observed.pods) and all(reported))
 
 
 def has_keys(observed: Observation, provider: str) -> bool:

@@ -12,7 +12,7 @@ from common.certificates.calls import Certify, RotateAuthority
 from common.control.storage import GrowClaim
 from common.kube.quantity import to_bytes
 from es_operator.api.v1 import ALL_ROLES
-from es_operator.cli.forecast_calls import ClusterCall, InertCall, ObjectCall
+from es_operator.cli.forecast.calls import ClusterCall, InertCall, ObjectCall
 from es_operator.objects.storage import desired_volume
 from es_operator.observation import calls, settings
 from es_operator.observation.cluster import Observation
@@ -46,9 +46,9 @@ def without_transients(observed: Observation) -> Observation:
     going = () if stuck_terminating_reason(observed) else [pod.name for pod in observed.pods if pod.leaving]
     observed = replace(without_pods(observed, going), tls=replace(observed.tls, untrusting_pods=(), stale=()))
     if observed.around.previous_objects:
-        around = replace(observed.around, previous_objects=())
+        environment = replace(observed.around, previous_objects=())
         retained = tuple(pvc for pvc in observed.claims if not pvc.terminating)
-        return replace(observed, around=around, workloads=(), pods=(), claims=retained, record=None, cluster=None)
+        return replace(observed, around=environment, workloads=(), pods=(), claims=retained, record=None, cluster=None)
     cluster = observed.cluster
     if cluster is not None and cluster.health is not None:
         migrating = cluster.survey is not None and cluster.survey.features == "IN_PROGRESS"

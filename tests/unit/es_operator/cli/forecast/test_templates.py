@@ -1,4 +1,4 @@
-from es_operator.cli.forecast_templates import Templates
+from es_operator.cli.forecast.templates import Templates
 
 
 def template(heap, image="elastic/es:8", **more):

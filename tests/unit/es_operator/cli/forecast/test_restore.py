@@ -1,7 +1,7 @@
 import pytest
 
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec, Rename
-from es_operator.cli.forecast_restore import predict_restore
+from es_operator.cli.forecast.restore import predict_restore
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 
 from common.snapshot.failure import Failure
 from es_operator.client.snapshots import failure_from_response
-from es_operator.jobs.s3_errors import with_remedy
+from es_operator.jobs.storage_errors import with_remedy
 from tests.support.es.snapshot_api import Elasticsearch, error
 from tests.unit.es_operator.jobs.test_backup import _no_pauses, make_request, take  # noqa: F401
 

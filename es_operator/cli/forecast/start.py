@@ -18,15 +18,15 @@ from common.resources.kind import CustomResource
 from es_operator.act.keystore import stored_entries
 from es_operator.act.keystore_file import SEED_ENTRY
 from es_operator.api.snapshots import IndexSchedule
-from es_operator.cli.forecast_model import EDITED, empty_disks, joined_node
-from es_operator.cli.forecast_templates import Templates, desired_templates
+from es_operator.cli.forecast.model import EDITED, empty_disks, joined_node
+from es_operator.cli.forecast.templates import Templates, desired_templates
 from es_operator.objects.keystore import secure_settings_entries
-from es_operator.objects.s3_needs import destinations
+from es_operator.objects.repository_needs import s3_destinations
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health
 from es_operator.observation.state import KeystoreState, SecureSettingsState
 from es_operator.observe.cluster import observe_security, with_cluster_state, with_imbalance, with_volume_expansion
-from es_operator.observe.s3 import with_s3
+from es_operator.observe.repositories import with_repositories
 from es_operator.rules.keystore import s3_plugin_is_bundled
 from es_operator.rules.move_records import has_moves
 
@@ -91,7 +91,7 @@ async def _observe_before(edit: Edit) -> Observation | None:
     resource = world.reading(key, accepted_spec.fallback(found) or found)
     if resource.spec is None or not (accepted_spec.stored_spec(found) or _is_reconciled(found)):
         return None
-    observed = await with_s3(await observe_security(key, resource, world), world)
+    observed = await with_repositories(await observe_security(key, resource, world), world)
     return replace(observed, s3=replace(observed.s3, cas={}))  # the templates record the CAs that they were built with
 
 
@@ -138,6 +138,6 @@ def _unknown(before: Observation | None, after: Observation, *, queried: bool) -
     if before is None:
         yield "Whether pods restart for a field that was removed: the spec that is in effect is not recorded."
         return
-    new_destinations = destinations(after) and destinations(after) != destinations(before)
+    new_destinations = s3_destinations(after) and s3_destinations(after) != s3_destinations(before)
     if new_destinations and not queried and after.hub.image and not s3_plugin_is_bundled(after):
         yield "Whether the nodes restart to install repository-s3: they could not be asked for their plugins."

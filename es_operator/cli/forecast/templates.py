@@ -15,7 +15,7 @@ from es_operator.objects.names import CONTAINER, GROUP_LABEL
 from es_operator.objects.workloads import workload_manifest
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
-from es_operator.observation.s3 import ACCESS_ANNOTATION
+from es_operator.observation.repositories import ACCESS_ANNOTATION
 from es_operator.observation.upgrade import Release
 from es_operator.observe.workloads import CONFIG_ANNOTATION
 from es_operator.rules.upgrade import desired_image

@@ -10,7 +10,7 @@ from common.control.outcome import format_names
 from common.control.plan import Call, Reason
 from common.control.storage import GrowClaim
 from common.kube.resource import POD, PVC
-from es_operator.cli.forecast_observe import Start
+from es_operator.cli.forecast.start import Start
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node
@@ -41,9 +41,9 @@ class Effects:
         self._expanded: dict[str, str] = {}
         """The new size of each PVC."""
 
-    def note(self, sentence: str) -> None:
+    def add_message(self, message: str) -> None:
         """Record another effect. Repeated ones are reported once."""
-        self._messages.append(sentence)
+        self._messages.append(message)
 
     def describe(self, observed: Observation, call: Call) -> None:
         """Record a call that users would expect to restart nodes, or that changes their data."""
@@ -51,13 +51,13 @@ class Effects:
             case GrowClaim(claim, _, size):
                 self._expanded[claim] = size
             case Certify() | RotateAuthority() | calls.CopyCertificate() if observed.tls.leaves:
-                self.note("The nodes load the new certificates without a restart.")
+                self.add_message("The nodes load the new certificates without a restart.")
             case calls.WriteUsers() if observed.auth.current_digest:
-                self.note("Users, roles and passwords are updated without a restart.")
+                self.add_message("Users, roles and passwords are updated without a restart.")
             case calls.AskForRestore():
-                self.note("The new cluster is restored from the snapshot in spec.restoreFrom.")
+                self.add_message("The new cluster is restored from the snapshot in spec.restoreFrom.")
             case calls.MigrateFeatures():
-                self.note("The system indices are migrated before the upgrade.")
+                self.add_message("The system indices are migrated before the upgrade.")
 
     def restart(self, pod: str, why: str, together: str = "") -> None:
         """Record a restart. Consecutive ones with the same `together` have no fixed order, and so share a wave."""
@@ -67,12 +67,14 @@ class Effects:
         self._restarts.append(Restart(pod, why, wave if shares else wave + 1))
         self._together = together
         if shares and together == _MASTERS:
-            self.note("Master nodes restart one at a time, and whichever is elected at that point goes last.")
+            self.add_message("Master nodes restart one at a time, and whichever is elected at that point goes last.")
         elif shares and together == _DRAINED:
-            self.note("The order of the restarts depends on how fast the nodes that lose the data role are drained.")
+            self.add_message(
+                "The order of the restarts depends on how fast the nodes that lose the data role are drained."
+            )
         elif shares and together.startswith(_BATCH):
             most = self._start.observed.hub.max_unavailable
-            self.note(f"Up to {most} nodes of a wave restart at a time, if they have no shard in common.")
+            self.add_message(f"Up to {most} nodes of a wave restart at a time, if they have no shard in common.")
 
     def restart_node(self, observed: Observation, pod: Pod, loses_data: str) -> None:
         """Record the restart of a StatefulSet's pod, and what it means for availability."""
@@ -91,7 +93,7 @@ class Effects:
         masters = [other for other in cluster.nodes if other.electable]
         needed = node in masters and len(masters) <= (1 if observed.has_voting_configuration else 2)
         if needed:
-            self.note(f"The cluster is unavailable while {pod.name} restarts, because no master can be elected.")
+            self.add_message(f"The cluster is unavailable while {pod.name} restarts, because no master can be elected.")
         if loses_data:
             replicated = self._start.queried and not needed and not self._unreplicated({pod.name})
             self._losses.append(DataLoss(POD.kind, pod.name, loses_data, replicated))
@@ -106,12 +108,12 @@ class Effects:
         group = node.rpartition("-")[0]
         self.restart(node, "new volume", together=f"move of {group}")
         self.delete_pvc(pvc, "its node is drained and gets a new volume")
-        self.note(f"{group} has an extra node while its volumes are replaced, one at a time.")
+        self.add_message(f"{group} has an extra node while its volumes are replaced, one at a time.")
 
     def stop(self, pods: list[str]) -> None:
         """Record the pods that hibernation stops."""
         self._stopped += pods
-        self.note(HIBERNATION_NOTE)
+        self.add_message(HIBERNATION_NOTE)
 
     def delete_pvc(self, name: str, why: str) -> None:
         """Record the deletion of a PVC, which the operator allows only once the other nodes hold all shards."""
@@ -124,7 +126,7 @@ class Effects:
         existing.update(pod.name for pod in first.pods)
         added = [name for name in final.layout.nodes if name not in existing and final.pod(name) is not None]
         added += [name for name in self.removed if name not in existing and not name.endswith("*")]
-        messages = (*self._messages, *self._availability_notes(), *self._volume_notes(final, added))
+        messages = (*self._messages, *self._availability_messages(), *self._volume_messages(final, added))
         return Forecast(
             restarts=tuple(self._restarts),
             added=(*added, *self._added),
@@ -141,7 +143,7 @@ class Effects:
         held = (copy for node in nodes for copy in cluster.copies_on(node))
         return sorted({copy.index for copy in held if sum(bool(c.node) for c in cluster.copies_of(copy)) == 1})
 
-    def _availability_notes(self) -> Iterator[str]:
+    def _availability_messages(self) -> Iterator[str]:
         first, restarted = self._start.observed, {restart.pod for restart in self._restarts}
         data = {node.name for node in first.cluster.nodes if node.data} if first.cluster else set()
         drained = [name for name in (*self.removed, *sorted(self._emptied)) if name in data]
@@ -159,7 +161,7 @@ class Effects:
             skipped = "; ".join(what for what, applies in unchecked.items() if applies)
             yield f"The nodes could not be queried through a port-forward, so this was not checked: {skipped}."
 
-    def _volume_notes(self, final: Observation, added: list[str]) -> Iterator[str]:
+    def _volume_messages(self, final: Observation, added: list[str]) -> Iterator[str]:
         for size in dict.fromkeys(self._expanded.values()):
             names = sorted(name for name, expanded in self._expanded.items() if expanded == size)
             yield f"PVCs are expanded to {size}, if their StorageClass allows it: {format_names(names)}."

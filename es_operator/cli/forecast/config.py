@@ -17,7 +17,7 @@ MAX_FIELDS = 10
 
 
 def predict_config(observed: ConfigObservation) -> Forecast:
-    """Return a note for each item that is created, updated or deleted."""
+    """Return a message for each item that is created, updated or deleted."""
     if (unavailable := observed.unavailable) is not None:
         if unavailable.code == CLUSTER_UNREACHABLE:
             return Forecast(unknown=(f"Which items change. {unavailable.message}.",))

@@ -13,12 +13,12 @@ from common.cli.revisions import Template, is_equivalent
 from common.control.plan import Apply, Delete, Manifest, Plan, Reason, Step
 from common.kube.objects import Deployment, StatefulSet
 from es_operator.analyze import analyze
-from es_operator.cli import forecast_model as model
-from es_operator.cli.forecast_calls import KnownCall
-from es_operator.cli.forecast_effects import Effects
-from es_operator.cli.forecast_model import EDITED
-from es_operator.cli.forecast_observe import Start
-from es_operator.cli.forecast_templates import data_loss_cause, describe_change
+from es_operator.cli.forecast import model
+from es_operator.cli.forecast.calls import KnownCall
+from es_operator.cli.forecast.effects import Effects
+from es_operator.cli.forecast.model import EDITED
+from es_operator.cli.forecast.start import Start
+from es_operator.cli.forecast.templates import data_loss_cause, describe_change
 from es_operator.objects.names import AUXILIARY_LABEL
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
@@ -88,7 +88,7 @@ class Projection:
         blocker = target_release(observed).blocker
         if blocker is None or blocker.code != UPGRADE_WAITS or not pre_upgrade_snapshot(observed, observed.version):
             return False
-        self._effects.note("The upgrade starts once a snapshot has been taken.")
+        self._effects.add_message("The upgrade starts once a snapshot has been taken.")
         skipped = f"{observed.meta.annotations.get(SKIP_ANNOTATION, '')} {PRE_UPGRADE_SNAPSHOT}"
         meta = replace(observed.meta, annotations={**observed.meta.annotations, SKIP_ANNOTATION: skipped})
         self._observed = replace(observed, meta=meta)
@@ -196,8 +196,8 @@ class Projection:
         self._effects.scale_deployment(name, existing.replicas if existing else 0, new.replicas)
         if existing is not None and changed and name in self._start.templates.live:
             self._effects.restart(f"{name}-*", self._effects.changes[name], together="Deployment")
-        beside = (*others, replace(new, uid=name))
-        self._observed = replace(observed, beside=tuple(sorted(beside, key=lambda found: (found.kind, found.name))))
+        objects = (*others, replace(new, uid=name))
+        self._observed = replace(observed, beside=tuple(sorted(objects, key=lambda found: (found.kind, found.name))))
 
     def _put(self, new: Workload) -> None:
         workloads = {workload.name: workload for workload in (*self._observed.workloads, new)}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -21,6 +22,7 @@ DEFAULT_CLIENT = "default"
 """The S3 client that every node has. Without keys, it uses the node's own identity."""
 WEB_IDENTITY_CLIENT, ROLE_ATTRIBUTE, NO_ROLE = "web_identity", "aws_role", "none"
 """OpenSearch needs a separate client for a token. The node attribute tells a Job whether the node has a role for it."""
+CLOUD_PLUGINS = {"azure": "repository-azure", "gcs": "repository-gcs"}
 
 
 class NodeIdentity(Struct, frozen=True, kw_only=True, rename="camel", omit_defaults=True):
@@ -45,7 +47,7 @@ class NodeAccess(Struct, frozen=True, kw_only=True, omit_defaults=True):
     azure_identity: bool = False
 
 
-class S3Observation(Struct, frozen=True, kw_only=True):
+class RepositoryObservation(Struct, frozen=True, kw_only=True):
     """The destinations outside of the schedules, and the facts about every destination's Secret."""
 
     requested: tuple[Destination, ...] = ()
@@ -63,3 +65,27 @@ class S3Observation(Struct, frozen=True, kw_only=True):
 def has_only_ca(data: Mapping[str, bytes]) -> bool:
     """Whether a Secret is meant for keyless access to a server with a private CA."""
     return CA_KEY in data and CREDENTIALS_FILE not in data and not key_names(data)
+
+
+class KeySource(NamedTuple):
+    """Where a destination's credentials come from. The keystore has an Azure account even without a Secret."""
+
+    provider: str
+    account: str
+    secret: str
+
+
+def key_source(destination: Destination) -> str | None:
+    """Return the name of a destination's credentials, or None if the keystore needs nothing for it.
+
+    For S3, the name is that of the Secret. For the other clouds it is `<provider>/<account>/<Secret>`.
+    """
+    secret = destination.secret_name
+    if destination.azure is not None:
+        return f"azure/{destination.azure.account}/{secret or ''}"
+    return f"gcs//{secret}" if destination.gcs is not None and secret else secret
+
+
+def parse_key_source(name: str) -> KeySource:
+    """Split the result of `key_source`."""
+    return KeySource(*name.split("/")) if "/" in name else KeySource("s3", "", name)

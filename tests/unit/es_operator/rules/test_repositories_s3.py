@@ -5,9 +5,9 @@ import pytest
 from common.control.plan import Apply
 from es_operator.analyze import analyze
 from es_operator.api import v1, v1_snapshot
-from es_operator.observation.s3 import S3Observation
+from es_operator.observation.repositories import RepositoryObservation
 from es_operator.observe.cache import observe_cached
-from es_operator.observe.s3 import with_s3
+from es_operator.observe.repositories import with_repositories
 from tests.support.es.observations import outdated, running, spec_of, with_cluster
 from tests.support.es.s3_access import ROLE, rolled_out, scheduled, with_pods
 from tests.unit.es_operator.controllers.test_restore import PLACE, FakeCaches
@@ -83,7 +83,9 @@ async def test_only_unfinished_requests_for_the_cluster_count():
     there.add(v1_snapshot.KIND, "done", {"clusterName": "c", "destination": {"bucket": "done"}}, phase="Succeeded")
     there.add(v1_snapshot.KIND, "other", {"clusterName": "source", "destination": {"bucket": "other"}})
     there.add(v1_snapshot.KIND, "due", {"clusterName": "c", "destination": {"bucket": "due"}})
-    found: S3Observation = (await with_s3(observe_cached(key, there.world.resource(key), there.world), there.world)).s3
+    found: RepositoryObservation = (
+        await with_repositories(observe_cached(key, there.world.resource(key), there.world), there.world)
+    ).s3
     assert [destination.bucket for destination in found.requested] == ["restored", "due"]
 
 

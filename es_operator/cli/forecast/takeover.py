@@ -26,12 +26,12 @@ def predict_takeover(observed: Observation, plan: Plan) -> Forecast:
         messages.append(f"Indices without a replica are unavailable while their node restarts: {format_names(alone)}.")
     return Forecast(
         restarts=tuple(Restart(pod.name, "takeover", wave) for wave, pod in enumerate(pods, start=1)),
-        messages=(*messages, *commit_notes(observed)),
+        messages=(*messages, *commit_messages(observed)),
         blocked=next((reason for reason in plan.reasons if reason.code != TAKING_OVER), None),
     )
 
 
-def commit_notes(observed: Observation) -> Iterator[str]:
+def commit_messages(observed: Observation) -> Iterator[str]:
     """Yield what the commit does, or that it is still to come."""
     requested, source = observed.hub.takeover, observed.source
     if requested is None or not observed.taking_over:

@@ -18,13 +18,19 @@ from common.snapshot.on_demand import FINAL_PHASES
 from common.workload.manifests import DIGEST_LENGTH
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.snapshots import RestoreFrom
-from es_operator.objects.s3_needs import recorded_access
+from es_operator.objects.repository_needs import recorded_access
 from es_operator.observation.cluster import Observation
-from es_operator.observation.s3 import CA_KEY, PROBE_APPLICATION, PROBED_CLAIM, S3Observation, has_only_ca
+from es_operator.observation.repositories import (
+    CA_KEY,
+    PROBE_APPLICATION,
+    PROBED_CLAIM,
+    RepositoryObservation,
+    has_only_ca,
+)
 from es_operator.observe.cache import find_cluster, key_source_versions
 
 
-async def with_s3(observed: Observation, world: World) -> Observation:
+async def with_repositories(observed: Observation, world: World) -> Observation:
     """Add the destinations of unfinished snapshots and restores, and read every destination's Secret."""
     requested = tuple(to for to in _requested(observed, world) if to is not None)
     scheduled = [schedule.destination for schedule in observed.hub.snapshots]
@@ -36,7 +42,7 @@ async def with_s3(observed: Observation, world: World) -> Observation:
     mounted = (Destination(volume=BackupVolume(claim_name=claim)) for access in recorded for claim in access.volumes)
     read = {name: await world.secret(observed.key.namespace, name) for name in sorted(names)}
     secrets = {name: secret.data for name, secret in read.items() if secret is not None}
-    found = S3Observation(
+    found = RepositoryObservation(
         requested=requested,
         cas={name: _digest(data.get(CA_KEY)) for name, data in secrets.items()},
         only_ca=frozenset(name for name, data in secrets.items() if has_only_ca(data)),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.outcome import with_reason
 from common.control.plan import (
@@ -36,7 +36,6 @@ from es_operator.rules import (
     companions,
     hibernation,
     keystore,
-    master_handover,
     move_progress,
     node_shutdown,
     rebalancing,
@@ -52,6 +51,7 @@ from es_operator.rules import (
     upgrade,
     validation,
     volume_move,
+    voting,
 )
 from es_operator.rules.conditions import unmigrated_eck_data
 from es_operator.rules.drain import drain
@@ -90,7 +90,7 @@ RULES = (
     volume_move.replace_volume,
     drain,
     scaling.delete_empty_workloads,
-    master_handover.hand_over_votes,
+    voting.hand_over_votes,
     rollout.rolling_restart,
     tls.await_ca_rotation,
     storage.recreate_stateful_set,
@@ -128,7 +128,7 @@ def _plan_cluster(observed: Observation) -> Plan:
     deletion = bootstrap.await_previous_cluster_deletion(observed)
     if deletion is not None:
         # No status is written: the nodes that answer belong to the previous cluster, which has another UUID.
-        return msgspec.structs.replace(deletion, provisional=True)
+        return replace(deletion, provisional=True)
     if observed.hub.paused:
         validation.check_version(observed)  # the status depends on the version
         return _with_status(observed, Plan(requeue_after=status.HEALTH_POLL_SECONDS))
@@ -144,18 +144,18 @@ def _plan_cluster(observed: Observation) -> Plan:
     if (searching := restore.await_backup_search(observed)) is not None:
         return _with_status(observed, searching)
     if (first := keystore.sync_secure_settings(observed)) is not None:
-        return msgspec.structs.replace(_with_status(observed, first), provisional=True)
+        return replace(_with_status(observed, first), provisional=True)
     replacement = bootstrap.replace_initial_masters(observed)
     if replacement is not None:
         # Record this before the pods are deleted: they are the only evidence that their volumes are empty.
         apply = Apply(bootstrap.desired_config_map(observed, upgrade.target_release(observed)))
         record = Step(apply, "Recording that none of the initial masters ever ran", alone=True, quiet=True)
         ordered = (record, *replacement.steps) if replacement.steps else ()
-        return _with_status(observed, msgspec.structs.replace(replacement, steps=ordered))
+        return _with_status(observed, replace(replacement, steps=ordered))
     release = upgrade.target_release(observed)
     prepare = partial(_mounted_object_steps, observed, release, "Taking over the cluster")
     if (adoption := takeover.adopt_source(observed, release, prepare)) is not None:
-        return msgspec.structs.replace(_with_status(observed, adoption), provisional=adoption.provisional)
+        return replace(_with_status(observed, adoption), provisional=adoption.provisional)
     if _hibernates(observed):
         return _with_status(observed, _plan_hibernation(observed, release))
 
@@ -224,7 +224,7 @@ def _mounted_object_steps(observed: Observation, release: Release, why: str) -> 
     if observed.workloads:
         return (*certificates, *users, config_map, *keys)
     certificates, users, keys = (
-        tuple(msgspec.structs.replace(step, quiet=True) for step in steps) for steps in (certificates, users, keys)
+        tuple(replace(step, quiet=True) for step in steps) for steps in (certificates, users, keys)
     )
     if observed.pods:
         return (*certificates, *users, config_map, *keys)

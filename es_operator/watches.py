@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any
 
 from common.control.key import Key
 from common.control.operator import World
 from common.control.references import ReferenceIndex
+from common.kube.objects import Object
 from common.kube.resource import JOB, NODE, POD, SECRET, STORAGE_CLASS, Resource
 from common.resources.kind import CustomResource
 from common.snapshot.observation import ON_DEMAND_LABEL
@@ -21,18 +21,20 @@ from es_operator.observation.environment import CSI_DRIVER, zone_of
 from es_operator.observe.cache import CLUSTER_KINDS, cluster_keys
 
 
-def affected_keys(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
+def affected_keys(resource: Resource, old: Object | None, new: Object | None, world: World) -> Iterable[Key]:
     """Return the keys that a change to this object affects, besides the key of its owner."""
+    if (changed := new or old) is None:
+        return ()
+    meta = changed.metadata
     if resource == SECRET:
-        observed = (new or old).metadata
-        on_demand = pending_resource_keys(world, (v1_snapshot.KIND, v1_restore.KIND), observed.namespace)
-        if observed.labels.get(MANAGED_BY) == OPERATOR:  # only its owner uses it, and the owner is queued anyway
+        on_demand = pending_resource_keys(world, (v1_snapshot.KIND, v1_restore.KIND), meta.namespace)
+        if meta.labels.get(MANAGED_BY) == OPERATOR:  # only its owner uses it, and the owner is queued anyway
             return on_demand
-        return (*on_demand, *_REFERENCES.referrers(world, observed.namespace, observed.name))
-    if resource in (JOB, POD) and (on_demand := (new or old).metadata.labels.get(ON_DEMAND_LABEL)):
-        return [Key(v1_snapshot.KIND.key, (new or old).metadata.namespace, on_demand)]
-    if resource in (JOB, POD) and (on_demand := (new or old).metadata.labels.get(RESTORE_LABEL)):
-        return [Key(v1_restore.KIND.key, (new or old).metadata.namespace, on_demand)]
+        return (*on_demand, *_REFERENCES.referrers(world, meta.namespace, meta.name))
+    if resource in (JOB, POD) and (name := meta.labels.get(ON_DEMAND_LABEL)):
+        return [Key(v1_snapshot.KIND.key, meta.namespace, name)]
+    if resource in (JOB, POD) and (name := meta.labels.get(RESTORE_LABEL)):
+        return [Key(v1_restore.KIND.key, meta.namespace, name)]
     if resource == NODE:
         before, after = (zone_of(node) if node is not None else None for node in (old, new))
         return cluster_keys(world) if before != after else ()

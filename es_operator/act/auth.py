@@ -2,7 +2,7 @@
 
 The file realm needs neither a master nor an index. The operator can therefore authenticate in any cluster state,
 including after a restore that replaces other users. Source: Elasticsearch, "File-based user authentication".
-OpenSearch has no file realm: its users Secret holds the files that security_index.py loads.
+OpenSearch has no file realm: its users Secret holds the files that `load_users` merges into its security index.
 """
 
 from __future__ import annotations
@@ -12,21 +12,26 @@ import base64
 import hashlib
 import secrets
 from collections.abc import Mapping
+from functools import partial
 
 from common.control.key import Key
 from common.control.operator import World
 from common.control.ownership import set_secret_owner, write_object
 from common.kube.client import Client
 from common.kube.errors import Conflict
+from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret, secret_version
 from common.resources.kind import CustomResource
+from es_operator.client.security_index import SecurityIndexClient
+from es_operator.objects import security_config
 from es_operator.objects.auth import USERS_FILE, desired_realm, parse_users_file, realm_files, security_plugin_files
 from es_operator.objects.kibana import KEY_SETTINGS
 from es_operator.objects.names import OPERATOR, layout_of
 from es_operator.objects.secrets import OPAQUE_SECRET_TYPE, outlives_cluster, secret_manifest
-from es_operator.objects.security_config import password_hashes
+from es_operator.objects.security_config import REQUIRED_DOCUMENTS, ROLES, USERS, password_hashes
+from es_operator.observation.auth import LoadedUsers, LoadUsers
 from es_operator.observation.calls import SetSecretOwners, WriteUsers
 from es_operator.observation.layout import Layout
 from es_operator.observe.auth import USERS_ANNOTATION, read_password, realm_digest
@@ -130,3 +135,26 @@ async def set_secret_owners(
         if (found := store.get(key.namespace, name)) is not None:
             version = found.metadata.resource_version
             await set_secret_owner(name, version, resource, world, client, owned=not outlives_cluster(name, layout))
+
+
+async def load_users(index: SecurityIndexClient, client: Client, namespace: str, call: LoadUsers) -> None:
+    """Load the current content of the users Secret. Raises Conflict if it is gone."""
+    secret = await read_secret(client, namespace, call.secret)
+    if secret is None or not security_config.password_hashes(secret.data):
+        raise Conflict(409, "Changed", f"Secret {call.secret} holds no users")
+    digest = secret.metadata.annotations.get(USERS_ANNOTATION, "")
+    await write_security_index(index, secret.data, digest)
+
+
+async def write_security_index(index: SecurityIndexClient, files: Mapping[str, bytes], digest: str) -> None:
+    """Write what is missing or outdated. The record comes last, so that an interrupted call is repeated."""
+    await index.create()
+    versions = {kind: await index.update(kind, partial(_desired_document, kind, files)) for kind in REQUIRED_DOCUMENTS}
+    nodes = await index.reload(REQUIRED_DOCUMENTS)
+    await index.record(LoadedUsers(digest=digest, versions=versions, nodes=nodes))
+
+
+def _desired_document(kind: str, files: Mapping[str, bytes], existing: JsonDict | None) -> JsonDict:
+    current = existing if existing is not None else security_config.document(kind, REQUIRED_DOCUMENTS[kind])
+    managed = kind in (USERS, ROLES)
+    return security_config.merge(current, security_config.parse_file(files, kind)) if managed else current

@@ -19,8 +19,8 @@ from common.kube.objects import StatefulSet
 from common.kube.resource import PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.workload.pvc_expansion import expand_pvc
-from es_operator.act.auth import FileRealmWriter, set_secret_owners
-from es_operator.act.keystore import act_on_keystore
+from es_operator.act.auth import FileRealmWriter, load_users, set_secret_owners
+from es_operator.act.keystore import write_keystore, write_legacy_s3_secret
 from es_operator.act.node_shutdown import delete_own_record, register_shutdown
 from es_operator.act.preconditions import node_versions, ready_addresses, refresh_cache, require_resource
 from es_operator.act.rollout import (
@@ -31,13 +31,13 @@ from es_operator.act.rollout import (
     resume_bootstrap,
 )
 from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
-from es_operator.act.security_index import load_users
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record
 from es_operator.act.takeover import adopt_client_objects, adopt_nodes
 from es_operator.act.tls import certificate_issuer, copy_certificate
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
 from es_operator.api.v1_restore import KIND as RESTORE
 from es_operator.client.cluster import Client, connect
+from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
 from es_operator.observation import calls, settings
 from es_operator.observation.auth import LoadUsers
@@ -68,8 +68,10 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
             await mark_drained(kubernetes, key, world, name, uid, drained=False)
         case calls.RecordOnClaims():
             await write_cluster_record(kubernetes, key, world, call)
-        case calls.KeepKeys() | calls.MoveKeys():
-            await act_on_keystore(call, key, require_resource(key, world), world, kubernetes)
+        case calls.KeepKeys():
+            await write_keystore(call, key, require_resource(key, world), world, kubernetes)
+        case calls.MoveKeys():
+            await write_legacy_s3_secret(call, key, require_resource(key, world), world, kubernetes)
         case calls.SetSecretOwners():
             await set_secret_owners(call, key, require_resource(key, world), world, kubernetes)
         case _:
@@ -108,7 +110,7 @@ async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kuber
             case calls.DropSurplusCopies():
                 await drop_surplus_copies(client, kubernetes, key, world, call)
             case LoadUsers():
-                await load_users(client, kubernetes, key.namespace, call)
+                await load_users(SecurityIndexClient(client), kubernetes, key.namespace, call)
             case calls.RegisterShutdown():
                 await register_shutdown(client, call)
             case calls.DeleteShutdown(node_id=node_id):

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import base64
 from collections.abc import Mapping
-from typing import Any
 
 import msgspec
 
@@ -14,6 +13,7 @@ from common.control.operator import World
 from common.control.ownership import write_object
 from common.kube.client import Client, annotate_pod
 from common.kube.errors import Conflict
+from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
 from common.kube.ownership import create_owned, write_owned
 from common.kube.resource import SECRET
@@ -66,18 +66,7 @@ async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, wor
             encode_keystore, {**own, **desired}, format_version, program
         )
     data[ENTRIES_KEY] = msgspec.json.encode(desired)
-    manifest: dict[str, Any] = {
-        "apiVersion": "v1",
-        "kind": "Secret",
-        "metadata": {
-            "name": layout.keystore,
-            "namespace": key.namespace,
-            "labels": cluster_labels(key, layout),
-            "annotations": state.encode_keystore_state(requested),
-            "ownerReferences": [owner_reference(resource.kind.resource, resource.metadata)],
-        },
-        "data": {name: base64.b64encode(value).decode() for name, value in sorted(data.items())},
-    }
+    manifest = _secret_manifest(key, resource, layout.keystore, state.encode_keystore_state(requested), data)
     await _write_secret(manifest, before, world, client)
     if before is not None and not same:
         await asyncio.sleep(SECRET_PROPAGATION_SECONDS)
@@ -123,7 +112,7 @@ def _desired_entries(
     return origins, desired
 
 
-async def _write_secret(manifest: dict[str, Any], before: Secret | None, world: World, client: Client) -> None:
+async def _write_secret(manifest: JsonDict, before: Secret | None, world: World, client: Client) -> None:
     if before is None:
         response = await create_owned(client, manifest)
     else:
@@ -140,33 +129,24 @@ async def _trigger_volume_sync(key: Key, world: World, client: Client, revision:
 
 
 async def write_legacy_s3_secret(
-    call: MoveKeys, key: Key, resource: CustomResource, world: World, client: Client
+    call: MoveKeys, key: Key, resource: CustomResource[ClusterSpec], world: World, client: Client
 ) -> None:
     """Copy the plaintext S3 credentials of a legacy resource into a Secret."""
-    legacy: ClusterSpec = resource.spec
-    keys = legacy.snapshot.repo_authentication
-    meta = resource.metadata
-    values = {"access-key": keys.access_key, "secret-key": keys.secret_key}
-    manifest = {
-        "apiVersion": "v1",
-        "kind": "Secret",
-        "metadata": {
-            "name": call.secret,
-            "namespace": key.namespace,
-            "labels": cluster_labels(key, layout_of(key, resource, resource.hub)),
-            "annotations": {keystore.KEYS_GENERATION_ANNOTATION: str(meta.generation)},
-            "ownerReferences": [owner_reference(resource.kind.resource, meta)],
-        },
-        "data": {name: base64.b64encode(value.encode()).decode() for name, value in values.items()},
+    keys = resource.spec.snapshot.repo_authentication
+    data = {"access-key": keys.access_key.encode(), "secret-key": keys.secret_key.encode()}
+    annotations = {keystore.KEYS_GENERATION_ANNOTATION: str(resource.metadata.generation)}
+    await write_object(_secret_manifest(key, resource, call.secret, annotations, data), OPERATOR, world, client)
+
+
+def _secret_manifest(
+    key: Key, resource: CustomResource, name: str, annotations: Mapping[str, str], data: Mapping[str, bytes]
+) -> JsonDict:
+    metadata = {
+        "name": name,
+        "namespace": key.namespace,
+        "labels": cluster_labels(key, layout_of(key, resource, resource.hub)),
+        "annotations": annotations,
+        "ownerReferences": [owner_reference(resource.kind.resource, resource.metadata)],
     }
-    await write_object(manifest, OPERATOR, world, client)
-
-
-async def act_on_keystore(
-    call: KeepKeys | MoveKeys, key: Key, resource: CustomResource, world: World, client: Client
-) -> None:
-    """Execute a KeepKeys or MoveKeys call."""
-    if isinstance(call, MoveKeys):
-        await write_legacy_s3_secret(call, key, resource, world, client)
-    else:
-        await write_keystore(call, key, resource, world, client)
+    encoded = {entry: base64.b64encode(value).decode() for entry, value in sorted(data.items())}
+    return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": encoded}

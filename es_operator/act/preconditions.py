@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -18,6 +18,7 @@ from es_operator.objects.names import APPLICATION
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
 from es_operator.observe.cache import node_pods, observe_cached, parse_pvc
+from es_operator.observe.elasticsearch import observe_elasticsearch
 from es_operator.observe.workloads import parse_pod
 
 
@@ -33,9 +34,15 @@ async def read_pods_and_pvcs(kubernetes: Kubernetes, key: Key, world: World) -> 
     observed = observe_cached(key, require_resource(key, world), world)
     pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=label_selector(key))
     pvcs, _ = await kubernetes.list_(PVC, key.namespace, PersistentVolumeClaim, label_selector=label_selector(key))
-    return msgspec.structs.replace(
+    return replace(
         observed, pods=tuple(map(parse_pod, pods)), claims=tuple(parse_pvc(c, observed.layout.claim) for c in pvcs)
     )
+
+
+async def observe_live(client: Client, kubernetes: Kubernetes, key: Key, world: World) -> Observation:
+    """The cached observation, with pods, PVCs and the state of Elasticsearch from live reads."""
+    observed = await read_pods_and_pvcs(kubernetes, key, world)
+    return replace(observed, cluster=await observe_elasticsearch(client, observed))
 
 
 async def read_cluster_state(client: Client) -> ClusterState:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import msgspec
-
 from common.control.key import Key
 from common.control.operator import World
 from common.kube.client import Client as Kubernetes
@@ -12,6 +10,7 @@ from common.kube.resource import POD, PVC
 from es_operator.act.preconditions import (
     PreconditionFailed,
     label_selector,
+    observe_live,
     read_cluster_state,
     read_pods_and_pvcs,
     refresh_cache,
@@ -20,7 +19,6 @@ from es_operator.client.cluster import Client
 from es_operator.observation.calls import ReplaceShutOutNode, RestartNode, ResumeBootstrap
 from es_operator.observation.cluster import Observation
 from es_operator.observation.workloads import Pod as ObservedPod
-from es_operator.observe.elasticsearch import observe_elasticsearch
 from es_operator.observe.workloads import parse_pod
 from es_operator.rules.hibernation import pvcs_lost_by_stopping
 from es_operator.rules.rollout import restart_batch
@@ -33,8 +31,7 @@ async def restart_node(client: Client, kubernetes: Kubernetes, key: Key, world: 
 
     The caches may not show yet that another pod was just deleted, and its node may still respond.
     """
-    observed = await read_pods_and_pvcs(kubernetes, key, world)
-    observed = msgspec.structs.replace(observed, cluster=await observe_elasticsearch(client, observed))
+    observed = await observe_live(client, kubernetes, key, world)
     first = next((p for p in observed.outdated if p.uid == call.uid), None)
     if first is None:
         raise PreconditionFailed(f"{call.pod} no longer needs a restart")

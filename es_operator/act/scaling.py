@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -47,9 +48,9 @@ async def scale_down(client: Client, kubernetes: Kubernetes, key: Key, world: Wo
     observed = await read_pods_and_pvcs(kubernetes, key, world)
     if (terminating := terminating_pvc_blocker(observed)) is not None:
         raise PreconditionFailed(terminating.message)
-    cluster = msgspec.structs.replace(cluster, shutdowns=await shutdown_records(client, cluster.nodes))
+    cluster = replace(cluster, shutdowns=await shutdown_records(client, cluster.nodes))
     for name in call.nodes:
-        if (unprepared := shutdown_blocker(msgspec.structs.replace(observed, cluster=cluster), name)) is not None:
+        if (unprepared := shutdown_blocker(replace(observed, cluster=cluster), name)) is not None:
             raise PreconditionFailed(unprepared.message)
     for pvc in observed.claims:
         if pvc.node in call.nodes and pvc.drained != call.volumes_go:

@@ -13,7 +13,7 @@ from es_operator.client.node_shutdown import delete_shutdown, shutdown_records
 from es_operator.observation.cluster import Observation
 from es_operator.observation.node_shutdown import OWNER
 from es_operator.observation.settings import ALLOCATION_SETTING
-from es_operator.observe.cache import CLUSTER_KINDS, observe_cached
+from es_operator.observe.cache import cluster_keys, observe_cached
 from es_operator.observe.cluster import current_credentials
 
 log = logging.getLogger(__name__)
@@ -24,11 +24,7 @@ async def enable_allocation_on_shutdown(world: World) -> None:
 
     The operator's shutdown records are deleted too. If another operator follows, it restores what it still needs.
     """
-    keys = [
-        Key(kind.key, found.metadata.namespace, found.metadata.name)
-        for kind in CLUSTER_KINDS
-        for found in world.custom[kind.key].all()
-    ]
+    keys = list(cluster_keys(world))
     results = await asyncio.gather(*(_enable_allocation(key, world) for key in keys), return_exceptions=True)
     for key, result in zip(keys, results, strict=True):
         if isinstance(result, Exception):

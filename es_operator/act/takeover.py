@@ -19,18 +19,12 @@ from es_operator.observe.takeover import ECK_RESOURCE
 
 async def adopt_nodes(kubernetes: Kubernetes, key: Key, world: World, call: AdoptNodes) -> None:
     """Label the pods and then the PVCs, so that the operator's StatefulSets select them."""
-    observed, claims, pods = (
-        observe_cached(key, require_resource(key, world), world),
-        dict(call.claims),
-        dict(call.pods),
-    )
+    observed = observe_cached(key, require_resource(key, world), world)
+    claims, pods = dict(call.claims), dict(call.pods)
     for group in observed.layout.groups:
+        node_labels = pod_labels(observed, group)
         for name in (name for name in group.nodes if name in pods):
-            meta = {
-                "uid": pods[name],
-                "labels": pod_labels(observed, group),
-                "annotations": {ADOPTED_ANNOTATION: "true"},
-            }
+            meta = {"uid": pods[name], "labels": node_labels, "annotations": {ADOPTED_ANNOTATION: "true"}}
             world.remember(POD, await kubernetes.merge_patch(POD, key.namespace, name, {"metadata": meta}))
         labels = {**cluster_labels(key, observed.layout), GROUP_LABEL: group.name}
         for name in claims.keys() & {f"{observed.layout.claim_of(group)}-{node}" for node in group.nodes}:

@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-import msgspec
-
 from common.control.key import Key
 from common.control.operator import World
 from common.kube.client import Client as Kubernetes
 from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.resource import POD, PVC
-from es_operator.act.preconditions import PreconditionFailed, read_pods_and_pvcs, refresh_cache
+from es_operator.act.preconditions import PreconditionFailed, observe_live, refresh_cache
 from es_operator.act.storage import mark_drained
 from es_operator.client.cluster import Client
 from es_operator.observation.calls import DropSurplusCopies, ReplaceVolume
-from es_operator.observation.cluster import Observation
-from es_operator.observe.elasticsearch import observe_elasticsearch
 from es_operator.rules.volume_move import await_replacement, surplus_copies
 
 
@@ -25,7 +21,7 @@ async def drop_surplus_copies(
 
     Source: Elasticsearch, CancelAllocationCommand and IndexMetadataUpdater.
     """
-    if copies := surplus_copies(await _observe_live(client, kubernetes, key, world), call.node):
+    if copies := surplus_copies(await observe_live(client, kubernetes, key, world), call.node):
         await client.cancel_copies(copies)
 
 
@@ -34,7 +30,7 @@ async def replace_volume(client: Client, kubernetes: Kubernetes, key: Key, world
 
     The mark tells a later reconcile that the PVC is terminating on purpose.
     """
-    observed = await _observe_live(client, kubernetes, key, world)
+    observed = await observe_live(client, kubernetes, key, world)
     pvc = next((pvc for pvc in observed.replacing if pvc.uid == call.uid), None)
     if pvc is None or await_replacement(observed, pvc) is not None:
         raise PreconditionFailed(f"Cannot replace PVC {call.claim}: the cluster may still need it")
@@ -46,8 +42,3 @@ async def replace_volume(client: Client, kubernetes: Kubernetes, key: Key, world
         await kubernetes.delete(POD, key.namespace, pod.name, uid=pod.uid)
     await refresh_cache(POD, Pod, kubernetes, key, world, call.node)
     await refresh_cache(PVC, PersistentVolumeClaim, kubernetes, key, world, pvc.name)
-
-
-async def _observe_live(client: Client, kubernetes: Kubernetes, key: Key, world: World) -> Observation:
-    observed = await read_pods_and_pvcs(kubernetes, key, world)
-    return msgspec.structs.replace(observed, cluster=await observe_elasticsearch(client, observed))

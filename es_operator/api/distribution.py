@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any, Literal
+from typing import Literal
 
 from msgspec import Struct
 
@@ -31,7 +31,7 @@ class Distribution(Struct, frozen=True, kw_only=True):
         return f"/usr/share/{self.program}"
 
     @property
-    def template_values(self) -> dict[str, Any]:
+    def template_values(self) -> dict[str, object]:
         """The values for the pod templates."""
         return {
             "home": self.home, "program": self.program, "java_variable": self.java_options,

@@ -6,12 +6,11 @@ the image tag. `Scheduler` and the top-level `type` are internals of the origina
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.kube.resource import Resource
 from common.resources import fields
 from common.resources.kind import AGE, Column, CustomResource, Kind, LegacyAPI
 from common.snapshot.api import Destination
+from common.snapshot.arguments import without_empty
 from es_operator.api.auxiliary import HttpService
 from es_operator.api.enterprises_v1_storage import ignored_storage_fields
 from es_operator.api.enterprises_v1_types import (
@@ -76,9 +75,9 @@ def s3_secret_name(cluster: str) -> str:
     return f"elastic-{cluster}-snapshot"
 
 
-def hub_of(resource: CustomResource) -> ElasticsearchClusterSpec:
+def hub_of(resource: CustomResource[ClusterSpec]) -> ElasticsearchClusterSpec:
     """Convert the three legacy roles to a v1 spec with node sets."""
-    legacy: ClusterSpec = resource.spec
+    legacy = resource.spec
     image = legacy.elastic_search_image or DEFAULT_IMAGE
     return ElasticsearchClusterSpec(
         version=image_tag(image),
@@ -132,28 +131,23 @@ def _data_node_set(legacy: ClusterSpec, corrections_deferred: bool) -> NodeSet:
 
 
 def _client_node_set(legacy: ClusterSpec) -> NodeSet:
-    spec: dict[str, Any] = {"affinity": legacy.affinity} if legacy.affinity else {}
     return NodeSet(
         name=CLIENT,
         count=legacy.client_node_replicas,
         roles=[],
         java_options=legacy.client_java_options or legacy.java_options,
         resources=_resources(legacy.resources),
-        pod_template=_pod_template(legacy, spec),
+        pod_template=_pod_template(legacy, {"affinity": legacy.affinity} if legacy.affinity else {}),
     )
 
 
-def _scheduled_pod_template(legacy: ClusterSpec) -> dict[str, Any]:
-    spec: dict[str, Any] = {}
-    if legacy.node_selector:
-        spec["nodeSelector"] = legacy.node_selector
-    if legacy.tolerations:
-        spec["tolerations"] = legacy.tolerations
-    return _pod_template(legacy, spec)
+def _scheduled_pod_template(legacy: ClusterSpec) -> dict[str, object]:
+    placement: dict[str, object] = {"nodeSelector": legacy.node_selector, "tolerations": legacy.tolerations}
+    return _pod_template(legacy, without_empty(placement))
 
 
-def _pod_template(legacy: ClusterSpec, spec: dict[str, Any]) -> dict[str, Any]:
-    template: dict[str, Any] = {"spec": spec} if spec else {}
+def _pod_template(legacy: ClusterSpec, spec: dict[str, object]) -> dict[str, object]:
+    template: dict[str, object] = {"spec": spec} if spec else {}
     if legacy.annotations:
         template["metadata"] = {"annotations": legacy.annotations}
     if legacy.instrumentation.statsd_host:

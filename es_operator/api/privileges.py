@@ -6,8 +6,6 @@ from `GET /_security/privilege/_builtin` of 8.19 and 9.2, and include those of 6
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from es_operator.api.security import Auth
 
 CLUSTER_PRIVILEGES = frozenset({
@@ -37,11 +35,9 @@ INDEX_PRIVILEGES = frozenset({
 
 def unknown_privileges(auth: Auth) -> tuple[str, ...]:
     """Return the privileges that are neither built in nor action patterns, which contain a colon."""
-    return tuple(dict.fromkeys(_unknown(auth)))
-
-
-def _unknown(auth: Auth) -> Iterator[str]:
+    unknown: list[str] = []
     for role in auth.roles:
         named = [(name, CLUSTER_PRIVILEGES) for name in role.cluster]
         named += [(name, INDEX_PRIVILEGES) for indices in role.indices for name in indices.privileges]
-        yield from (f"{name} in role {role.name}" for name, known in named if name not in known and ":" not in name)
+        unknown += (f"{name} in role {role.name}" for name, known in named if name not in known and ":" not in name)
+    return tuple(dict.fromkeys(unknown))

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from es_operator.api.v1 import ElasticsearchClusterSpec
 
 
@@ -24,7 +22,7 @@ def pod_secrets(hub: ElasticsearchClusterSpec) -> tuple[str, ...]:
     return tuple(dict.fromkeys(named))
 
 
-def _secret_references(node: Any) -> list[str]:
+def _secret_references(node: object) -> list[str]:
     """Return the non-optional Secrets that part of a pod template references."""
     if isinstance(node, list):
         return [name for item in node for name in _secret_references(item)]

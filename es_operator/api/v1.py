@@ -236,10 +236,9 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     kibana: KibanaStatus | None = None
 
 
-def hub_of(resource: CustomResource) -> ElasticsearchClusterSpec:
+def hub_of(resource: CustomResource[ElasticsearchClusterSpec]) -> ElasticsearchClusterSpec:
     """Return the spec, which is already the hub type."""
-    spec: ElasticsearchClusterSpec = resource.spec
-    return spec
+    return resource.spec
 
 
 RESOURCE = Resource("data.triad.dev", "v1", "ElasticsearchCluster", "elasticsearchclusters")

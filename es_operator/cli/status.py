@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from common.cli.applications import ClusterKind
 from common.cli.clusters import Cluster
@@ -46,7 +46,7 @@ def summary(cluster: Cluster) -> Summary:
 def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
     """Read the health and the nodes that wait for a change. The labels tell only which nodes can be master."""
     eligible = (pod for pod in pods if pod["metadata"]["labels"].get("triad.dev/master-eligible") == "true")
-    members: dict[str, dict[str, Any]] = {pod["metadata"]["name"]: {"role": "master-eligible"} for pod in eligible}
+    members: dict[str, dict[str, object]] = {pod["metadata"]["name"]: {"role": "master-eligible"} for pod in eligible}
     for node in mappings(cluster.object, "status", "pendingNodes"):
         change, rule = value(node, str, "change"), value(node, str, "heldBy")
         members.setdefault(value(node, str, "name"), {})["pending"] = f"{change} ({rule})" if rule else change
@@ -68,9 +68,9 @@ def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
         raise CommandError(f"Pod {pod} does not answer with JSON") from None
 
 
-def read_answers(health: Any, nodes: Any, allocation: Any) -> Facts:
+def read_answers(health: object, nodes: object, allocation: object) -> Facts:
     """Read the responses to the three queries. The cat APIs return numbers as text."""
-    members: dict[str, dict[str, Any]] = {}
+    members: dict[str, dict[str, object]] = {}
     counts = {
         name: value(health, int, f"{name}_shards") for name in ("active", "relocating", "initializing", "unassigned")
     }

@@ -12,7 +12,7 @@ import logging
 import ssl
 from collections.abc import AsyncIterator, Collection, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urlencode
 
 from msgspec import Struct
@@ -37,6 +37,9 @@ from es_operator.observation.settings import (
     watermark_setting,
 )
 
+if TYPE_CHECKING:
+    from elastic_transport import AsyncTransport, BaseNode
+
 PORT = 9200
 TIMEOUT_SECONDS = 5.0
 ALL_SHARDS_TIMEOUT_SECONDS = 30.0  # for requests that query every shard
@@ -57,7 +60,7 @@ class Unreachable(ConnectionError):
 class RequestFailed(Exception):
     """Elasticsearch returned an error status."""
 
-    def __init__(self, path: str, status: int, body: Any) -> None:
+    def __init__(self, path: str, status: int, body: object) -> None:
         reason = body.get("error") if isinstance(body, Mapping) else None
         text = reason.get("reason") if isinstance(reason, Mapping) else reason
         super().__init__(f"{path.split('?')[0]}: {status} {str(text or '')[:300]}")
@@ -80,7 +83,9 @@ class ClusterMetadata(Struct, frozen=True):
 class Client:
     """A client for one cluster."""
 
-    def __init__(self, transport: Any, nodes: Sequence[Any] = (), addresses: Sequence[str] = ()) -> None:
+    def __init__(
+        self, transport: AsyncTransport, nodes: Sequence[BaseNode] = (), addresses: Sequence[str] = ()
+    ) -> None:
         self._transport = transport
         self._nodes = nodes
         self._addresses = {endpoint(address, PORT): address for address in addresses}
@@ -285,7 +290,7 @@ class Client:
             raise RequestFailed(path, status, response)
         return response
 
-    async def request(self, method: str, path: str, body: Any = None, timeout: float = TIMEOUT_SECONDS) -> Any:
+    async def request(self, method: str, path: str, body: object = None, timeout: float = TIMEOUT_SECONDS) -> Any:
         """Return the response body. Raises RequestFailed on an error status."""
         status, response = await self.send(method, path, body, timeout)
         if status >= 400:
@@ -296,7 +301,7 @@ class Client:
         self,
         method: str,
         path: str,
-        body: Any = None,
+        body: object = None,
         timeout: float = TIMEOUT_SECONDS,
         retry_on_status: Sequence[int] = (),
     ) -> tuple[int, Any]:
@@ -327,8 +332,7 @@ async def connect(addresses: Sequence[str], credentials: Credentials | None) -> 
     # Imported lazily to save 20 MiB and 0.3 s in an operator without a running cluster.
     from elastic_transport import AsyncTransport, NodeConfig
 
-    from es_operator.client.handshake import HandshakeRecordingNode
-    from es_operator.client.transport import StickyNodeSelector
+    from es_operator.client.transport import HandshakeRecordingNode, StickyNodeSelector
 
     # The status already reports unreachable nodes, and at debug level this logger prints the password header.
     logging.getLogger("elastic_transport").setLevel(logging.ERROR)

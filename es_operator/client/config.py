@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import Any
 from urllib.parse import quote
 
+from common.workload.pod_template import as_mapping
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client
 from es_operator.observation import config
 from es_operator.observation.config import REMOTE, SETTING, Item, Stored
@@ -46,22 +46,22 @@ class ConfigClient:
                 found[item] = await self._read(item)
         return found
 
-    async def write(self, item: Item, body: Any, stored: Stored) -> str:
+    async def write(self, item: Item, body: object, stored: Stored) -> str:
         """Create or replace an item, or delete it if the body is None."""
         if item.type == SETTING:
             return await self.write_settings({item.name: body})
         if item.type == REMOTE:
-            values = dict.fromkeys(stored.body or ()) | (body or {})
+            values = {**dict.fromkeys(as_mapping(stored.body)), **as_mapping(body)}
             return await self.write_settings({f"cluster.remote.{item.name}.{k}": v for k, v in values.items()})
         if body is None:
             return await self._send("DELETE", self._path(item))
         return await self._send("PUT", self._path(item) + stored.condition, body)
 
-    async def write_settings(self, values: Mapping[str, Any]) -> str:
+    async def write_settings(self, values: Mapping[str, object]) -> str:
         """Change persistent settings in one request. None resets one."""
         return await self._send("PUT", "/_cluster/settings", {"persistent": values})
 
-    async def _settings(self) -> dict[str, Any]:
+    async def _settings(self) -> dict[str, object]:
         return dict((await self._client.request("GET", "/_cluster/settings?flat_settings=true"))["persistent"])
 
     async def _read(self, item: Item) -> Stored:
@@ -81,12 +81,12 @@ class ConfigClient:
     def _path(self, item: Item) -> str:
         return f"{self._paths[item.type]}/{quote(item.name, safe='')}"
 
-    async def _send(self, method: str, path: str, body: Any = None) -> str:
+    async def _send(self, method: str, path: str, body: object = None) -> str:
         status, response = await self._client.send(method, path, body, LONG_TIMEOUT_SECONDS)
         return _error(status, response) if status >= 400 and (method, status) != ("DELETE", 404) else ""
 
 
-def _error(status: int, body: Any) -> str:
+def _error(status: int, body: object) -> str:
     """Return the outermost and the innermost reason. OpenSearch's security plugin has its own format."""
     error = body.get("error", body) if isinstance(body, Mapping) else body
     reasons = []

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ssl
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.certificates.handshake import load_key_pair
 from common.certificates.parse import parse_certificate
@@ -53,15 +54,10 @@ def parse_credentials(
 
 def parse_admin_credentials(http_secret: Data, admin_secret: Data, service_name: str) -> Credentials | None:
     """Build credentials from the data of the HTTP and admin certificate Secrets; None if incomplete."""
-    if not {CERTIFICATE, KEY} <= admin_secret.keys() or not {CERTIFICATE, CA_BUNDLE} <= http_secret.keys():
+    if not {CERTIFICATE, KEY} <= admin_secret.keys():
         return None
-    return Credentials(
-        authorities=http_secret[CA_BUNDLE],
-        server_name=_server_name(http_secret[CERTIFICATE], service_name),
-        user=OPERATOR_USER,
-        password="",
-        certificate=KeyPair(admin_secret[CERTIFICATE], admin_secret[KEY]),
-    )
+    found = parse_credentials(http_secret, {PASSWORD_KEY: b""}, service_name)
+    return found and replace(found, certificate=KeyPair(admin_secret[CERTIFICATE], admin_secret[KEY]))
 
 
 def _server_name(certificate: bytes, service_name: str) -> str:

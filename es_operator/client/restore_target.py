@@ -59,7 +59,7 @@ async def stop_background_jobs(snapshots: SnapshotClient) -> None:
         await _if_supported(snapshots, "PUT", "/_cluster/settings", {"persistent": {name: value}})
 
 
-async def _if_supported(snapshots: SnapshotClient, method: str, path: str, body: Any = None) -> Any:
+async def _if_supported(snapshots: SnapshotClient, method: str, path: str, body: object = None) -> Any:
     """Return the response, or None if the server rejects the request."""
     try:
         return await snapshots.request(method, path, body)

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Callable, Collection
-from typing import Any
 
 import msgspec
 
+from common.kube.json_types import JsonDict
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client, RequestFailed
 from es_operator.observation.auth import SECURITY_INDEX, LoadedUsers, SecurityIndex
 
@@ -44,7 +44,7 @@ class SecurityIndexClient:
         if status == 404:
             await self._client.request("PUT", f"/{SECURITY_INDEX}", {"settings": INDEX_SETTINGS}, LONG_TIMEOUT_SECONDS)
 
-    async def update(self, kind: str, change: Callable[[dict[str, Any] | None], dict[str, Any]]) -> int:
+    async def update(self, kind: str, change: Callable[[JsonDict | None], JsonDict]) -> int:
         """Change a document, which may be missing, and return its version. A concurrent write raises RequestFailed."""
         path = f"/{SECURITY_INDEX}/_doc/{kind}"
         status, found = await self._client.send("GET", path)
@@ -74,5 +74,5 @@ class SecurityIndexClient:
         return int((await self._client.request("PUT", path, source, LONG_TIMEOUT_SECONDS))["_version"])
 
 
-def _content(found: dict[str, Any], name: str) -> bytes:
+def _content(found: JsonDict, name: str) -> bytes:
     return base64.b64decode(found["_source"][name])

@@ -9,6 +9,7 @@ from urllib.parse import quote
 import msgspec
 from msgspec import Struct, field
 
+from common.kube.json_types import JsonDict
 from common.snapshot import failure
 from common.snapshot.failure import Failure
 from es_operator.api.versions import Version
@@ -60,7 +61,6 @@ class ShardCounts(Struct, frozen=True):
 
     total: int = 0
     failed: int = 0
-    successful: int = 0
 
 
 class IndexDetails(Struct, frozen=True):
@@ -87,7 +87,7 @@ class SnapshotInfo(Struct, frozen=True, kw_only=True):
     reason: str = ""
     shards: ShardCounts = ShardCounts()
     failures: list[ShardFailure] = field(default_factory=list)
-    metadata: dict[str, Any] | None = None
+    metadata: dict[str, object] | None = None
     index_details: dict[str, IndexDetails] = field(default_factory=dict)
     data_streams: list[str] = field(default_factory=list)
     feature_states: list[FeatureState] = field(default_factory=list)
@@ -122,12 +122,12 @@ class SnapshotClient:
 
     async def reload_secure_settings(self) -> None:
         """Reload the keystore on every node."""
-        await self._request("POST", "/_nodes/reload_secure_settings?filter_path=_nodes.failed")
+        await self.request("POST", "/_nodes/reload_secure_settings?filter_path=_nodes.failed")
 
-    async def repository(self, name: str) -> dict[str, Any] | None:
+    async def repository(self, name: str) -> JsonDict | None:
         """Return the type and settings of a repository, or None if it is not registered."""
         try:
-            return dict((await self._request("GET", f"/_snapshot/{_quote(name)}"))[name])
+            return dict((await self.request("GET", f"/_snapshot/{_quote(name)}"))[name])
         except Failure as missing:
             if missing.reason != failure.OBJECT_MISSING:
                 raise
@@ -136,44 +136,41 @@ class SnapshotClient:
     async def register(self, name: str, settings: Mapping[str, str], type_: str = "s3") -> None:
         """Register a repository without verifying it. Raises Failure with BUSY while it is in use."""
         body = {"type": type_, "settings": settings}
-        await self._request("PUT", f"/_snapshot/{_quote(name)}?verify=false", body)
+        await self.request("PUT", f"/_snapshot/{_quote(name)}?verify=false", body)
 
     async def unregister(self, name: str) -> None:
         """Unregister a repository. Its data stays."""
-        await self._request("DELETE", f"/_snapshot/{_quote(name)}")
+        await self.request("DELETE", f"/_snapshot/{_quote(name)}")
 
     async def verify(self, name: str) -> None:
         """Verify that every data and master-eligible node can write to and read from the repository."""
-        await self._request("POST", f"/_snapshot/{_quote(name)}/_verify")
+        await self.request("POST", f"/_snapshot/{_quote(name)}/_verify")
 
-    async def start(self, repository: str, name: str, body: Mapping[str, Any]) -> None:
+    async def start(self, repository: str, name: str, body: Mapping[str, object]) -> None:
         """Start a snapshot without waiting for it."""
-        await self._request("PUT", f"/_snapshot/{_quote(repository)}/{_quote(name)}?wait_for_completion=false", body)
+        await self.request("PUT", f"/_snapshot/{_quote(repository)}/{_quote(name)}?wait_for_completion=false", body)
 
     async def list_(self, repository: str, names: str = "*") -> list[SnapshotInfo]:
         """Return the snapshots that match a name or pattern, oldest first."""
         details = "&index_details=true" if self.version.api >= Version(7, 13, 0) else ""
         path = f"/_snapshot/{_quote(repository)}/{_quote(names)}?ignore_unavailable=true{details}"
-        response = await self._request("GET", path)
+        response = await self.request("GET", path)
         found = msgspec.convert(response.get("snapshots") or [], list[SnapshotInfo])
         return sorted(found, key=lambda s: (s.start_time_in_millis, s.snapshot))
 
     async def delete(self, repository: str, name: str) -> None:
         """Delete a snapshot and wait for the deletion to finish."""
-        await self._request("DELETE", f"/_snapshot/{_quote(repository)}/{_quote(name)}", timeout=3600.0)
+        await self.request("DELETE", f"/_snapshot/{_quote(repository)}/{_quote(name)}", timeout=3600.0)
 
-    async def restore(self, repository: str, name: str, body: Mapping[str, Any]) -> None:
+    async def restore(self, repository: str, name: str, body: Mapping[str, object]) -> None:
         """Start a restore without waiting for it."""
         path = f"/_snapshot/{_quote(repository)}/{_quote(name)}/_restore?wait_for_completion=false"
-        await self._request("POST", path, body)
+        await self.request("POST", path, body)
 
-    async def request(self, method: str, path: str, body: Any = None) -> Any:
-        """Send any other request and return the response body."""
-        return await self._request(method, path, body)
-
-    async def _request(
-        self, method: str, path: str, body: Any = None, timeout: float = REPOSITORY_TIMEOUT_SECONDS
+    async def request(
+        self, method: str, path: str, body: object = None, timeout: float = REPOSITORY_TIMEOUT_SECONDS
     ) -> Any:
+        """Send a request and return the response body."""
         try:
             status, response = await self._client.send(method, path, body, timeout)
         except Unreachable as error:
@@ -183,7 +180,7 @@ class SnapshotClient:
         return response
 
 
-def failure_from_response(response: Any) -> Failure:
+def failure_from_response(response: object) -> Failure:
     """Convert an error response into a Failure with a reason and Elasticsearch's own message."""
     error = response.get("error") if isinstance(response, Mapping) else response
     errors = list(dict.fromkeys(_causes(error)))
@@ -194,7 +191,7 @@ def failure_from_response(response: Any) -> Failure:
     return Failure(reason, " ".join(message.split())[:1000])
 
 
-def _causes(error: Any) -> Iterator[str]:
+def _causes(error: object) -> Iterator[str]:
     if not isinstance(error, Mapping):
         yield str(error)
         return

@@ -1,11 +1,14 @@
-"""Node selection and redirect handling. Import this module lazily: it loads elastic_transport."""
+"""Node selection, redirects and failed handshakes. Import this module lazily: it loads elastic_transport."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Any
 
 import aiohttp
-from elastic_transport import AiohttpHttpNode, BaseNode, NodeSelector
+from elastic_transport import AiohttpHttpNode, BaseNode, NodeSelector, TransportError
+
+from common.certificates.handshake_error import HandshakeError, find_handshake_error
 
 
 class StickyNodeSelector(NodeSelector):
@@ -39,3 +42,18 @@ class NoRedirectNode(AiohttpHttpNode):
 async def _reject_redirect(_session: object, _context: object, redirect: aiohttp.TraceRequestRedirectParams) -> None:
     redirect.response.close()
     raise aiohttp.ClientError(f"{redirect.url.host} responded with a redirect")
+
+
+class HandshakeRecordingNode(NoRedirectNode):
+    """A node that keeps the handshake error of its last request, which a failover would hide."""
+
+    handshake_error: HandshakeError | None = None
+
+    async def perform_request(self, *args: Any, **kwargs: Any) -> Any:  # type: ignore[override]  # as in its base
+        """Send a request, and record whether its handshake failed."""
+        self.handshake_error = None
+        try:
+            return await super().perform_request(*args, **kwargs)
+        except TransportError as error:
+            self.handshake_error = next(filter(None, map(find_handshake_error, error.errors)), None)
+            raise

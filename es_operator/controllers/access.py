@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -20,6 +21,7 @@ from es_operator.observation.backup import JobTarget
 from es_operator.observation.calls import KeepKeys
 from es_operator.observation.repositories import key_source
 from es_operator.observation.state import KeystoreState
+from es_operator.observation.tls import TlsObservation
 from es_operator.observe.cache import find_cluster, observe_cached
 from es_operator.observe.cluster import current_tls_config, keystore_blocker, observe_keystore, observe_s3_keys_blocker
 from es_operator.observe.repositories import with_repositories
@@ -51,10 +53,10 @@ async def observe_access(
 ) -> ClusterAccess:
     """Observe the cluster with this key on behalf of a snapshot or restore resource."""
     observed = observe_cached(key, cluster, world)
-    layout, tls = observed.layout, current_tls_config(observed, world)
+    secured = replace(observed, tls=TlsObservation(config=current_tls_config(observed, world)))
     owner = owner_reference(resource.kind.resource, resource.metadata)
-    target = job_target(key, cluster.metadata, observed.hub, layout, job_image(), owner, tls=tls)
-    keystore = observe_keystore(world, key.namespace, layout.keystore)
+    target = replace(job_target(secured), owner=owner, image=job_image())
+    keystore = observe_keystore(world, key.namespace, observed.layout.keystore)
     if destination is None or resource.status.get("phase") in FINAL_PHASES:
         return ClusterAccess(target, keystore)
     if observed.operations.hibernation.stopped:

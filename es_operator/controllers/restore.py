@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -75,7 +73,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     run = next((observe_job(job, pods, RestoreResult) for job, pods in jobs if job.metadata.name == name), None)
     under_way = run is not None and not run.ended and not run.start_error
     own = default_destination(cluster.hub.snapshots)
-    return msgspec.structs.replace(
+    return replace(
         observed,
         source=await observe_access(resource, cluster_key, cluster, destination, world),
         formed=bool(cluster.status.get("clusterUUID")),
@@ -136,7 +134,7 @@ def _without_cluster(observed: RestoreObservation) -> Plan:
     if observed.spec.template is None:
         message = f"Elasticsearch cluster {name} does not exist. Create it or set spec.template."
         return _in_progress(observed, "Pending", message)
-    template = msgspec.structs.replace(observed.spec.template, restore_from=None)  # prevents a second restore
+    template = replace(observed.spec.template, restore_from=None)  # prevents a second restore
     call = create_cluster_call(v1.KIND.resource, observed.key.namespace, name, observed.meta.uid, template)
     message = f"Creating cluster {name} from spec.template"
     return _in_progress(observed, "Pending", message, (Step(call, message),))
@@ -192,7 +190,7 @@ def _undo_instructions(spec: ElasticsearchRestoreSpec, snapshot: str) -> str:
     )
 
 
-def _final_condition(status: dict[str, Any]) -> Condition:
+def _final_condition(status: dict[str, object]) -> Condition:
     """Derive the condition of a finished restore from its status."""
     message = f"Restored {status.get('indices', 0)} indices from {status.get('key', '')}"
     if status.get("skipped"):

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -20,8 +18,8 @@ from es_operator.api.snapshots import SnapshotSummary
 from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
 from es_operator.objects.backup import repository_for, snapshot_task
 from es_operator.observation.backup import SnapshotJobSpec
+from es_operator.observe.backup import SNAPSHOT_JOBS
 from es_operator.observe.cache import find_cluster
-from es_operator.observe.jobs import SNAPSHOT_JOBS
 
 JOB_SUFFIX = "essnapshot"
 SnapshotObservation = OnDemandSnapshot[SnapshotSummary, ClusterAccess]
@@ -36,10 +34,10 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         return observed
     cluster_key, cluster = found
     if cluster.spec is None:
-        return msgspec.structs.replace(observed, cluster_invalid=True)
+        return replace(observed, cluster_invalid=True)
     destination = observed.spec.destination or default_destination(cluster.hub.snapshots)
     access = await observe_access(resource, cluster_key, cluster, destination, world)
-    observed = msgspec.structs.replace(observed, source=access, destination=destination)
+    observed = replace(observed, source=access, destination=destination)
     return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_JOBS)
 
 
@@ -58,5 +56,5 @@ def analyze(observed: SnapshotObservation) -> Plan:
     return analyze_on_demand_snapshot(observed, "Elasticsearch", job, _status_fields)
 
 
-def _status_fields(_: SnapshotOutcome[SnapshotSummary], taken: SnapshotSummary) -> dict[str, Any]:
+def _status_fields(_: SnapshotOutcome[SnapshotSummary], taken: SnapshotSummary) -> dict[str, object]:
     return {"repository": taken.repository, "indices": taken.indices, "version": taken.version}

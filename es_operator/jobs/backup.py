@@ -8,23 +8,23 @@ import logging
 import re
 import socket
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import UTC, datetime
 from itertools import pairwise
 
-import msgspec
+from msgspec.structs import replace
 
+from common.control.condition import timestamp
 from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, run_snapshot_job, snapshot_parser
-from common.snapshot.failure import OBJECT_LOCKED, PERMANENT_REASONS, STORAGE_FULL, Failure
+from common.snapshot.failure import OBJECT_LOCKED, OBJECT_MISSING, PERMANENT_REASONS, STORAGE_FULL, Failure
 from common.snapshot.manifest import Owner
-from common.snapshot.object_lock import describe_locks
+from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
 from common.snapshot.retention import after_retention, expired
 from common.snapshot.storage import Storage
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
-from es_operator.jobs.object_lock import locked_snapshots
 from es_operator.jobs.ownership import claim_path, owner_of, require_no_other_writer
 from es_operator.jobs.repository import (
     CONNECT_TIMEOUT_SECONDS,
@@ -66,7 +66,7 @@ async def run_backup(
 ) -> tuple[SnapshotResult, list[SnapshotEntry]]:
     """Connect, record the owner of the bucket path and take the snapshot. Raises Failure."""
     async with connect_when_ready(request.host, timeout) as (snapshots, identity):
-        owner = msgspec.structs.replace(request.owner, cluster_id=identity)
+        owner = replace(request.owner, cluster_id=identity)
         bucket = await asyncio.to_thread(claim_path, request.place, request.base_path, request.client, owner)
         return await take_snapshot(snapshots, request, owner, clock, bucket)
 
@@ -105,7 +105,7 @@ async def take_snapshot(
         explained = with_remedy(incomplete)
         raise after_retention(explained, deleted, warning) if explained.reason == STORAGE_FULL else incomplete
     log.info("Snapshot completed", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
-    return msgspec.structs.replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
+    return replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
 
 
 async def _as_full_bucket(failed: Failure, snapshots: SnapshotClient, repository: str) -> Failure | None:
@@ -174,8 +174,7 @@ def _failure_of(done: SnapshotInfo) -> Failure | None:
 
 def snapshot_entry(one: SnapshotInfo) -> SnapshotEntry:
     """Summarize a snapshot for the termination message."""
-    time_ = datetime.fromtimestamp(one.taken, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
-    return SnapshotEntry(one.snapshot, time_, len(one.indices), one.size, one.version)
+    return SnapshotEntry(one.snapshot, timestamp(one.taken), len(one.indices), one.size, one.version)
 
 
 async def _apply_retention(
@@ -266,3 +265,21 @@ def parser() -> argparse.ArgumentParser:
 def request_from_options(options: argparse.Namespace) -> SnapshotRequest:
     """Build the request from the parsed options."""
     return request_from(SnapshotRequest, options, owner=owner_from(options), label=options.label or options.schedule)
+
+
+def locked_snapshots(bucket: Storage, path: str, snapshots: Iterable[SnapshotInfo], now: float) -> dict[str, Lock]:
+    """Return the Object Locks by snapshot name. Elasticsearch would hide locked files behind delete markers.
+
+    A snapshot's own file is written after its data, so a default retention ends last for that file.
+    """
+    locks = {}
+    for snapshot in snapshots:
+        try:
+            lock = bucket.lock(f"{path}/snap-{snapshot.uuid}.dat".lstrip("/"), now)
+        except Failure as failed:
+            if failed.reason != OBJECT_MISSING:
+                raise
+            continue
+        if lock is not None:
+            locks[snapshot.snapshot] = lock
+    return locks

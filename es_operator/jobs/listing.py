@@ -5,13 +5,14 @@ The format is that of RepositoryData in Elasticsearch's source, which OpenSearch
 
 from __future__ import annotations
 
-import argparse
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 import msgspec
 from msgspec import Raw, Struct
+from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.snapshot.catalog import OWNER_MARKER
@@ -19,9 +20,9 @@ from common.snapshot.entrypoint import retry_failures
 from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR, Failure
 from common.snapshot.list_program import ListRequest, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, FAILED, PARTIAL, StoredSnapshot, newest_first, select
-from common.snapshot.manifest import Owner
 from common.snapshot.storage import Storage
 from es_operator.jobs import safety
+from es_operator.jobs.ownership import recorded_owner
 from es_operator.jobs.repository_files import newest_generation
 from es_operator.jobs.restore import SNAPSHOT_BLOB_PREFIX
 
@@ -69,9 +70,7 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
         return []
     data = _repository_data(bucket, selected.prefix)
     uuid = next((s.uuid for s in data.snapshots if s.name == selected.name), "")
-    return [
-        msgspec.structs.replace(selected, indices=tuple(sorted(n for n, uuids in data.contents() if uuid in uuids)))
-    ]
+    return [replace(selected, indices=tuple(sorted(n for n, uuids in data.contents() if uuid in uuids)))]
 
 
 def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
@@ -113,10 +112,7 @@ def _repository_data(bucket: Storage, path: str) -> _RepositoryData:
 
 def _owner_uid(bucket: Storage, path: str) -> str:
     key = _below(path) + OWNER_MARKER
-    try:
-        return msgspec.json.decode(bucket.read(key), type=Owner).uid if bucket.size(key) else ""
-    except msgspec.MsgspecError:
-        return ""
+    return recorded_owner(bucket, key).uid if bucket.size(key) else ""
 
 
 def _below(path: str) -> str:
@@ -128,6 +124,4 @@ def main(arguments: Sequence[str]) -> int:
     return run_list_program(parser(), arguments, read_snapshots)
 
 
-def parser() -> argparse.ArgumentParser:
-    """Return the parser of the command."""
-    return list_parser("es-operator")
+parser = partial(list_parser, "es-operator")

@@ -10,6 +10,7 @@ from common.snapshot.catalog import claim_prefix
 from common.snapshot.failure import PREFIX_TAKEN, Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.storage import BucketConfig, Storage
+from common.workload.manifests import decode_or
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.observation.repositories import DEFAULT_CLIENT
 
@@ -30,6 +31,11 @@ def claim_path(place: BucketConfig, path: str, client: str, owner: Owner) -> Sto
         log.warning("Cannot record the owner of the path", extra={"reason": failed.reason, "error": failed.message})
         return None
     return bucket
+
+
+def recorded_owner(bucket: Storage, key: str) -> Owner:
+    """Return the owner in a path's marker. Its fields are empty if the marker is not valid."""
+    return decode_or(bucket.read(key), Owner(uid=""))
 
 
 def owner_of(snapshot: SnapshotInfo) -> Owner | None:

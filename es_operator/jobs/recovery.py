@@ -12,23 +12,11 @@ from common.snapshot.failure import Failure
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.repository import retry_while_unreachable
+from es_operator.observation.restore import Recoveries, RecoverySource
 
 POLL_SECONDS = 2.0
 OLDEST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
 RESTORE_INCOMPLETE = "RestoreIncomplete"
-
-
-class _Source(Struct, frozen=True):
-    repository: str = ""
-
-
-class _Shard(Struct, frozen=True):
-    stage: str = ""
-    source: _Source = _Source()
-
-
-class _Recoveries(Struct, frozen=True):
-    shards: tuple[_Shard, ...] = ()
 
 
 async def _recovered_indices(snapshots: SnapshotClient, repository: str) -> list[str]:
@@ -36,13 +24,13 @@ async def _recovered_indices(snapshots: SnapshotClient, repository: str) -> list
     fields = "*.shards.stage,*.shards.source.repository"
     hidden = "&expand_wildcards=open,hidden" if snapshots.version.api >= OLDEST_WITH_HIDDEN_INDICES else ""
     response = await snapshots.request("GET", f"/_recovery?filter_path={fields}{hidden}")
-    found = msgspec.convert(response, dict[str, _Recoveries])
+    found = msgspec.convert(response, dict[str, Recoveries])
     return sorted(n for n, index in found.items() if any(s.source.repository == repository for s in index.shards))
 
 
 class _ShardRouting(Struct, frozen=True):
     state: str = ""
-    recovery_source: _Source = _Source()
+    recovery_source: RecoverySource = RecoverySource()
 
 
 class _IndexRouting(Struct, frozen=True):

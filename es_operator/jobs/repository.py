@@ -77,19 +77,17 @@ async def _verify_with_retries(
     while True:
         await snapshots.reload_secure_settings()
         try:
-            await snapshots.verify(verification)
+            return await snapshots.verify(verification)
         except Failure as failed:
             if failed.reason == OBJECT_MISSING and time.monotonic() < deadline:
                 await register(verification)  # a concurrent Job unregistered it
-                continue
-            if failed.reason == KEYS_NOT_LOADED and time.monotonic() < deadline:
+            elif failed.reason != KEYS_NOT_LOADED:
+                raise
+            elif time.monotonic() < deadline:
                 await asyncio.sleep(RETRY_SECONDS)
-                continue
-            if failed.reason == KEYS_NOT_LOADED:
+            else:
                 message = "Nodes cannot find the credentials. Check whether the image contains its own keystore."
                 raise Failure(KEYS_NOT_LOADED, f"{message} {failed.message}") from None
-            raise
-        return
 
 
 async def retry_while_busy(call: Callable[[], Awaitable[None]], timeout: float = BUSY_TIMEOUT_SECONDS) -> None:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
+from common.kube.json_types import JsonMapping
 from common.snapshot.failure import Failure
 from es_operator.api import s3_support
 from es_operator.api.versions import Version
@@ -42,7 +42,8 @@ async def settings_for_nodes(snapshots: SnapshotClient, settings: Mapping[str, s
         adapted.setdefault("region", str(configured.get("region", DEFAULT_REGION)))  # its SDK has no default
         if s3_support.defaults_to_crt_client(version):
             adapted["s3_async_client_type"] = "netty"
-    if regional and not any(_has_endpoint(node, adapted.get("client", DEFAULT_CLIENT)) for node in nodes):
+    # The repository's endpoint would override one that the user has configured, such as that of a VPC.
+    if regional and not any("endpoint" in _client_settings(n, adapted.get("client", DEFAULT_CLIENT)) for n in nodes):
         adapted["endpoint"] = aws_endpoint(adapted["region"])
     return adapted
 
@@ -52,12 +53,7 @@ def aws_endpoint(region: str) -> str:
     return f"https://s3.{region}.amazonaws.com{'.cn' if region.startswith('cn-') else ''}"
 
 
-def _has_endpoint(node: Mapping[str, Any], client: str) -> bool:
-    """Whether the user has configured an endpoint, such as that of a VPC, which the repository's would override."""
-    return "endpoint" in _client_settings(node, client)
-
-
-def _client_settings(node: Mapping[str, Any], client: str) -> dict[str, Any]:
+def _client_settings(node: JsonMapping, client: str) -> dict[str, object]:
     return flatten_settings(node.get("settings", {}).get("s3", {}).get("client", {}).get(client, {}))
 
 

@@ -9,22 +9,22 @@ import logging
 from collections.abc import Sequence
 from datetime import datetime
 from itertools import accumulate
-from typing import Any
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import OWNER_MARKER
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import PERMANENT_REASONS, Failure
-from common.snapshot.manifest import Owner
 from common.snapshot.storage import BucketConfig, Storage
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version
 from es_operator.client.restore_target import has_security_plugin, read_inventory, stop_background_jobs
 from es_operator.client.snapshots import PLUGIN_MISSING, REQUEST_REJECTED, SnapshotClient, SnapshotInfo
 from es_operator.jobs import safety
+from es_operator.jobs.ownership import recorded_owner
 from es_operator.jobs.recovery import RESTORE_INCOMPLETE, await_restore, restore_has_started
 from es_operator.jobs.repository import (
     CONNECT_TIMEOUT_SECONDS,
@@ -32,8 +32,9 @@ from es_operator.jobs.repository import (
     ensure_repository,
     repository_settings,
 )
+from es_operator.observation.auth import SECURITY_INDEX
 from es_operator.observation.restore import Inventory, RestoreResult, Selection
-from es_operator.rules.restore_selection import SECURITY_INDEX, select, selects_everything
+from es_operator.rules.restore_selection import select, selects_everything
 
 log = logging.getLogger(__name__)
 SNAPSHOT_MISSING, INDEX_EXISTS = "SnapshotMissing", "IndexExists"
@@ -219,7 +220,7 @@ def _select_contents(
 ) -> Selection:
     """Return what the request takes from the snapshot. A drill may replace the system indices of its own node."""
     if request.drill:
-        live = msgspec.structs.replace(live, features=dict.fromkeys(live.features, frozenset()))
+        live = replace(live, features=dict.fromkeys(live.features, frozenset()))
     patterns, features, renames = request.indices, request.feature_states, bool(request.rename_pattern)
     return select(chosen.contents, live, version, patterns, features, renames=renames, protect_plugins=protect_plugins)
 
@@ -260,8 +261,8 @@ async def _start_restore(snapshots: SnapshotClient, request: RestoreRequest, cho
 
 def _restore_body(
     request: RestoreRequest, chosen: SnapshotInfo, selection: Selection, version: Version
-) -> dict[str, Any]:
-    body: dict[str, Any] = {
+) -> dict[str, object]:
+    body: dict[str, object] = {
         "indices": selection.expression,
         "ignore_unavailable": True,
         "partial": chosen.state == "PARTIAL",
@@ -308,14 +309,8 @@ def find_earlier_paths(bucket: Storage, current: str, cluster_uuid: str) -> list
     folders = (folder for folder in bucket.folders(f"{current.rpartition('/')[0]}/") if folder != f"{current}/")
     markers = [found for folder in folders for found in bucket.list_(folder + OWNER_MARKER)]
     keys = [marker.key for marker in sorted(markers, key=lambda o: -o.modified)]
-    return [key.removesuffix(f"/{OWNER_MARKER}") for key in keys if _owner_cluster_uuid(bucket, key) == cluster_uuid]
-
-
-def _owner_cluster_uuid(bucket: Storage, key: str) -> str:
-    try:
-        return msgspec.json.decode(bucket.read(key), type=Owner).cluster_id
-    except msgspec.MsgspecError:
-        return ""
+    own = (key for key in keys if recorded_owner(bucket, key).cluster_id == cluster_uuid)
+    return [key.removesuffix(f"/{OWNER_MARKER}") for key in own]
 
 
 def main(arguments: Sequence[str]) -> int:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Mapping
-from typing import Any
 
 import msgspec
 from msgspec import Struct
@@ -15,7 +14,7 @@ from es_operator.objects import security_config
 from es_operator.observation.auth import DASHBOARDS_USER, ELASTIC_USER, EXPORTER_USER, KIBANA_USER, OPERATOR_USER
 from es_operator.observation.layout import Layout
 
-OPERATOR_ROLE: Mapping[str, Any] = {
+OPERATOR_ROLE: Mapping[str, object] = {
     "cluster": ["all"],
     # Not `all`: the operator manages indices, but must not read their documents.
     "indices": [{"names": ["*"], "privileges": ["manage"], "allow_restricted_indices": True}],
@@ -39,7 +38,7 @@ class FileRealm(Struct, frozen=True, kw_only=True):
     """The desired users and roles, including the operator's own."""
 
     users: Mapping[str, RealmUser]
-    roles: Mapping[str, Mapping[str, Any]]
+    roles: Mapping[str, Mapping[str, object]]
 
 
 def desired_realm(layout: Layout, auth: Auth | None) -> FileRealm:
@@ -70,7 +69,7 @@ def companion_users(layout: Layout) -> dict[str, RealmUser]:
     return {n: RealmUser(roles=(r,), password=PasswordSource(name=secret), made=True) for n, r, secret in users}
 
 
-def _role_definition(role: ElasticsearchRole) -> dict[str, Any]:
+def _role_definition(role: ElasticsearchRole) -> dict[str, object]:
     """Convert a role to the format of roles.yml."""
     indices = [
         {"names": i.names, "privileges": i.privileges, "allow_restricted_indices": i.allow_restricted_indices}

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
-from typing import Any
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.control.key import Key
-from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
 from common.snapshot.arguments import bucket_options, default_destination, format_args, s3_mounts, without_empty
 from common.snapshot.job_pods import inherited_patch, with_container_user
@@ -22,6 +20,7 @@ from es_operator.api import enterprises_v1
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.api.v1 import ElasticsearchClusterSpec, NodeSet
 from es_operator.objects.names import CONTAINER, OPERATOR, RUN_AS_GROUP, RUN_AS_USER
+from es_operator.objects.tls import service_name
 from es_operator.observation.backup import (
     TRUST_MOUNT,
     USER_MOUNT,
@@ -31,9 +30,7 @@ from es_operator.observation.backup import (
     SnapshotJobSpec,
 )
 from es_operator.observation.cluster import Observation
-from es_operator.observation.layout import Layout
 from es_operator.observation.repositories import key_source
-from es_operator.observation.state import TlsConfig
 
 SNAPSHOT_APPLICATION = "elasticsearch-snapshot"
 RESTORE_APPLICATION = "elasticsearch-restore"
@@ -116,7 +113,7 @@ def snapshot_task(target: JobTarget, job_spec: SnapshotJobSpec) -> JobTemplate:
 
 def snapshot_cron_job(observed: Observation, schedule: IndexSchedule, client: str) -> Manifest:
     """Build the CronJob of a snapshot schedule."""
-    desired = snapshot_task(observed_job_target(observed), _scheduled_job_spec(observed, schedule, client))
+    desired = snapshot_task(job_target(observed), _scheduled_job_spec(observed, schedule, client))
     name = snapshot_cron_job_name(observed.key, schedule.name)
     return build_cron_job(name, desired, schedule.schedule, suspend=schedule.suspend, time_zone=schedule.time_zone)
 
@@ -143,7 +140,7 @@ def verification_job(observed: Observation, schedule: IndexSchedule, client: str
     digest = _digest(place.name, place.base_path, client, to.endpoint, to.region, str(bool(to.path_style)), *later)
     verify_only = SnapshotJobSpec(repository=place, client=client, schedule=schedule.name, verification=digest)
     name = job_name(observed.key.name, f"repository-{digest}")
-    return build_job(name, snapshot_task(observed_job_target(observed), verify_only))
+    return build_job(name, snapshot_task(job_target(observed), verify_only))
 
 
 def snapshot_job(observed: Observation, name: str) -> Manifest | None:
@@ -158,7 +155,7 @@ def snapshot_job(observed: Observation, name: str) -> Manifest | None:
         return None
     repository = repository_for(observed.key, observed.meta.uid, place)
     job_spec = SnapshotJobSpec(repository=repository, client=client, on_demand=name)
-    return build_job(name, snapshot_task(observed_job_target(observed), job_spec))
+    return build_job(name, snapshot_task(job_target(observed), job_spec))
 
 
 def _scheduled_job_spec(observed: Observation, schedule: IndexSchedule, client: str) -> SnapshotJobSpec:
@@ -171,46 +168,27 @@ def _scheduled_job_spec(observed: Observation, schedule: IndexSchedule, client: 
     )
 
 
-def observed_job_target(observed: Observation) -> JobTarget:
-    """Return the Job target for an observed cluster."""
-    owner = owner_reference(observed.resource, observed.meta)
-    tls = observed.tls.config
-    return job_target(
-        observed.key, observed.meta, observed.hub, observed.layout, observed.snapshots.image, owner, tls=tls
-    )
-
-
-def job_target(
-    key: Key,
-    meta: ObjectMeta,
-    hub: ElasticsearchClusterSpec,
-    layout: Layout,
-    image: str,
-    owner: Mapping[str, Any],
-    *,
-    tls: TlsConfig,
-) -> JobTarget:
-    """Return the Job target for callers that have no full observation."""
+def job_target(observed: Observation) -> JobTarget:
+    """Return the target of the Jobs that the cluster owns."""
+    key, secrets, tls = observed.key, observed.layout.secrets, observed.tls.config
     return JobTarget(
         key=key,
-        owner=owner,
-        uid=meta.uid,
-        host=f"{layout.http_service}.{key.namespace}.svc",
-        image=image,
-        access=JobCredentials(layout.secrets.operator_user, layout.secrets.http if tls.https else "")
-        if tls.secured
-        else None,
-        pod_template=job_pod_template(hub),
-        settings=hub.jobs,
+        owner=owner_reference(observed.resource, observed.meta),
+        uid=observed.meta.uid,
+        host=service_name(key, observed.layout),
+        image=observed.snapshots.image,
+        access=JobCredentials(secrets.operator_user, secrets.http if tls.https else "") if tls.secured else None,
+        pod_template=job_pod_template(observed.hub),
+        settings=observed.hub.jobs,
     )
 
 
-def job_pod_template(hub: ElasticsearchClusterSpec) -> Mapping[str, Any]:
+def job_pod_template(hub: ElasticsearchClusterSpec) -> Mapping[str, object]:
     """Return the pod settings of the first node set that has any for a Job to inherit."""
     return inherited_pod_template(hub, next((s for s in hub.node_sets if _is_customized(s)), hub.node_sets[0]))
 
 
-def inherited_pod_template(hub: ElasticsearchClusterSpec, node_set: NodeSet) -> Mapping[str, Any]:
+def inherited_pod_template(hub: ElasticsearchClusterSpec, node_set: NodeSet) -> Mapping[str, object]:
     """Return the pod settings of a node set, including those that the spec has for all nodes."""
     template = with_container_user(node_set.pod_template, CONTAINER)
     spec = as_mapping(template.get("spec"))
@@ -222,14 +200,14 @@ def inherited_pod_template(hub: ElasticsearchClusterSpec, node_set: NodeSet) -> 
     }
 
 
-def node_user(hub: ElasticsearchClusterSpec, node_set: NodeSet) -> dict[str, Any]:
+def node_user(hub: ElasticsearchClusterSpec, node_set: NodeSet) -> dict[str, object]:
     """Return the user and group that the nodes request, for containers of a Job that run their image."""
     default = {"spec": {"securityContext": {"runAsUser": RUN_AS_USER, "runAsGroup": RUN_AS_GROUP}}}
     spec = merge_pod_template(default, inherited_patch(inherited_pod_template(hub, node_set)))["spec"]
     return {k: v for k, v in as_mapping(spec.get("securityContext")).items() if k in ("runAsUser", "runAsGroup")}
 
 
-def with_node_user(template: Mapping[str, Any], destination: Destination) -> Mapping[str, Any]:
+def with_node_user(template: Mapping[str, object], destination: Destination) -> Mapping[str, object]:
     """If the destination is a PVC, make a Job with this template run as the nodes do, so that both can write to it."""
     spec = as_mapping(template.get("spec"))
     security = {"runAsUser": RUN_AS_USER, "runAsGroup": RUN_AS_GROUP, "fsGroup": RUN_AS_GROUP}

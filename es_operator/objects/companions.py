@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
-from common.control.plan import Delete, Step
+from common.control.plan import Delete, Manifest, Step
+from common.kube.json_types import JsonDict
 from common.workload.assigned_uids import has_assigned_uids, without_fixed_ids
 from common.workload.manifests import container_security, pod_security
 from common.workload.names import INSTANCE, MANAGED_BY, selector
@@ -16,6 +16,7 @@ from es_operator.api.versions import Version, image_tag, parse_version
 from es_operator.objects import exporter, kibana
 from es_operator.objects.metadata import TEMPLATES, metadata
 from es_operator.objects.names import APPLICATION, AUXILIARY_LABEL, OPERATOR, cluster_labels
+from es_operator.objects.security_plugin import CERTIFICATES_ANNOTATION
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Companion
 from es_operator.observation.tls import HTTP
@@ -23,42 +24,39 @@ from es_operator.observation.tls import HTTP
 PORTS = {"kibana": 5601, "cerebro": 9000, "exporter": 9114}
 PULL_POLICIES = ("Always", "IfNotPresent", "Never")
 RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # as in both images
+PASSWORD_ANNOTATION = "triad.dev/password"  # noqa: S105 - an annotation name
 _KIBANA_HOSTS_SINCE = Version(6, 6, 0)  # older Kibana versions accept only one URL
 
 
-def companion_objects(observed: Observation) -> Iterator[dict[str, Any]]:
+def companion_objects(observed: Observation) -> Iterator[Manifest]:
     """Yield the Deployment, Service and configuration of each companion."""
     for companion in observed.layout.companions:
         if companion.kind == "exporter" and observed.hub.exporter is not None:
-            official = msgspec.structs.replace(companion, image=companion.image or exporter.IMAGE)
+            official = replace(companion, image=companion.image or exporter.IMAGE)
             yield from exporter.customized(observed.hub.exporter, *_render(observed, official))
         elif observed.hub.kibana is None:
             yield from _render(observed, companion)
         elif not kibana.must_wait(observed, companion.name):
             image = companion.image or kibana.official_image(observed, companion.name)
-            official = msgspec.structs.replace(companion, image=image)
+            official = replace(companion, image=image)
             yield from kibana.customized(observed, observed.hub.kibana, *_render(observed, official))
 
 
-def _render(observed: Observation, companion: Companion) -> list[dict[str, Any]]:
+def _render(observed: Observation, companion: Companion) -> list[JsonDict]:
     values = {**_template_values(observed, companion), **_application_values(observed, companion)}
     objects = TEMPLATES.render_all(companion.kind, **values)
-    if not has_assigned_uids(observed.hub.node_sets[0].pod_template):
-        return objects
-    return [_without_fixed_ids(o) if o["kind"] == "Deployment" else o for o in objects]
+    if has_assigned_uids(observed.hub.node_sets[0].pod_template):
+        (spec,) = (found["spec"] for found in objects if found["kind"] == "Deployment")
+        spec["template"] = merge_pod_template(spec["template"], without_fixed_ids({}))
+    return objects
 
 
-def _without_fixed_ids(deployment: dict[str, Any]) -> dict[str, Any]:
-    template = merge_pod_template(deployment["spec"]["template"], without_fixed_ids({}))
-    return {**deployment, "spec": {**deployment["spec"], "template": template}}
-
-
-def network_policies(observed: Observation) -> Iterator[dict[str, Any]]:
+def network_policies(observed: Observation) -> Iterator[Manifest]:
     """Yield the NetworkPolicy if the spec requests one."""
     spec = observed.hub.network_policy
     if spec is None:
         return
-    same_namespace: list[dict[str, Any]] = [{"podSelector": {}}]
+    same_namespace: list[dict[str, object]] = [{"podSelector": {}}]
     companions = [{"podSelector": {"matchLabels": _pod_labels(observed, c)}} for c in observed.layout.companions]
     yield TEMPLATES.render(
         "network_policy",
@@ -81,33 +79,36 @@ def delete_unused_objects(observed: Observation) -> Iterator[Step]:
             yield Step(delete, f"Deleting {found.kind} {found.name}: the spec no longer requests it")
 
 
-def _template_values(observed: Observation, companion: Companion) -> dict[str, Any]:
-    pull_secrets = [{"name": name} for name in observed.hub.image_pull_secrets]
+def _template_values(observed: Observation, companion: Companion) -> dict[str, object]:
     return {
         "metadata": _auxiliary_metadata(observed, companion.name, companion.kind),
         "labels": _pod_labels(observed, companion),
         "pod_security": pod_security(RUN_AS_USER, RUN_AS_GROUP),
         "container_security": container_security(read_only_root=False),
+        "kind": companion.kind,
         "image": companion.image,
         "pull_policy": companion.pull_policy if companion.pull_policy in PULL_POLICIES else "",
-        "pull_secrets": pull_secrets,
+        "pull_secrets": [{"name": name} for name in observed.hub.image_pull_secrets],
         "service_account": companion.service_account,
         "port": PORTS[companion.kind],
         "url": f"{'https' if observed.tls.config.https else 'http'}://{observed.layout.http_service}:9200",
         "certificates": observed.layout.secrets.http if observed.tls.config.https else "",
-        "certificates_read": _certificate_revision(observed, companion),
+        "revisions": _revisions(observed, companion),
     }
 
 
-def _certificate_revision(observed: Observation, companion: Companion) -> str:
-    """Return a value that changes with the CA bundle and, for Kibana, with the certificate that it serves."""
+def _revisions(observed: Observation, companion: Companion) -> dict[str, str]:
+    """Return pod annotations that change with the CA bundle, the password and the certificate that Kibana serves."""
     leaf = observed.tls.leaves.get(HTTP)
-    if leaf is None:
-        return ""
-    return f"{leaf.fingerprint[:16]} {leaf.trust}" if companion.kind == "kibana" else leaf.trust
+    trust = "" if leaf is None else leaf.trust
+    if companion.kind == "exporter":
+        return {CERTIFICATES_ANNOTATION: trust, PASSWORD_ANNOTATION: observed.auth.exporter}
+    if companion.kind == "kibana" and leaf is not None:
+        return {CERTIFICATES_ANNOTATION: f"{leaf.fingerprint[:16]} {trust}", PASSWORD_ANNOTATION: observed.auth.kibana}
+    return {CERTIFICATES_ANNOTATION: trust} if trust else {}
 
 
-def _application_values(observed: Observation, companion: Companion) -> Mapping[str, Any]:
+def _application_values(observed: Observation, companion: Companion) -> Mapping[str, object]:
     if companion.kind == "cerebro":
         name = f"{observed.key.name}-cerebro"
         return {
@@ -124,11 +125,10 @@ def _application_values(observed: Observation, companion: Companion) -> Mapping[
         "prefix": prefix,
         "hosts_variable": f"{prefix}_URL" if single_url else f"{prefix}_HOSTS",
         "user_secret": observed.layout.secrets.kibana_user if observed.tls.config.secured else "",
-        "password_read": observed.auth.kibana,
     }
 
 
-def _auxiliary_metadata(observed: Observation, name: str, role: str) -> dict[str, Any]:
+def _auxiliary_metadata(observed: Observation, name: str, role: str) -> dict[str, object]:
     labels = {**cluster_labels(observed.key, observed.layout), AUXILIARY_LABEL: role}
     return {**metadata(observed, name), "labels": labels}
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 import msgspec
 
@@ -23,7 +22,7 @@ def config_map(
     initial_masters: Sequence[str],
     abandoned_masters: Sequence[str],
     bootstrap: state.BootstrapState,
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Build the ConfigMap with each group's elasticsearch.yml and the cluster record."""
     data = _files_in_use(observed)
     for group in (with_retained_master_role(observed, desired) for desired in observed.layout.groups):

@@ -7,19 +7,20 @@ connect it to the cluster, or let it write where the cluster does.
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterable, Sequence
 
-from common.workload.pod_template import merge_pod_template
+from common.kube.json_types import JsonMapping
+from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
 from es_operator.api.distribution import DISABLE_SECURITY_PLUGIN, DISTRIBUTIONS
 from es_operator.api.v1 import NodeSet
 from es_operator.api.versions import Version
+from es_operator.objects.names import CONTAINER
 from es_operator.objects.repository_access import with_repository_paths
 from es_operator.objects.settings import is_reserved_setting, mmap_settings, security_settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
 
-NODE, DATA_VOLUME = "elasticsearch", "data"
+DATA_VOLUME = "data"
 MAX_SHARDS = 1_000_000
 OLDEST_WITH_SHARD_LIMIT = Version(6, 5, 0)
 CLUSTER_ONLY_SETTINGS = (
@@ -31,10 +32,9 @@ CLUSTER_ONLY_SETTINGS = (
 """Prefixes of the settings for networks, security, shard placement, shared storage and caches."""
 _NODE_FIELDS = ("image", "imagePullPolicy", "command", "args", "envFrom", "resources")
 _PER_POD_SOURCES = frozenset({"configMap", "secret", "projected", "downwardAPI", "emptyDir", "ephemeral", "image"})
-Item = dict[str, Any]
 
 
-def drill_settings(observed: Observation, node_set: NodeSet, version: Version) -> dict[str, Any]:
+def drill_settings(observed: Observation, node_set: NodeSet, version: Version) -> dict[str, object]:
     """Return the settings of an isolated node. Disk thresholds are off, as nothing is written after the restore."""
     configured = flatten_settings(observed.hub.config) | flatten_settings(node_set.config)
     return {
@@ -56,21 +56,21 @@ def _is_inherited(setting: str) -> bool:
     return not is_reserved_setting(setting) and not setting.startswith(CLUSTER_ONLY_SETTINGS)
 
 
-def with_pod_templates(pod: Mapping[str, Any], observed: Observation, node_sets: Sequence[NodeSet]) -> dict[str, Any]:
+def with_pod_templates(pod: JsonMapping, observed: Observation, node_sets: Sequence[NodeSet]) -> dict[str, object]:
     """Add the volumes and init containers of these node sets, and the environment and image of the first one."""
     own = {DATA_VOLUME, *(volume["name"] for volume in pod["spec"]["volumes"])}
     merged = dict(pod)
     for node_set in reversed(node_sets):  # so that the first one wins
         patch = _patch(node_set.pod_template.get("spec"), observed, own, whole=node_set is node_sets[0])
         merged = merge_pod_template(merged, {"spec": patch})
-    in_order = sorted(merged["spec"]["initContainers"], key=lambda container: container["name"] == NODE)
+    in_order = sorted(merged["spec"]["initContainers"], key=lambda container: container["name"] == CONTAINER)
     return {**merged, "spec": {**merged["spec"], "initContainers": in_order}}
 
 
-def _patch(spec: Any, observed: Observation, own_volumes: set[str], *, whole: bool) -> dict[str, Any]:
+def _patch(spec: object, observed: Observation, own_volumes: set[str], *, whole: bool) -> dict[str, object]:
     distribution, layout = DISTRIBUTIONS[observed.hub.distribution], observed.layout
     home = distribution.home
-    node = next((container for container in _items(spec, "containers") if container["name"] == NODE), {})
+    node = next((container for container in _items(spec, "containers") if container["name"] == CONTAINER), {})
     taken = (f"{home}/config", f"{home}/config/{distribution.program}.yml")
     mounts = [
         mount
@@ -87,7 +87,7 @@ def _patch(spec: Any, observed: Observation, own_volumes: set[str], *, whole: bo
     names[layout.claim] = DATA_VOLUME
     shared = {volume["name"] for volume in volumes if not _is_per_pod(volume)}
 
-    def remounted(found: Iterable[Item]) -> list[Item]:
+    def remounted(found: Iterable[JsonMapping]) -> list[JsonMapping]:
         return [
             {**mount, "name": names[mount["name"]], **({"readOnly": True} if mount["name"] in shared else {})}
             for mount in found
@@ -100,11 +100,11 @@ def _patch(spec: Any, observed: Observation, own_volumes: set[str], *, whole: bo
         # A sidecar is needed only if it provides files.
         if container.get("restartPolicy") != "Always" or needed & {m["name"] for m in _items(container, "volumeMounts")}
     ]
-    sidecar = {"name": NODE, "volumeMounts": remounted(mounts), **(_process(node) if whole else {})}
+    sidecar = {"name": CONTAINER, "volumeMounts": remounted(mounts), **(_process(node) if whole else {})}
     return {"volumes": volumes, "initContainers": [*before, sidecar]}
 
 
-def _process(node: Item) -> Item:
+def _process(node: JsonMapping) -> JsonMapping:
     variables = [variable for variable in _items(node, "env") if _is_inherited(_setting_name(variable["name"]))]
     return {"env": variables, **{name: node[name] for name in _NODE_FIELDS if name in node}}
 
@@ -118,7 +118,7 @@ def _setting_name(variable: str) -> str:
     return variable
 
 
-def _volume(volume: Item, needed: set[str], in_home: set[str]) -> Item:
+def _volume(volume: JsonMapping, needed: set[str], in_home: set[str]) -> JsonMapping:
     """Replace storage that the cluster may write to, such as a PVC for logs, with an empty directory."""
     provides_files = bool(volume.keys() & {"csi", "hostPath"}) and volume["name"] not in in_home
     if _is_per_pod(volume) or volume["name"] in needed or provides_files:
@@ -126,24 +126,24 @@ def _volume(volume: Item, needed: set[str], in_home: set[str]) -> Item:
     return {"name": volume["name"], "emptyDir": {}}
 
 
-def _is_per_pod(volume: Item) -> bool:
+def _is_per_pod(volume: JsonMapping) -> bool:
     return volume.keys() - {"name"} <= _PER_POD_SOURCES
 
 
-def _mounted_below(mounts: Iterable[Item], *folders: str) -> set[str]:
+def _mounted_below(mounts: Iterable[JsonMapping], *folders: str) -> set[str]:
     return {mount["name"] for mount in mounts if any(_is_below(mount, folder) for folder in folders)}
 
 
-def _is_below(mount: Item, folder: str) -> bool:
+def _is_below(mount: JsonMapping, folder: str) -> bool:
     return f"{_path(mount)}/".startswith(f"{folder}/")
 
 
-def _path(mount: Item) -> str:
+def _path(mount: JsonMapping) -> str:
     return posixpath.normpath(str(mount.get("mountPath")))
 
 
-def _items(parent: Any, field: str) -> list[Item]:
+def _items(parent: object, field: str) -> list[JsonMapping]:
     """Return the named items of a list in a podTemplate, which may contain anything."""
-    found = parent.get(field) if isinstance(parent, Mapping) else None
-    items = found if isinstance(found, list) else []
-    return [i for i in items if isinstance(i, dict) and isinstance(i.get("name"), str) and "$patch" not in i]
+    return [
+        i for i in as_mappings(as_mapping(parent).get(field)) if isinstance(i.get("name"), str) and "$patch" not in i
+    ]

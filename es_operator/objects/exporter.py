@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
+from common.control.plan import Manifest
 from common.resources.fields import Resources
 from common.workload.manifests import container_security
 from common.workload.pod_template import merge_pod_template
@@ -15,10 +14,8 @@ from es_operator.observation.cluster import Observation
 IMAGE = "quay.io/prometheuscommunity/elasticsearch-exporter:v1.9.0"
 DEFAULT_RESOURCES = Resources(requests={"memory": "32Mi"}, limits={"memory": "256Mi"})
 
-Manifest = dict[str, Any]
 
-
-def template_values(observed: Observation) -> dict[str, Any]:
+def template_values(observed: Observation) -> dict[str, object]:
     """Return the values for the template. The exporter cannot verify a certificate without its host name."""
     spec, config = observed.hub.exporter or Exporter(), observed.tls.config
     flags = [f"--es.uri={client_url(observed)}", "--es.all"]
@@ -29,7 +26,6 @@ def template_values(observed: Observation) -> dict[str, Any]:
         "flags": [*(flag for flag in flags if flag.partition("=")[0] not in given), *spec.args],
         "container_security": container_security(),
         "user_secret": observed.layout.secrets.exporter_user if config.secured else "",
-        "password_read": observed.auth.exporter,
     }
 
 

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
+from common.control.plan import Manifest
+from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import Resources
 from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
@@ -30,8 +31,6 @@ HOST_ANNOTATION = "triad.dev/server-host"
 """Records the listen address on the Deployment, for the times when no node has an IP address."""
 DASHBOARDS_HEADERS = {"opensearch.requestHeadersAllowlist": ["authorization", "securitytenant"]}
 """The image's own configuration file has this, and a mounted one replaces it."""
-
-Manifest = dict[str, Any]
 
 
 def kibana_version(observed: Observation, name: str) -> Version | None:
@@ -60,8 +59,8 @@ def must_wait(observed: Observation, name: str) -> bool:
     return restoring or any(pod.adopted for pod in observed.pods)
 
 
-def customized(observed: Observation, spec: Kibana, deployment: Manifest, service: Manifest) -> list[Manifest]:
-    """Return the generated objects with the user's settings, and the ConfigMap if there is a kibana.yml."""
+def customized(observed: Observation, spec: Kibana, deployment: JsonDict, service: JsonDict) -> list[Manifest]:
+    """Apply the user's settings to the generated objects. Return them, and the ConfigMap if there is a kibana.yml."""
     metadata, config = deployment["metadata"], flatten_settings(spec.config)
     if config and observed.hub.distribution == "opensearch" and "opensearch.requestHeadersWhitelist" not in config:
         config = DASHBOARDS_HEADERS | config
@@ -70,25 +69,14 @@ def customized(observed: Observation, spec: Kibana, deployment: Manifest, servic
         deployment["spec"]["template"], _pod_patch(observed, spec, metadata["name"], settings)
     )
     template, annotations = _with_defaults(observed, spec, metadata["name"], generated)
-    deployment = {
-        **deployment,
-        "metadata": _annotated(metadata, annotations),
-        "spec": {
-            **deployment["spec"],
-            "replicas": spec.replicas,
-            # Two versions must not run at once: the newer one migrates the saved objects.
-            "strategy": {"type": "Recreate"},
-            "template": template,
-        },
-    }
+    deployment["metadata"] = _annotated(metadata, annotations)
+    # Two versions must not run at once: the newer one migrates the saved objects.
+    deployment["spec"] |= {"replicas": spec.replicas, "strategy": {"type": "Recreate"}, "template": template}
     port = {"name": "http", "port": 5601, "targetPort": "http"}
     if spec.service.node_port:
         port["nodePort"] = spec.service.node_port
-    service = {
-        **service,
-        "metadata": _annotated(service["metadata"], spec.service.annotations),
-        "spec": {**service["spec"], "type": spec.service.type, "ports": [port]},
-    }
+    service["metadata"] = _annotated(service["metadata"], spec.service.annotations)
+    service["spec"] |= {"type": spec.service.type, "ports": [port]}
     config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {CONFIG_FILE: settings}}
     return [*([config_map] if settings else []), deployment, service]
 
@@ -107,11 +95,8 @@ def _with_defaults(
     host = next(families, recorded.get(HOST_ANNOTATION, "0.0.0.0"))  # noqa: S104
     variables = [*_connection_variables(observed, spec, host), *_key_variables(observed, spec, version)]
     template = merge_pod_template(generated, {"spec": {"containers": [{"name": "kibana", "env": variables}]}})
-    return merge_pod_template(template, spec.pod_template), {
-        **annotations,
-        DEFAULTS_ANNOTATION: "2",
-        HOST_ANNOTATION: host,
-    }
+    annotations |= {DEFAULTS_ANNOTATION: "2", HOST_ANNOTATION: host}
+    return merge_pod_template(template, spec.pod_template), annotations
 
 
 def _connection_variables(observed: Observation, spec: Kibana, host: str) -> list[Manifest]:
@@ -138,7 +123,10 @@ def _key_variables(observed: Observation, spec: Kibana, version: Version | None)
 
 
 def _pod_patch(observed: Observation, spec: Kibana, name: str, settings: str) -> Manifest:
-    container: Manifest = {"name": "kibana", "resources": with_default_resources(spec.resources, DEFAULT_RESOURCES)}
+    container: dict[str, object] = {
+        "name": "kibana",
+        "resources": with_default_resources(spec.resources, DEFAULT_RESOURCES),
+    }
     if not settings:
         return {"spec": {"containers": [container]}}
     path = DISTRIBUTIONS[observed.hub.distribution].kibana_config
@@ -149,6 +137,6 @@ def _pod_patch(observed: Observation, spec: Kibana, name: str, settings: str) ->
     }
 
 
-def _annotated(metadata: Mapping[str, Any], annotations: Mapping[str, str]) -> Manifest:
+def _annotated(metadata: JsonMapping, annotations: Mapping[str, str]) -> Manifest:
     merged = {**metadata.get("annotations", {}), **annotations}
     return {**metadata, "annotations": merged} if merged else dict(metadata)

@@ -6,7 +6,7 @@ takes half or more.
 
 from __future__ import annotations
 
-import msgspec
+from msgspec.structs import replace
 
 from common.resources.fields import Resources
 from common.workload.pod_template import as_mapping, find_container
@@ -27,7 +27,7 @@ def with_default_memory(node_set: NodeSet) -> NodeSet:
     if not is_memory_bounded(node_set) and not _sets_in_template(node_set, "requests"):
         memory = {"memory": resources.requests.get("memory", DEFAULT_MEMORY)}
         resources = Resources(requests={**resources.requests, **memory}, limits={**resources.limits, **memory})
-    return msgspec.structs.replace(node_set, resources=resources, pod_template=template)
+    return replace(node_set, resources=resources, pod_template=template)
 
 
 def with_default_resources(given: Resources, default: Resources) -> Resources:

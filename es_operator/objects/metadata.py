@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from common.workload import names
 from common.workload.manifests import owner_reference
@@ -14,7 +13,7 @@ from es_operator.observation.cluster import Observation
 TEMPLATES = Templates("es_operator.objects")
 
 
-def metadata(observed: Observation, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, Any]:
+def metadata(observed: Observation, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, object]:
     """The metadata of an owned object."""
     return {
         "name": name,

@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator
+from typing import Literal
 
 from common.control.key import Key
 from common.resources.kind import CustomResource
 from common.workload import names
 from es_operator.api import enterprises_v1
+from es_operator.api.auxiliary import Exporter, Kibana
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.enterprises_v1 import CLIENT
 from es_operator.api.enterprises_v1_types import ClusterSpec
@@ -67,16 +69,7 @@ def _v1_layout(name: str, hub: ElasticsearchClusterSpec) -> Layout:
     for node_set in hub.node_sets:
         base = (node_set.stateful_set and node_set.stateful_set.name) or f"{name}-es-{node_set.name}"
         groups += _groups_by_zone(base, node_set, list(node_set.zones), node_set.storage.storage_class_name)
-    kibana = (
-        ()
-        if hub.kibana is None
-        else (Companion(kind="kibana", name=f"{name}-es-kibana", image=hub.kibana.image or ""),)
-    )
-    exporter = (
-        ()
-        if hub.exporter is None
-        else (Companion(kind="exporter", name=f"{name}-es-exporter", image=hub.exporter.image or ""),)
-    )
+    kibana, exporter = _v1_companion(name, "kibana", hub.kibana), _v1_companion(name, "exporter", hub.exporter)
     return Layout(
         groups=tuple(groups),
         http_service=f"{name}-es",
@@ -97,12 +90,19 @@ def _v1_layout(name: str, hub: ElasticsearchClusterSpec) -> Layout:
             admin=f"{name}-es-admin-tls" if hub.distribution == "opensearch" else "",
         ),
         companions=(*kibana, *exporter),
-        auxiliary_services=tuple(companion.name for companion in kibana) + tuple(s.name for s in hub.extra_services),
+        auxiliary_services=(
+            *(companion.name for companion in kibana),
+            *(service.name for service in hub.extra_services),
+        ),
         keep_secrets=any(node_set.storage.when_deleted == "Retain" for node_set in hub.node_sets),
         claim="data",
         data_path=f"{DISTRIBUTIONS[hub.distribution].home}/data",
         user_labels={},
     )
+
+
+def _v1_companion(name: str, kind: Literal["kibana", "exporter"], spec: Kibana | Exporter | None) -> list[Companion]:
+    return [] if spec is None else [Companion(kind=kind, name=f"{name}-es-{kind}", image=spec.image or "")]
 
 
 def _legacy_layout(name: str, legacy: ClusterSpec, hub: ElasticsearchClusterSpec) -> Layout:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
+from common.kube.json_types import JsonDict, JsonMapping
 from common.snapshot.api import BackupVolume, Destination
 from common.snapshot.job_pods import AZURE_IDENTITY_LABEL, backup_volume
 from common.snapshot.jobs import Manifest, build_job, job_name
@@ -16,7 +17,7 @@ from common.workload import names
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version
-from es_operator.objects.backup import SNAPSHOT_APPLICATION, observed_job_target, with_node_user
+from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_target, with_node_user
 from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import CONTAINER, OPERATOR
 from es_operator.objects.repository_needs import desired_access, desired_volumes
@@ -45,10 +46,10 @@ def plugin_installer(
     observed: Observation,
     group: NodeGroup,
     release: Release,
-    security: Mapping[str, Any],
+    security: Mapping[str, object],
     *,
     old_defaults: bool = False,
-) -> dict[str, Any] | None:
+) -> dict[str, object] | None:
     """Return the init container that installs `spec.plugins` and repository-s3, or None if it has nothing to do."""
     access = desired_access(observed, release, old_defaults=old_defaults)
     # An OpenSearch node with an identity has a setting that it rejects without the plugin.
@@ -70,8 +71,8 @@ def plugin_installer(
 
 
 def with_repository_access(
-    pod: Mapping[str, Any], observed: Observation, release: Release, *, old_defaults: bool = False
-) -> dict[str, Any]:
+    pod: JsonMapping, observed: Observation, release: Release, *, old_defaults: bool = False
+) -> JsonDict:
     """Add the CAs, the identity and the backup PVCs to the pod template of a cluster node or of a drill's node.
 
     The template has an init container `settings` that fills the volume of that name, and a container or sidecar
@@ -124,10 +125,10 @@ def _node_variables(identity: repositories.NodeIdentity | None, version: Version
     return variables
 
 
-def _repository_patch(access: NodeAccess, home: str, field: str) -> dict[str, Any]:
+def _repository_patch(access: NodeAccess, home: str, field: str) -> dict[str, object]:
     """Return the patch for a pod whose list `field` has the node's container."""
     mounted = [backup_volume(BackupVolume(claim_name=claim)) for claim in access.volumes]
-    node: dict[str, Any] = {"name": CONTAINER}
+    node: dict[str, object] = {"name": CONTAINER}
     if access.azure_identity:  # the plugin may read only below config/, and the webhook keeps a variable that is set
         folder = f"{home}/config/azure/tokens"
         token = {"serviceAccountToken": {"audience": "api://AzureADTokenExchange", "path": "azure-identity-token"}}
@@ -138,7 +139,7 @@ def _repository_patch(access: NodeAccess, home: str, field: str) -> dict[str, An
     return {"spec": spec} | ({"metadata": {"labels": AZURE_IDENTITY_LABEL}} if access.azure_identity else {})
 
 
-def with_repository_paths(settings: Mapping[str, Any], observed: Observation) -> dict[str, Any]:
+def with_repository_paths(settings: JsonMapping, observed: Observation) -> dict[str, object]:
     """Add the mounted PVCs to `path.repo`, after the user's own paths."""
     paths = [BackupVolume(claim_name=claim).directory for claim in desired_volumes(observed)]
     own: Sequence[str] = settings.get("path.repo") or ()
@@ -148,12 +149,12 @@ def with_repository_paths(settings: Mapping[str, Any], observed: Observation) ->
 
 def volume_probe_job(observed: Observation, destination: Destination) -> Manifest:
     """Build a Job that mounts and lists a PVC as the nodes would. That also binds one that waits for a consumer."""
-    key, target = observed.key, observed_job_target(observed)
+    key, target = observed.key, job_target(observed)
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     at = Location("", destination, "", labels, with_node_user(target.pod_template, destination), target.settings)
     template = listing_template(at, "es_operator", key.namespace, target.image, {"probe": True}, PROBE_SECONDS)
     digest = hashlib.sha256(msgspec.json.encode([target.uid, template], order="sorted")).hexdigest()[:8]
-    job = build_job(job_name(key.name, f"volume-{digest}"), msgspec.structs.replace(template, owner=target.owner))
+    job = build_job(job_name(key.name, f"volume-{digest}"), replace(template, owner=target.owner))
     job["metadata"]["labels"] = names.labels(OPERATOR, PROBE_APPLICATION, key.kind, key.name)
     job["metadata"]["annotations"] = {PROBED_CLAIM: destination.name}
     job["spec"] |= {"activeDeadlineSeconds": PROBE_SECONDS, "ttlSecondsAfterFinished": PROBE_SECONDS}

@@ -121,7 +121,5 @@ def provides_own_plugin(observed: Observation) -> bool:
 
 
 def _names_service_account(observed: Observation) -> bool:
-    specs = (node_set.pod_template.get("spec") for node_set in observed.hub.node_sets)
-    return bool(observed.hub.service_account_name) or any(
-        isinstance(spec, dict) and spec.get("serviceAccountName") for spec in specs
-    )
+    specs = (as_mapping(node_set.pod_template.get("spec")) for node_set in observed.hub.node_sets)
+    return bool(observed.hub.service_account_name) or any(spec.get("serviceAccountName") for spec in specs)

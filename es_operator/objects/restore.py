@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-import msgspec
+from msgspec.structs import replace
 
 from common.snapshot.arguments import bucket_options, without_empty
 from common.snapshot.jobs import JobTemplate, Manifest, build_cron_job, drill_name
@@ -16,9 +14,9 @@ from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.objects.backup import (
     cron_job_prefix,
     inherited_pod_template,
+    job_target,
     job_template,
     node_user,
-    observed_job_target,
     repository_for,
 )
 from es_operator.objects.drill_node import drill_settings, with_pod_templates
@@ -73,10 +71,8 @@ def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, 
     """Build the CronJob that restores the newest snapshot into a temporary node. It runs without the operator."""
     place = repository_for(observed.key, observed.meta.uid, schedule.destination)
     like_nodes = inherited_pod_template(observed.hub, _data_groups(observed)[0].node_set)
-    local = msgspec.structs.replace(
-        observed_job_target(observed), host="127.0.0.1", access=None, pod_template=like_nodes
-    )
-    to = msgspec.structs.replace(schedule.destination, secret_name=None)  # only the node needs credentials
+    local = replace(job_target(observed), host="127.0.0.1", access=None, pod_template=like_nodes)
+    to = replace(schedule.destination, secret_name=None)  # only the node needs credentials
     options = {
         **bucket_options(to),
         "base-path": place.base_path,
@@ -87,7 +83,7 @@ def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, 
         "path-style": to.path_style,
     }
     run = job_template(local, "restore", without_empty(options), {SCHEDULE_LABEL: schedule.name}, to)
-    run = msgspec.structs.replace(run, more=_drill_node(observed, release))
+    run = replace(run, more=_drill_node(observed, release))
     name = drill_name(cron_job_prefix(observed.key), schedule.name)
     manifest = build_cron_job(name, run, schedule.drill or "", time_zone=schedule.time_zone)
     manifest["spec"] |= {"successfulJobsHistoryLimit": 1, "failedJobsHistoryLimit": 1}
@@ -100,7 +96,7 @@ def _data_groups(observed: Observation) -> list[NodeGroup]:
     return [group for group in observed.layout.groups if group.node_set.data] or list(observed.layout.groups)
 
 
-def _drill_node(observed: Observation, release: Release) -> dict[str, Any]:
+def _drill_node(observed: Observation, release: Release) -> dict[str, object]:
     """Render a node like those of the first data group, with a volume large enough for all of the data."""
     data_groups = _data_groups(observed)
     first = data_groups[0]
@@ -112,6 +108,7 @@ def _drill_node(observed: Observation, release: Release) -> dict[str, Any]:
         **DISTRIBUTIONS[observed.hub.distribution].template_values,
         pull_secrets=[{"name": name} for name in observed.hub.image_pull_secrets],
         security=user,
+        old_defaults=False,
         plugins=plugin_installer(observed, first, release, user),
         settings=render_settings(drill_settings(observed, first.node_set, release.version)),
         resources=first.node_set.resources,

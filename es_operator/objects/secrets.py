@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 import msgspec
 
@@ -25,7 +24,7 @@ TLS_SECRET_TYPE, OPAQUE_SECRET_TYPE = "kubernetes.io/tls", "Opaque"
 def secret_manifest(
     key: Key, resource: CustomResource, layout: Layout, kind: str, name: str, annotations: Mapping[str, str],
     data: Mapping[str, str],
-) -> dict[str, Any]:  # fmt: skip
+) -> dict[str, object]:  # fmt: skip
     """Build a Secret from base64-encoded `data`. Secrets that have to outlive the cluster get no owner."""
     owner = owner_reference(resource.kind.resource, resource.metadata)
     if name == layout.secrets.legacy_certificates:

@@ -7,22 +7,20 @@ into it. Source: OpenSearch, "Modifying the YAML files".
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 import msgspec
 
+from common.kube.json_types import JsonDict
 from es_operator.api import security_plugin
 from es_operator.api.security import ElasticsearchRole
 from es_operator.api.security_plugin import CLUSTER_EQUIVALENTS, INDEX_EQUIVALENTS, META_KEY, permissions
-
-Document = dict[str, Any]
 
 USERS, ROLES, ROLE_MAPPINGS = "internalusers", "roles", "rolesmapping"
 FILES = {USERS: "internal_users.yml", ROLES: "roles.yml", ROLE_MAPPINGS: "roles_mapping.yml"}
 """The keys of the users Secret, by document."""
 MANAGED = {"reserved": True, "description": "Managed by the triad operator"}
 """Marks the operator's entries. The REST API and OpenSearch Dashboards refuse to change a reserved one."""
-OPERATOR_ROLE: Document = {
+OPERATOR_ROLE: Mapping[str, object] = {
     "cluster_permissions": list(CLUSTER_EQUIVALENTS["all"]),
     # A restore requires the permission to index. Reading documents is not granted.
     "index_permissions": [{"index_patterns": ["*"], "allowed_actions": ["manage", "indices:data/write/index"]}],
@@ -38,7 +36,7 @@ _PASSWORD_LOGIN = {
     "http_authenticator": {"type": "basic", "challenge": True},
     "authentication_backend": {"type": "intern"},
 }
-REQUIRED_DOCUMENTS: Mapping[str, Document] = {
+REQUIRED_DOCUMENTS: Mapping[str, Mapping[str, object]] = {
     "config": {"config": {"dynamic": {"authc": {"basic_internal_auth_domain": _PASSWORD_LOGIN}}}},
     "actiongroups": {},
     "tenants": {},
@@ -49,7 +47,7 @@ REQUIRED_DOCUMENTS: Mapping[str, Document] = {
 """The documents without which a node accepts no password, and the entries that they get if they are lost."""
 
 
-def role_entry(role: ElasticsearchRole) -> Document:
+def role_entry(role: ElasticsearchRole) -> dict[str, object]:
     """Convert a role of the spec."""
     indices = [
         {"index_patterns": i.names, "allowed_actions": permissions(i.privileges, INDEX_EQUIVALENTS)}
@@ -59,17 +57,19 @@ def role_entry(role: ElasticsearchRole) -> Document:
     return {"cluster_permissions": permissions(cluster, CLUSTER_EQUIVALENTS), "index_permissions": indices}
 
 
-def user_entry(password_hash: str, roles: tuple[str, ...]) -> Document:
+def user_entry(password_hash: str, roles: tuple[str, ...]) -> dict[str, object]:
     """Return the entry of a user. It names its roles itself, so that the role mappings are left to the user."""
     return {"hash": password_hash, "opendistro_security_roles": [security_plugin.ROLE_ALIASES.get(r, r) for r in roles]}
 
 
-def document(kind: str, entries: Mapping[str, Any]) -> Document:
+def document(kind: str, entries: Mapping[str, object]) -> JsonDict:
     """Return a configuration document with these entries."""
     return {META_KEY: {"type": kind, "config_version": 2}, **entries}
 
 
-def security_files(users: Mapping[str, Document], roles: Mapping[str, Mapping[str, Any]]) -> dict[str, bytes]:
+def security_files(
+    users: Mapping[str, Mapping[str, object]], roles: Mapping[str, Mapping[str, object]]
+) -> dict[str, bytes]:
     """Render the files as JSON, which is valid YAML. The empty role mappings replace the image's demo mappings."""
     entries = {USERS: users, ROLES: roles, ROLE_MAPPINGS: {}}
     return {
@@ -78,9 +78,9 @@ def security_files(users: Mapping[str, Document], roles: Mapping[str, Mapping[st
     }
 
 
-def parse_file(data: Mapping[str, bytes], kind: str) -> Document:
+def parse_file(data: Mapping[str, bytes], kind: str) -> JsonDict:
     """Return a document from the data of the users Secret."""
-    return msgspec.json.decode(data.get(FILES[kind], b"{}"), type=Document)
+    return msgspec.json.decode(data.get(FILES[kind], b"{}"), type=JsonDict)
 
 
 def password_hashes(data: Mapping[str, bytes]) -> dict[str, str]:
@@ -88,7 +88,7 @@ def password_hashes(data: Mapping[str, bytes]) -> dict[str, str]:
     return {name: entry["hash"] for name, entry in parse_file(data, USERS).items() if name != META_KEY}
 
 
-def merge(existing: Document, desired: Document) -> Document:
+def merge(existing: JsonDict, desired: JsonDict) -> JsonDict:
     """Replace the operator's entries, and keep those that were created through the API."""
     others = {name: entry for name, entry in existing.items() if not MANAGED.items() <= (entry or {}).items()}
     return others | desired

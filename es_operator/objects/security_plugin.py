@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.certificates.rules import FIRST_TRUST_REVISION
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, certificate_volume
+from common.kube.json_types import JsonDict
 from common.workload.manifests import json_digest
 from es_operator.api.distribution import DISABLE_SECURITY_PLUGIN, DISTRIBUTIONS
 from es_operator.api.security_plugin import ADMIN_ROLE, OLDEST_WITH_HOT_RELOAD
@@ -23,13 +22,13 @@ CERTIFICATES_ANNOTATION = "triad.dev/certificates"
 FIRST_ISSUE_SECONDS = 60.0  # a cluster's first certificates are issued this soon after its CA
 
 
-def plugin_settings(version: Version) -> dict[str, Any]:
+def plugin_settings(version: Version) -> dict[str, object]:
     """Return the settings that the operator depends on, which spec.config cannot change.
 
     HTTP clients are verified against the operator's CA alone. Otherwise, any CA in the user's Secret could issue an
     admin certificate. Hostname verification between nodes would reject a restarted one until DNS has its record.
     """
-    settings: dict[str, Any] = {
+    settings: dict[str, object] = {
         "disabled": False,
         "ssl_only": False,
         "config_index_name": SECURITY_INDEX,
@@ -53,7 +52,7 @@ def plugin_settings(version: Version) -> dict[str, Any]:
     return {f"plugins.security.{name}": value for name, value in settings.items()}
 
 
-def plugin_defaults(observed: Observation) -> dict[str, Any]:
+def plugin_defaults(observed: Observation) -> dict[str, object]:
     """Return the settings that spec.config can override; none for a cluster without the plugin.
 
     With the user's transport CA, every certificate that it signs is a node's, as in Elasticsearch.
@@ -66,7 +65,7 @@ def plugin_defaults(observed: Observation) -> dict[str, Any]:
     }
 
 
-def enable_security_plugin(template: dict[str, Any], observed: Observation, version: Version) -> None:
+def enable_security_plugin(template: JsonDict, observed: Observation, version: Version) -> None:
     """Add the certificates and the initial users to a generated pod template.
 
     The two files replace those with the image's demo users. Nodes read them only to create the security index.

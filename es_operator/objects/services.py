@@ -2,21 +2,24 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.certificates.spec import matches_hostname
+from common.control.plan import Manifest
+from common.kube.json_types import JsonDict
 from common.workload.manifests import disruption_budget
 from common.workload.pod_template import as_mappings
 from es_operator.api.takeover import ExtraService
 from es_operator.objects.metadata import TEMPLATES, metadata, selector
-from es_operator.objects.names import GROUP_LABEL, MASTER_LABEL, SERVING_LABEL
+from es_operator.objects.names import GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, cluster_labels
 from es_operator.objects.tls import dns_names
 from es_operator.observation.cluster import Observation
 
 
-def services(observed: Observation) -> list[dict[str, Any]]:
+def services(observed: Observation) -> list[Manifest]:
     """Build the HTTP and discovery Services, the data Service of the legacy API, and those in the spec."""
     layout, service = observed.layout, observed.hub.service
+    headless = [(metadata(observed, layout.discovery_service), selector(observed, **{MASTER_LABEL: "true"}))]
+    if layout.data_service:
+        headless.append((metadata(observed, layout.data_service), {**layout.user_labels, "role": "data"}))
     own = TEMPLATES.render_all(
         "services",
         http_metadata=metadata(observed, layout.http_service, service.annotations),
@@ -24,23 +27,20 @@ def services(observed: Observation) -> list[dict[str, Any]]:
         http_port=layout.http_port,
         type=service.type,
         node_port=service.node_port,
-        discovery_metadata=metadata(observed, layout.discovery_service),
-        discovery_selector=selector(observed, **{MASTER_LABEL: "true"}),
-        data_metadata=metadata(observed, layout.data_service) if layout.data_service else None,
-        data_selector={**layout.user_labels, "role": "data"},
+        headless=headless,
     )
     extra = (s for s in observed.hub.extra_services if s.name not in observed.source.services)
     return [*own, *(_extra_service(observed, service) for service in extra)]
 
 
-def _extra_service(observed: Observation, service: ExtraService) -> dict[str, Any]:
+def _extra_service(observed: Observation, service: ExtraService) -> Manifest:
     group = next((g.name for g in observed.layout.groups if g.node_set.name == service.node_set), None)
     groups = {} if group is None else {GROUP_LABEL: group}
-    meta = metadata(observed, service.name, service.annotations)
+    labels = {**service.labels, **cluster_labels(observed.key, observed.layout)}
     return {
         "apiVersion": "v1",
         "kind": "Service",
-        "metadata": {**meta, "labels": {**service.labels, **meta["labels"]}},
+        "metadata": {**metadata(observed, service.name, service.annotations), "labels": labels},
         "spec": {"ports": [{"name": "http", "port": 9200}], **service.spec, "selector": selector(observed, **groups)},
     }
 
@@ -66,7 +66,7 @@ def client_url(observed: Observation) -> str:
     return f"{scheme}://{verifiable_host(observed) or observed.layout.http_service}:9200"
 
 
-def disruption_budgets(observed: Observation) -> list[dict[str, Any]]:
+def disruption_budgets(observed: Observation) -> list[Manifest]:
     """Return the budget that the spec asks for, if any. No pod may be evicted while that would delete its volume."""
     spec = observed.hub.pod_disruption_budget
     if not spec.enabled or observed.source.budgets:  # a pod with two budgets cannot be evicted
@@ -80,7 +80,7 @@ def disruption_budgets(observed: Observation) -> list[dict[str, Any]]:
     return [budget]
 
 
-def pod_disruption_budget(observed: Observation) -> dict[str, Any]:
+def pod_disruption_budget(observed: Observation) -> JsonDict:
     """Allow one eviction at a time, and only while the cluster is green and has redundant masters and data nodes.
 
     One budget covers all nodes, because two could together evict both copies of a shard. A single-node cluster is
@@ -88,8 +88,7 @@ def pod_disruption_budget(observed: Observation) -> dict[str, Any]:
     that, and a missing master leaves the cluster green. Source: ECK #3167, #7841.
     """
     alone = observed.layout.size == 1 and not observed.leaving
-    health = observed.cluster.health if observed.cluster is not None else None
-    green = health is not None and health.status == "green"
+    green = observed.health is not None and observed.health.status == "green"
     masters = sum(g.count for g in observed.layout.groups if g.node_set.master)
     data_groups = sum(g.count for g in observed.layout.groups if g.node_set.data)
     redundant = green and not observed.missing and masters > 1 and data_groups > 1

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 import msgspec
 
@@ -35,10 +34,10 @@ RESERVED_SETTINGS = (
 
 def node_settings(
     observed: Observation, group: NodeGroup, version: Version, *, old_defaults: bool = False
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Return a group's settings, except for `bootstrap_settings`, whose changes must not restart nodes."""
     zoned = all(g.zone for g in observed.layout.groups if g.node_set.data)  # awareness skips nodes without a zone
-    settings: dict[str, Any] = {
+    settings: dict[str, object] = {
         "cluster.name": observed.cluster_name,
         "node.name": "${POD_NAME}",
         "network.host": "0.0.0.0",  # noqa: S104 - inside the pod
@@ -62,7 +61,7 @@ def node_settings(
     return with_repository_paths(settings, observed)
 
 
-def uniform_settings(observed: Observation, version: Version) -> dict[str, Any]:
+def uniform_settings(observed: Observation, version: Version) -> dict[str, object]:
     """Return the reserved settings that have one value on all nodes."""
     return {
         "cluster.name": observed.cluster_name,
@@ -74,7 +73,7 @@ def uniform_settings(observed: Observation, version: Version) -> dict[str, Any]:
 
 def bootstrap_settings(
     observed: Observation, group: NodeGroup, version: Version, initial_masters: Sequence[str]
-) -> dict[str, Any]:
+) -> dict[str, object]:
     """Return the settings that depend on the cluster's size or age, and matter only when a node starts."""
     if not group.node_set.master:
         return {}
@@ -89,7 +88,7 @@ def quorum(masters: int) -> int:
     return masters // 2 + 1
 
 
-def role_settings(version: Version, node_set: NodeSet) -> dict[str, Any]:
+def role_settings(version: Version, node_set: NodeSet) -> dict[str, object]:
     """Return the role settings. `node.roles` replaces node.master and the like in 7.9, and 8.0 rejects those."""
     if version.has_node_roles and isinstance(node_set.roles, DefaultRoles):
         return {}
@@ -100,13 +99,13 @@ def role_settings(version: Version, node_set: NodeSet) -> dict[str, Any]:
     return {f"node.{role}": role in node_set.roles for role in ("master", "data", "ingest")}
 
 
-def discovery_settings(version: Version, host: str) -> dict[str, Any]:
+def discovery_settings(version: Version, host: str) -> dict[str, object]:
     """Point discovery at the headless Service, so that scaling changes no setting. 8.0 rejects discovery.zen.*."""
     name = "discovery.seed_hosts" if version.has_voting_configuration else "discovery.zen.ping.unicast.hosts"
     return {name: [host]}
 
 
-def mmap_settings(version: Version, allowed: bool) -> dict[str, Any]:
+def mmap_settings(version: Version, allowed: bool) -> dict[str, object]:
     """Disable mmap unless it is allowed, because raising vm.max_map_count requires a privileged container.
 
     With mmap, the bootstrap check requires 262144, or 1048576 from 8.16 on.
@@ -116,20 +115,20 @@ def mmap_settings(version: Version, allowed: bool) -> dict[str, Any]:
     return {"node.store.allow_mmap": False} if version.api >= Version(6, 7, 0) else {"index.store.type": "niofs"}
 
 
-def security_settings(version: Version, *, secured: bool) -> dict[str, Any]:
+def security_settings(version: Version, *, secured: bool) -> dict[str, object]:
     """Return the security settings. Security defaults to on from 8.0; older and OSS images may reject the setting."""
     if secured:
         return plugin_settings(version) if version.is_opensearch else tls_settings(version)
     return {"xpack.security.enabled": False} if version.has_security_by_default else {}
 
 
-def cluster_security_settings(observed: Observation, version: Version) -> dict[str, Any]:
+def cluster_security_settings(observed: Observation, version: Version) -> dict[str, object]:
     """Return the security settings of the cluster's TLS mode."""
     settings = security_settings(version, secured=observed.tls.config.secured)
     return {**settings, HTTP_TLS_SETTING: False} if observed.tls.config.plain_http else settings
 
 
-def failure_detection_settings(version: Version) -> dict[str, Any]:
+def failure_detection_settings(version: Version) -> dict[str, object]:
     """Drop a silent node after 6 s instead of 33 s, and wait 10 s instead of 30 s for another to acknowledge that.
 
     Source: Elasticsearch, "Discovery and cluster formation settings", expert settings.
@@ -157,11 +156,11 @@ def is_reserved_setting(setting: str) -> bool:
     return setting in RESERVED_SETTINGS
 
 
-def render_settings(settings: Mapping[str, Any]) -> str:
+def render_settings(settings: Mapping[str, object]) -> str:
     """Render elasticsearch.yml. Values are encoded as JSON, which is valid YAML and escapes user input."""
     return "".join(f"{name}: {msgspec.json.encode(value).decode()}\n" for name, value in settings.items())
 
 
-def settings_hash(settings: Mapping[str, Any]) -> str:
+def settings_hash(settings: Mapping[str, object]) -> str:
     """A short hash of the rendered settings, which names their file in the ConfigMap."""
     return hashlib.sha256(render_settings(settings).encode()).hexdigest()[:16]

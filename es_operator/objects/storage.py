@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
 
+from common.control.plan import Manifest
 from common.kube.quantity import to_bytes
 from common.operations.moves import VolumeSpec
 from es_operator.objects.metadata import TEMPLATES
@@ -107,7 +107,7 @@ def group_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
     return [c for c in observed.claims if c.group == group.name and c.node in group.nodes]
 
 
-def storage_classes(observed: Observation) -> Iterator[dict[str, Any]]:
+def storage_classes(observed: Observation) -> Iterator[Manifest]:
     """Yield the missing per-zone StorageClasses of a legacy resource that names a provisioner."""
     for zone, name in missing_zone_classes(observed):
         yield TEMPLATES.render(

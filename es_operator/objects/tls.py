@@ -6,7 +6,6 @@ Elasticsearch reloads changed files by itself. They are mounted below its config
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
 
 from common.certificates.secret_keys import (
     CA_BUNDLE,
@@ -19,6 +18,7 @@ from common.certificates.secret_keys import (
 )
 from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject
 from common.control.key import Key
+from common.kube.json_types import JsonDict
 from common.resources.fields import duration_seconds
 from es_operator.api.security import TLS
 from es_operator.api.versions import Version
@@ -101,14 +101,14 @@ def dns_names(service: str, namespace: str) -> list[str]:
     return [service, qualified, f"{qualified}.svc", f"{qualified}.svc.{CLUSTER_DOMAIN}"]
 
 
-def tls_settings(version: Version) -> dict[str, Any]:
+def tls_settings(version: Version) -> dict[str, object]:
     """Return the settings that enable TLS and authentication.
 
     Transport connections verify only the CA, which signs client certificates for nodes alone. Hostname verification
     would reject a restarted node until DNS has its record. The reserved realm is disabled so that `elastic` can be a
     file realm user, and so that authentication does not depend on an index that may be unavailable.
     """
-    lines: dict[str, Any] = {
+    lines: dict[str, object] = {
         "xpack.security.enabled": True,
         "xpack.security.authc.reserved_realm.enabled": False,
         **_realm_settings(version),
@@ -126,7 +126,7 @@ def tls_settings(version: Version) -> dict[str, Any]:
     return lines
 
 
-def _realm_settings(version: Version) -> dict[str, Any]:
+def _realm_settings(version: Version) -> dict[str, object]:
     """Declare the file and native realms, file first. Otherwise a user-defined realm would disable them."""
     if version.names_realms_by_type:
         return {
@@ -140,20 +140,14 @@ def _realm_settings(version: Version) -> dict[str, Any]:
     }
 
 
-def tls_volumes(layout: Layout) -> list[dict[str, Any]]:
-    """Return the certificate and realm volumes of a node's pod."""
-    secrets = layout.secrets
-    return [
-        certificate_volume("transport-tls", secrets.transport),
-        certificate_volume("http-tls", secrets.http),
-        {"name": REALM_VOLUME, "secret": {"secretName": secrets.users, "defaultMode": 0o440}},
+def mount_security_files(template: JsonDict, layout: Layout) -> None:
+    """Add the certificates and the file realm to a generated pod template."""
+    template["spec"]["volumes"] += [
+        certificate_volume("transport-tls", layout.secrets.transport),
+        certificate_volume("http-tls", layout.secrets.http),
+        {"name": REALM_VOLUME, "secret": {"secretName": layout.secrets.users, "defaultMode": 0o440}},
     ]
-
-
-def tls_mounts() -> list[dict[str, Any]]:
-    """Return the mounts for `tls_volumes`."""
     folders = {"transport-tls": "tls/transport", "http-tls": "tls/http", REALM_VOLUME: REALM_VOLUME}
-    return [
-        {"name": name, "mountPath": f"{CONFIG_DIRECTORY}/{folder}", "readOnly": True}
-        for name, folder in folders.items()
-    ]
+    mounts = [{"name": n, "mountPath": f"{CONFIG_DIRECTORY}/{path}", "readOnly": True} for n, path in folders.items()]
+    (container,) = template["spec"]["containers"]
+    container["volumeMounts"][1:1] = mounts  # after the config directory, which they are mounted in

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import msgspec
 from msgspec.structs import replace
 
+from common.control.plan import Manifest
 from common.control.pvc_protection import PRUNE_PROTECTION
+from common.kube.json_types import JsonDict
 from common.operations.moves import VolumeSpec
 from common.workload.manifests import container_security, json_digest, pod_security
 from common.workload.pod_template import merge_pod_template
@@ -31,7 +33,7 @@ from es_operator.objects.repository_access import plugin_installer, with_reposit
 from es_operator.objects.security_plugin import enable_security_plugin
 from es_operator.objects.settings import java_options, node_settings, settings_hash
 from es_operator.objects.storage import desired_volume, storage_class_for
-from es_operator.objects.tls import tls_mounts, tls_volumes
+from es_operator.objects.tls import mount_security_files
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.master_handover import with_retained_master_role
@@ -52,7 +54,7 @@ VOLUME_ANNOTATION = "triad.dev/created-for-volume"
 """Records the StorageClass and size that a StatefulSet was created for."""
 
 
-def workload_manifest(observed: Observation, group: NodeGroup, release: Release, replicas: int) -> dict[str, Any]:
+def workload_manifest(observed: Observation, group: NodeGroup, release: Release, replicas: int) -> Manifest:
     """The StatefulSet or Deployment of a node group."""
     group = with_retained_master_role(observed, group)
     labels, effective = pod_labels(observed, group), group_release(observed, group, release)
@@ -124,7 +126,7 @@ def pod_defaults(observed: Observation, group: NodeGroup, release: Release) -> P
 
 def pod_template(
     observed: Observation, group: NodeGroup, release: Release, labels: dict[str, str], *, old_defaults: bool = False
-) -> dict[str, Any]:
+) -> JsonDict:
     """Build a group's pod template, with the user's podTemplate merged over it."""
     hub, node_set, layout, version = observed.hub, group.node_set, observed.layout, release.version
     config = settings_hash(node_settings(observed, group, version, old_defaults=old_defaults))
@@ -164,15 +166,12 @@ def pod_template(
     if observed.tls.config.secured and version.is_opensearch:
         enable_security_plugin(generated, observed, version)
     elif observed.tls.config.secured:
-        (container,) = generated["spec"]["containers"]
-        folder, *others = container["volumeMounts"]
-        container["volumeMounts"] = [folder, *tls_mounts(), *others]
-        generated["spec"]["volumes"] += tls_volumes(layout)
+        mount_security_files(generated, layout)
     generated = with_repository_access(generated, observed, release, old_defaults=old_defaults)
     return merge_pod_template(generated, node_set.pod_template)
 
 
-def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, Any]:
+def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, object]:
     """Return the volume values of the template. Immutable fields keep the values of an existing StatefulSet."""
     existing, storage = observed.workload_for(group), group.node_set.storage
     serves_data = observed.layout.data_service and group.node_set.data

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from msgspec import Struct
 
@@ -14,7 +13,6 @@ from common.snapshot.job_settings import JobSettings
 from common.snapshot.result import BaseResult
 from es_operator.api.snapshots import SnapshotSummary
 
-SnapshotRun = observation.ObservedRun[SnapshotSummary]
 BackupObservation = observation.ObservedSnapshots[SnapshotSummary]
 USER_MOUNT, TRUST_MOUNT = "user", "trust"
 """The directories in which a Job mounts the Secrets."""
@@ -40,7 +38,7 @@ class JobTarget(Struct, frozen=True, kw_only=True):
     """The cluster that a Job connects to, and what its pods need to run."""
 
     key: Key
-    owner: Mapping[str, Any]
+    owner: Mapping[str, object]
     """The Job's owner reference."""
     uid: str
     """The resource UID, which identifies the cluster in the bucket."""
@@ -48,7 +46,7 @@ class JobTarget(Struct, frozen=True, kw_only=True):
     image: str
     access: JobCredentials | None = None
     """None for a cluster without TLS."""
-    pod_template: Mapping[str, Any] = {}
+    pod_template: Mapping[str, object] = {}
     """The nodes' pod template, from which the Job inherits its user, identity and placement."""
     settings: JobSettings = JobSettings()
 

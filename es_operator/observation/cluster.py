@@ -24,7 +24,7 @@ from es_operator.api.versions import (
 )
 from es_operator.observation.auth import NO_AUTH, AuthObservation
 from es_operator.observation.backup import BackupObservation
-from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState, FullDisks
+from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState, FullDisks, Health, Node
 from es_operator.observation.environment import AuxiliaryObject, Environment, LegacyOptions
 from es_operator.observation.layout import Layout, NodeGroup
 from es_operator.observation.repositories import RepositoryObservation
@@ -101,6 +101,15 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     def pod(self, name: str) -> Pod | None:
         """The pod of this name."""
         return next((p for p in self.pods if p.name == name), None)
+
+    def node(self, name: str) -> Node | None:
+        """The joined node of this name."""
+        return self.cluster.node(name) if self.cluster else None
+
+    @property
+    def health(self) -> Health | None:
+        """The cluster's health; None unless an elected master responds."""
+        return self.cluster.health if self.cluster else None
 
     def companion(self, name: str) -> AuxiliaryObject | None:
         """The existing Deployment of a companion."""

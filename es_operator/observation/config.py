@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from msgspec import Struct
 
@@ -77,13 +77,13 @@ def read_ledger(annotations: Mapping[str, str], owner: str) -> dict[Item, Entry]
     return {item: entry for item, entry in entries.items() if ledger.owner == owner and not item.problem}
 
 
-def desired_items(spec: ElasticsearchConfigSpec) -> dict[Item, Any]:
+def desired_items(spec: ElasticsearchConfigSpec) -> dict[Item, object]:
     """Return the body of each item. That of a setting is its value."""
     flat = {
         name: value for name, value in settings.flatten_settings(spec.cluster_settings).items() if value is not None
     }
     remotes = {name: settings.flatten_settings(body) for name, body in spec.remote_clusters.items()}
-    bodies = (
+    bodies: tuple[Mapping[str, object], ...] = (
         flat, remotes, spec.lifecycle_policies, spec.ingest_pipelines, spec.component_templates, spec.index_templates,
         spec.role_mappings,
     )  # fmt: skip
@@ -93,7 +93,7 @@ def desired_items(spec: ElasticsearchConfigSpec) -> dict[Item, Any]:
 class Stored(Struct, frozen=True):
     """An item as the cluster returns it."""
 
-    body: Any = None
+    body: object = None
     """None if it does not exist."""
     error: str = ""
     """Why it cannot be read."""
@@ -110,7 +110,7 @@ class ConfigObservation(Struct, frozen=True, kw_only=True):
     """The observed state of one ElasticsearchConfig."""
 
     key: Key
-    desired: Mapping[Item, Any]
+    desired: Mapping[Item, object]
     adopt: bool = False
     unavailable: Reason | None = None
     """Why the cluster was not read. The fields below are then empty."""

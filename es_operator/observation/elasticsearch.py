@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Sequence
 from functools import cached_property
-from typing import Literal, TypeVar
+from typing import Literal
 
 from msgspec import Struct, field
 
@@ -16,7 +16,6 @@ from es_operator.observation.upgrade import UpgradeObservation
 DATA_ROLE_LETTERS = frozenset("dcfhsw")
 TIER_LETTERS = {"data_content": "s", "data_hot": "h", "data_warm": "w", "data_cold": "c", "data_frozen": "f"}
 """The `_cat/nodes` letter of each tier role. The `data` role covers every tier."""
-K = TypeVar("K", bound=Hashable)
 NO_CLUSTER_UUID = "_na_"  # reported by a node that has never joined a cluster
 RESTART_TIMEOUT_SECONDS = 600.0  # after this long, the replicas of a restarting node are rebuilt elsewhere
 CLOSED = "CLOSED"  # a pseudo state for the shards of a closed index that Elasticsearch does not track
@@ -238,14 +237,19 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def _by_node(self) -> dict[str, list[ShardCopy]]:
-        found = _group_by(self.copies or (), lambda copy: copy.node)
+        found = defaultdict(list)
+        for copy in self.copies or ():
+            found[copy.node].append(copy)
         for copy in (c for c in self.copies or () if c.target):
-            found.setdefault(copy.target, []).append(copy)
+            found[copy.target].append(copy)
         return found
 
     @cached_property
     def _by_shard(self) -> dict[tuple[str, str], list[ShardCopy]]:
-        return _group_by(self.copies or (), lambda copy: (copy.index, copy.shard))
+        found = defaultdict(list)
+        for copy in self.copies or ():
+            found[copy.index, copy.shard].append(copy)
+        return found
 
     def copies_on(self, node: str) -> Sequence[ShardCopy]:
         """Return the copies on a node, including those that are relocating to it."""
@@ -254,10 +258,3 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
     def copies_of(self, one: ShardCopy) -> Sequence[ShardCopy]:
         """Return all copies of the same shard, including unassigned ones."""
         return self._by_shard.get((one.index, one.shard), ())
-
-
-def _group_by(copies: Iterable[ShardCopy], by: Callable[[ShardCopy], K]) -> dict[K, list[ShardCopy]]:
-    groups: dict[K, list[ShardCopy]] = defaultdict(list)
-    for copy in copies:
-        groups[by(copy)].append(copy)
-    return groups

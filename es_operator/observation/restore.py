@@ -84,3 +84,29 @@ class Selection(Struct, frozen=True, kw_only=True):
     features: tuple[str, ...]
     skipped: Mapping[str, str]
     """The reason, by index, data stream or pattern."""
+
+
+class RecoverySource(Struct, frozen=True):
+    """Where a shard is recovered from. The repository is empty unless that is a snapshot."""
+
+    repository: str = ""
+
+
+class _Size(Struct, frozen=True):
+    total_in_bytes: int = 0
+    recovered_in_bytes: int = 0
+
+
+class _Files(Struct, frozen=True):
+    size: _Size = _Size()
+
+
+class _Shard(Struct, frozen=True):
+    source: RecoverySource = RecoverySource()
+    index: _Files = _Files()
+
+
+class Recoveries(Struct, frozen=True):
+    """One index in the response of `_recovery`."""
+
+    shards: tuple[_Shard, ...] = ()

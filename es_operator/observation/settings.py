@@ -6,7 +6,7 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
-from typing import Any, Literal
+from typing import Literal
 
 from msgspec import Struct
 
@@ -112,9 +112,9 @@ def _parse_ratio(text: str) -> float:
     return number / 100 if text.strip().endswith("%") else number
 
 
-def flatten_settings(config: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
+def flatten_settings(config: Mapping[str, object], prefix: str = "") -> dict[str, object]:
     """Flatten nested settings: {"a": {"b": 1}} becomes {"a.b": 1}."""
-    lines: dict[str, Any] = {}
+    lines: dict[str, object] = {}
     for name, value in config.items():
         if isinstance(value, Mapping):
             lines |= flatten_settings(value, f"{prefix}{name}.")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-import msgspec
+from msgspec.structs import replace
 
 from common.certificates.parse import InvalidCertificate
 from common.control.key import Key
@@ -58,13 +58,6 @@ async def observe_auth(key: Key, layout: Layout, auth: Auth | None, world: World
     )
 
 
-async def _password_problems(key: Key, name: str, user: RealmUser, world: World) -> list[str]:
-    secret = await world.secret(key.namespace, user.password.name)
-    return (
-        [] if secret is None or read_password(secret, user) else [f"{name}: {_describe_password_problem(secret, user)}"]
-    )
-
-
 def read_password(secret: Secret, user: RealmUser) -> bytes:
     """Return a password verbatim, including quotes and newlines. The result is empty if it is missing or not UTF-8."""
     value = secret.data.get(user.password.key, b"")
@@ -75,11 +68,13 @@ def read_password(secret: Secret, user: RealmUser) -> bytes:
     return value
 
 
-def _describe_password_problem(secret: Secret, user: RealmUser) -> str:
-    which = f"Secret {secret.metadata.name}"
+async def _password_problems(key: Key, name: str, user: RealmUser, world: World) -> list[str]:
+    secret = await world.secret(key.namespace, user.password.name)
+    if secret is None or read_password(secret, user):
+        return []
     if not secret.data.get(user.password.key):
-        return f"{which} has no key {user.password.key}"
-    return f"{user.password.key} in {which} is not valid UTF-8"
+        return [f"{name}: Secret {secret.metadata.name} has no key {user.password.key}"]
+    return [f"{name}: {user.password.key} in Secret {secret.metadata.name} is not valid UTF-8"]
 
 
 def realm_digest(realm: FileRealm, states: Mapping[str, str]) -> str:
@@ -95,7 +90,7 @@ async def with_security_index(client: Client, observed: Observation) -> Observat
         index = await SecurityIndexClient(client).state(REQUIRED_DOCUMENTS)
     except (Unreachable, RequestFailed):  # one hung node must not fail the observation
         return observed
-    return msgspec.structs.replace(observed, auth=msgspec.structs.replace(observed.auth, index=index))
+    return replace(observed, auth=replace(observed.auth, index=index))
 
 
 async def read_credentials(observed: Observation, config: TlsConfig, world: World) -> Credentials | None:

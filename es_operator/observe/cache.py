@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.control.key import Key
@@ -16,27 +17,38 @@ from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
 from common.snapshot.observe import observe_snapshot_jobs
 from common.snapshot.restore import initial_restore_name
+from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
 from common.workload.manifests import decode_or, has_previous_owner
 from common.workload.names import APPLICATION as APPLICATION_LABEL
+from common.workload.names import MANAGED_BY
 from common.workload.pvc import observe_pvc
 from es_operator.api import enterprises_v1, v1, v1_restore
+from es_operator.api.enterprises_v1_storage import class_parameters
+from es_operator.api.enterprises_v1_types import ClusterSpec
 from es_operator.api.secret_references import pod_secrets, s3_secret_names
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import parse_version, parse_versions
 from es_operator.objects import names
 from es_operator.objects.keystore import KEYS_GENERATION_ANNOTATION
+from es_operator.objects.memory import DEFAULT_MEMORY_ANNOTATION, with_default_memory
+from es_operator.objects.names import OPERATOR
 from es_operator.objects.secrets import has_wrong_owner
 from es_operator.observation import state
 from es_operator.observation.cluster import Observation
-from es_operator.observation.environment import CSI_DRIVER, AuxiliaryObject, Environment, zone_of
+from es_operator.observation.environment import (
+    CSI_DRIVER,
+    AuxiliaryObject,
+    Environment,
+    LegacyOptions,
+    StorageClass,
+    ZoneClass,
+    zone_of,
+)
 from es_operator.observation.layout import Layout
 from es_operator.observation.repositories import key_source
 from es_operator.observation.volume_move import decode_progress, with_extra_node
 from es_operator.observation.workloads import Pvc
-from es_operator.observe.backup_search import is_restoring, observe_backup_search, was_restored
-from es_operator.observe.defaults import effective_spec
-from es_operator.observe.jobs import SNAPSHOT_JOBS, observe_drills
-from es_operator.observe.legacy import observe_legacy_options
+from es_operator.observe.backup import SNAPSHOT_JOBS, is_restoring, observe_backup_search, observe_drills, was_restored
 from es_operator.observe.workloads import parse_companion, parse_deployment, parse_pod, parse_stateful_set
 
 CLUSTER_KINDS = (v1.KIND, enterprises_v1.KIND)
@@ -64,26 +76,8 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         workloads=tuple(workloads),
         pods=tuple(map(parse_pod, node_pods(key, world))),
         claims=tuple(parse_pvc(c, layout.claim) for c in world.owned(key, kinds.PVC)),
-        beside=tuple(
-            _auxiliary_object(kind, found)
-            for kind in (
-                kinds.DEPLOYMENT,
-                kinds.SERVICE,
-                kinds.CONFIG_MAP,
-                kinds.NETWORK_POLICY,
-                kinds.DISRUPTION_BUDGET,
-            )
-            for found in world.owned(key, kind)
-            if names.AUXILIARY_LABEL in found.metadata.labels
-            or (
-                kind == kinds.DISRUPTION_BUDGET
-                and not hub.pod_disruption_budget.enabled
-                and found.metadata.name == layout.budget
-            )
-        ),
-        around=_observe_environment(
-            key, resource.metadata, hub, layout, world, _previous_cluster_objects(key, resource, layout, world)
-        ),
+        beside=tuple(_auxiliary_objects(key, hub, layout, world)),
+        around=_observe_environment(key, resource, hub, layout, world),
         notes=observe_legacy_options(resource, layout, world.store(kinds.STORAGE_CLASS)),
         keystore=_keystore_state(world.store(kinds.SECRET).get(key.namespace, layout.keystore)),
         s3_secrets=key_source_versions(key, (schedule.destination for schedule in hub.snapshots), world),
@@ -110,10 +104,16 @@ def _initial_restore_phase(cluster: kube.ObjectMeta, world: World) -> str:
     return "" if restore is None else str(restore.status.get("phase", "Pending"))
 
 
-def _auxiliary_object(kind: kinds.Resource, found: kube.Object) -> AuxiliaryObject:
-    if isinstance(found, kube.Deployment):
-        return parse_companion(found)
-    return AuxiliaryObject(kind.api_version, kind.kind, found.metadata.name, found.metadata.uid)
+def _auxiliary_objects(
+    key: Key, hub: ElasticsearchClusterSpec, layout: Layout, world: World
+) -> Iterator[AuxiliaryObject]:
+    """Yield the optional objects, which include the PodDisruptionBudget once the spec disables it."""
+    disabled = None if hub.pod_disruption_budget.enabled else (kinds.DISRUPTION_BUDGET, layout.budget)
+    for kind in (kinds.DEPLOYMENT, kinds.SERVICE, kinds.CONFIG_MAP, kinds.NETWORK_POLICY, kinds.DISRUPTION_BUDGET):
+        for found in world.owned(key, kind):
+            if names.AUXILIARY_LABEL in found.metadata.labels or (kind, found.metadata.name) == disabled:
+                plain = AuxiliaryObject(kind.api_version, kind.kind, found.metadata.name, found.metadata.uid)
+                yield parse_companion(found) if isinstance(found, kube.Deployment) else plain
 
 
 def node_pods(key: Key, world: World) -> list[kube.Pod]:
@@ -197,12 +197,7 @@ def _previous_cluster_objects(key: Key, resource: CustomResource, layout: Layout
 
 
 def _observe_environment(
-    key: Key,
-    meta: kube.ObjectMeta,
-    hub: ElasticsearchClusterSpec,
-    layout: Layout,
-    world: World,
-    previous_objects: tuple[str, ...],
+    key: Key, resource: CustomResource, hub: ElasticsearchClusterSpec, layout: Layout, world: World
 ) -> Environment:
     if world.offline:
         return Environment(offline=True, registry=world.registry)
@@ -214,10 +209,10 @@ def _observe_environment(
         csi_drivers=None if drivers.unknown else frozenset(d.metadata.name for d in drivers),
         storage_classes=None if classes.unknown else frozenset(c.metadata.name for c in classes),
         missing_secrets=tuple(s for s in pod_secrets(hub) if secrets.get(key.namespace, s) is None),
-        previous_objects=previous_objects,
+        previous_objects=_previous_cluster_objects(key, resource, layout, world),
         has_kibana_keys=secrets.get(key.namespace, layout.secrets.kibana_keys) is not None,
         has_retained_volumes=any(
-            c.metadata.creation_timestamp < meta.creation_timestamp for c in world.owned(key, kinds.PVC)
+            c.metadata.creation_timestamp < resource.metadata.creation_timestamp for c in world.owned(key, kinds.PVC)
         ),
     )
 
@@ -236,3 +231,62 @@ def secrets_with_wrong_owner(key: Key, resource: CustomResource, layout: Layout,
     """Credentials that would not outlive the resource though they should, and Secrets that an import left unowned."""
     secrets = (secret.metadata for secret in world.owned(key, kinds.SECRET))
     return tuple(sorted(meta.name for meta in secrets if has_wrong_owner(meta, resource, layout)))
+
+
+def observe_legacy_options(resource: CustomResource, layout: Layout, classes: Iterable[StorageClass]) -> LegacyOptions:
+    """Return the options of a legacy resource, or none for any other."""
+    if resource.kind.key != enterprises_v1.KIND.key:
+        return LegacyOptions()
+    legacy: ClusterSpec = resource.spec
+    return LegacyOptions(
+        ignored=(*enterprises_v1.ignored_fields(legacy), *resource.ignored_keys),
+        plaintext_credentials=enterprises_v1.plaintext_credential_fields(legacy),
+        provisioner=legacy.storage.storage_class_provisioner,
+        class_parameters=class_parameters(legacy.storage),
+        reclaim_policy=legacy.storage.volume_reclaim_policy,
+        zone_classes=_zone_classes(layout, classes),
+    )
+
+
+def _zone_classes(layout: Layout, classes: Iterable[StorageClass]) -> dict[str, ZoneClass]:
+    """Find the class with the name of each zone, or else the one that the operator created for it."""
+    if not layout.zones:
+        return {}
+    existing = {found.metadata.name: found for found in classes}
+    created = {g.zone: g.storage_class or "" for g in layout.groups if layout.zone_classes}
+    return {
+        zone: ZoneClass(
+            name=found.metadata.name,
+            managed=found.metadata.labels.get(MANAGED_BY) == OPERATOR,
+            provisioner=found.provisioner,
+            parameters=found.parameters or {},
+            reclaim_policy=found.reclaim_policy,
+        )
+        for zone in layout.zones
+        if (found := existing.get(zone) or existing.get(created.get(zone, ""))) is not None
+    }
+
+
+def effective_spec(key: Key, resource: CustomResource, world: World) -> ElasticsearchClusterSpec:
+    """Return the hub spec with the defaults that depend on the platform, or on how the cluster was created."""
+    hub: ElasticsearchClusterSpec = resource.hub
+    node_sets = hub.node_sets
+    stateful_sets, pods = world.owned(key, kinds.STATEFUL_SET), world.owned(key, kinds.POD)
+    # The files of the official OpenSearch image are readable only by UID 1000. Source: opensearch-build#3625.
+    any_uid = hub.distribution != "opensearch" or hub.image is not None
+    if uses_assigned_uids(resource.metadata, stateful_sets, pods, platform=world.assigns_uids and any_uid):
+        node_sets = [replace(s, pod_template=without_fixed_ids(s.pod_template)) for s in node_sets]
+    if key.kind == v1.KIND.key and _has_default_memory(key, world):
+        node_sets = [with_default_memory(node_set) for node_set in node_sets]
+    return replace(hub, node_sets=node_sets)
+
+
+def _has_default_memory(key: Key, world: World) -> bool:
+    """Whether the cluster is new, or was created with the default. A limit could starve nodes that ran without one."""
+    marker = f'"{DEFAULT_MEMORY_ANNOTATION}"'.encode()
+    marked = [isinstance(s.spec, msgspec.Raw) and marker in bytes(s.spec) for s in world.owned(key, kinds.STATEFUL_SET)]
+    marked = marked or [
+        DEFAULT_MEMORY_ANNOTATION in p.metadata.annotations for p in world.owned(key, kinds.POD) if p.revision
+    ]
+    marked = marked or [DEFAULT_MEMORY_ANNOTATION in c.metadata.annotations for c in world.owned(key, kinds.PVC)]
+    return any(marked) or not marked

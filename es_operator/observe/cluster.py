@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
@@ -30,12 +30,10 @@ from es_operator.observation.state import KeystoreState, TlsConfig, decode_keyst
 from es_operator.observation.workloads import Pod
 from es_operator.observe.auth import observe_auth, read_credentials, with_security_index
 from es_operator.observe.cache import node_pods, observe_cached
-from es_operator.observe.disks import observe_full_disks
-from es_operator.observe.eck import with_eck_pvcs
-from es_operator.observe.elasticsearch import observe_elasticsearch
+from es_operator.observe.elasticsearch import observe_elasticsearch, observe_full_disks
 from es_operator.observe.metrics import HEALTH_METRICS
 from es_operator.observe.repositories import with_repositories
-from es_operator.observe.takeover import with_source, with_source_nodes
+from es_operator.observe.takeover import with_eck_pvcs, with_source, with_source_nodes
 from es_operator.observe.tls import observe_ca_rotation, observe_tls, with_handshake_errors
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
@@ -62,8 +60,8 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
     """Add the state that Elasticsearch reports."""
     key, observed = observed.key, await with_repositories(observed, world)
     if legacy_workload := await _legacy_operator_workload(observed, world):
-        environment = msgspec.structs.replace(observed.around, legacy_workload=legacy_workload)
-        return msgspec.structs.replace(observed, around=environment)
+        environment = replace(observed.around, legacy_workload=legacy_workload)
+        return replace(observed, around=environment)
     if observed.operations.hibernation.stopped:
         HEALTH_METRICS.forget(key)
         return observed
@@ -85,14 +83,14 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
             if observed.cluster_uuid:
                 ready = {pod.name: _address(observed, pod, world) for pod in observed.pods if pod.ready}
                 full = await observe_full_disks(client, cluster or ClusterState(uuid=""), ready, known)
-                observed = msgspec.structs.replace(observed, full_disks=full)
+                observed = replace(observed, full_disks=full)
             observed = with_handshake_errors(observed, client.handshake_errors)
         if cluster is not None and not cluster.uuid:
             cluster = await _ask_initial_masters(observed, known, world)
     except Unauthorized:
-        return msgspec.structs.replace(observed, rejected=True)  # transient, so keep the last health metrics
+        return replace(observed, rejected=True)  # transient, so keep the last health metrics
     HEALTH_METRICS.record(key, world, cluster.health if cluster else None)
-    return msgspec.structs.replace(observed, cluster=cluster)
+    return replace(observed, cluster=cluster)
 
 
 def ready_addresses(observed: Observation, world: World) -> list[str]:
@@ -110,9 +108,9 @@ def _uses_s3(observed: Observation) -> bool:
 
 
 async def _with_s3_plugin(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
-    if not s3_plugin_is_bundled(msgspec.structs.replace(observed, cluster=cluster)):
+    if not s3_plugin_is_bundled(replace(observed, cluster=cluster)):
         with suppress(Unreachable, RequestFailed):
-            return msgspec.structs.replace(cluster, s3_plugin=await client.has_plugin(S3_PLUGIN))
+            return replace(cluster, s3_plugin=await client.has_plugin(S3_PLUGIN))
     return cluster
 
 
@@ -120,7 +118,7 @@ async def _with_cloud_plugins(client: Client, cluster: ClusterState, observed: O
     providers = {parse_key_source(source).provider for source in observed.s3_secrets} & CLOUD_PLUGINS.keys()
     with suppress(Unreachable, RequestFailed):
         reported = {provider: await client.has_plugin(CLOUD_PLUGINS[provider]) for provider in providers}
-        return msgspec.structs.replace(cluster, cloud_plugins=reported)
+        return replace(cluster, cloud_plugins=reported)
     return cluster
 
 
@@ -161,7 +159,7 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
     tls = await observe_tls(key, resource, layout, hub.tls, current, world)
     addresses = {p.name: _address(observed, p, world) for p in observed.pods if not p.leaving}
     tls = await observe_ca_rotation(tls, layout, key.namespace, addresses, world)
-    return msgspec.structs.replace(observed, tls=tls, auth=await observe_auth(key, layout, hub.auth, world))
+    return replace(observed, tls=tls, auth=await observe_auth(key, layout, hub.auth, world))
 
 
 async def with_volume_expansion(observed: Observation, world: World) -> Observation:
@@ -173,8 +171,8 @@ async def with_volume_expansion(observed: Observation, world: World) -> Observat
         return observed  # a validation rule reports this
     small = {c.storage_class for c in observed.claims if c.may_grow(sizes.get(c.node, 0))}
     unexpandable = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
-    environment = msgspec.structs.replace(observed.around, unexpandable_classes=unexpandable)
-    return msgspec.structs.replace(observed, around=environment) if unexpandable else observed
+    environment = replace(observed.around, unexpandable_classes=unexpandable)
+    return replace(observed, around=environment) if unexpandable else observed
 
 
 async def with_imbalance(observed: Observation, world: World) -> Observation:
@@ -183,7 +181,7 @@ async def with_imbalance(observed: Observation, world: World) -> Observation:
     if len(masters) < 3 or observed.layout.role_label or observed.move.group:
         return observed
     imbalance = await observe_imbalance(masters, (len(masters) + 1) // 2, world, world.lookup)
-    return observed if imbalance is None else msgspec.structs.replace(observed, imbalance=imbalance)
+    return observed if imbalance is None else replace(observed, imbalance=imbalance)
 
 
 def current_tls_config(observed: Observation, world: World) -> TlsConfig:
@@ -226,7 +224,7 @@ def observe_keystore(world: World, namespace: str, name: str) -> KeystoreState |
     sources = ((name, store.get(namespace, parse_key_source(name).secret)) for name in known.origins)
     current = {secret: source.metadata.resource_version for secret, source in sources if source}
     origins = {name: origin for name, origin in known.origins.items() if current.get(name) in (None, origin.version)}
-    return msgspec.structs.replace(known, origins=origins)
+    return replace(known, origins=origins)
 
 
 async def keystore_blocker(key: Key, cluster: CustomResource, secret: str | None, world: World) -> Reason | None:

@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import asyncio
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
-import msgspec
+from msgspec.structs import replace
 
 from es_operator.api.versions import parse_versions
-from es_operator.client.cluster import Client, RequestFailed, Unreachable
+from es_operator.client.cluster import Client, RequestFailed, Unreachable, connect
+from es_operator.client.credentials import Credentials
 from es_operator.client.node_shutdown import shutdown_records
 from es_operator.observation.cluster import Observation
-from es_operator.observation.elasticsearch import ClusterState, ShardCopy
+from es_operator.observation.elasticsearch import ClusterState, FullDisks, ShardCopy
 from es_operator.observe.upgrade import observe_upgrade
 from es_operator.rules.move_records import has_moves
 from es_operator.rules.upgrade_checks import pending_major_upgrade, upgrade_pending
+
+MIN_FREE_BYTES = 1 << 20  # a file system can refuse writes before the last block is used
+BLOCKED_ROLE_LETTERS = frozenset("dhwcs")  # the watermark does not block a node of only the frozen tier
 
 
 async def observe_elasticsearch(client: Client, observed: Observation) -> ClusterState | None:
@@ -34,12 +39,12 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
         )
         versions = parse_versions(n.version for n in cluster.nodes)
         if state.full and not all(v.releases_read_only_blocks for v in versions):
-            cluster = msgspec.structs.replace(cluster, has_room_again=await _below_high_watermark(client))
+            cluster = replace(cluster, has_room_again=await _below_high_watermark(client))
         if observed.departing or observed.outdated or observed.source.stateful_sets or health.status == "red":
-            cluster = await _with_shards(client, cluster, msgspec.structs.replace(observed, cluster=cluster).draining)
+            cluster = await _with_shards(client, cluster, replace(observed, cluster=cluster).draining)
         elif health.status == "yellow" and health.settled:
             with suppress(Unreachable, RequestFailed):  # one hung node must not fail the observation
-                cluster = msgspec.structs.replace(cluster, copies=await client.copies(with_reasons=True))
+                cluster = replace(cluster, copies=await client.copies(with_reasons=True))
         return await _with_rollout_state(client, await _with_disks(client, cluster, observed), observed)
     except (Unreachable, RequestFailed):
         return None
@@ -50,13 +55,13 @@ async def _with_disks(client: Client, cluster: ClusterState, observed: Observati
     grows = any(s.storage.max_size is not None for s in observed.hub.node_sets)
     if not cluster.disks and (grows or has_moves(observed)):
         with suppress(Unreachable, RequestFailed):
-            return msgspec.structs.replace(cluster, disks=await client.disks(), watermark=await client.watermark())
+            return replace(cluster, disks=await client.disks(), watermark=await client.watermark())
     return cluster
 
 
 async def _with_rollout_state(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
     """Add what restarts, removals and upgrades need. Shutdown records are always read, to find those left behind."""
-    current = msgspec.structs.replace(observed, cluster=cluster)
+    current = replace(observed, cluster=cluster)
     shutdowns = await shutdown_records(client, cluster.nodes)
     disrupts = observed.outdated or upgrade_pending(current) or (observed.leaving and shutdowns is not None)
     stops = observed.operations.hibernation.requested
@@ -65,7 +70,7 @@ async def _with_rollout_state(client: Client, cluster: ClusterState, observed: O
     tiers = await client.tiers() if (observed.outdated and unassigned) or current.drains_for_move else {}
     majors = pending_major_upgrade(current)
     found = await observe_upgrade(client, *majors) if majors is not None else None
-    return msgspec.structs.replace(cluster, snapshots=snapshots, tiers=tiers, survey=found, shutdowns=shutdowns)
+    return replace(cluster, snapshots=snapshots, tiers=tiers, survey=found, shutdowns=shutdowns)
 
 
 async def _with_shards(client: Client, cluster: ClusterState, leaving: tuple[str, ...]) -> ClusterState:
@@ -78,7 +83,7 @@ async def _with_shards(client: Client, cluster: ClusterState, leaving: tuple[str
     least = await client.least_copies({copy.index for copy in copies}) if shrinks else {}
     stuck = _stuck_copy(cluster, copies, leaving)
     explanation = await client.explain_allocation(stuck) if stuck is not None else ""
-    return msgspec.structs.replace(
+    return replace(
         cluster, copies=copies, disks=disks, watermark=watermark, least_copies=least, explanation=explanation
     )
 
@@ -94,3 +99,31 @@ def _stuck_copy(cluster: ClusterState, copies: Iterable[ShardCopy], leaving: tup
     if cluster.health is None or cluster.health.busy:
         return None
     return next((c for c in copies if c.node in leaving and c.node in cluster.excluded and c.state == "STARTED"), None)
+
+
+async def observe_full_disks(
+    client: Client, cluster: ClusterState, addresses: Mapping[str, str], credentials: Credentials | None
+) -> FullDisks:
+    """Ask the cluster, and each of the ready pods at `addresses` that it does not list.
+
+    A node that cannot write to its disk leaves the cluster. One hung node must not fail the observation.
+    """
+    space: dict[str, tuple[int, int]] = {}
+
+    async def ask_alone(pod: str, address: str) -> None:
+        with suppress(Unreachable, RequestFailed):
+            async with connect([address], credentials) as own:
+                space[pod] = await own.own_disk_space()
+
+    if cluster.formed:
+        with suppress(Unreachable, RequestFailed):
+            space.update(await client.disk_space())
+    await asyncio.gather(*(ask_alone(pod, at) for pod, at in addresses.items() if cluster.node(pod) is None))
+    holders = [n.name for n in cluster.nodes if n.name in space and BLOCKED_ROLE_LETTERS.intersection(n.roles)]
+    flooded: list[str] = []
+    if holders:
+        with suppress(Unreachable, RequestFailed):
+            watermark = await client.watermark("flood_stage")
+            flooded = [node for node in holders if not watermark.free_bytes(*space[node])]
+    exhausted = (node for node, (used, total) in space.items() if total and total - used < MIN_FREE_BYTES)
+    return FullDisks(tuple(sorted(exhausted)), tuple(sorted(flooded)), space)

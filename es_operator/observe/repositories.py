@@ -4,20 +4,19 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator
-from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.key import Key
 from common.control.operator import World
-from common.resources.kind import Kind
+from common.resources.kind import Kind, SpecT
 from common.snapshot.api import BackupVolume, Destination
 from common.snapshot.arguments import default_destination
 from common.snapshot.observe import jobs_with_pods, observe_volumes, with_destinations
 from common.snapshot.on_demand import FINAL_PHASES
 from common.workload.manifests import DIGEST_LENGTH
 from es_operator.api import v1_restore, v1_snapshot
-from es_operator.api.snapshots import RestoreFrom
+from es_operator.api.snapshots import RestoreSource
 from es_operator.objects.repository_needs import recorded_access
 from es_operator.observation.cluster import Observation
 from es_operator.observation.repositories import (
@@ -52,7 +51,7 @@ async def with_repositories(observed: Observation, world: World) -> Observation:
     # Only the cluster's reconcile asks the nodes for these plugins, so it also adds the keys that others request.
     sources = key_source_versions(observed.key, (to for to in requested if to.provider != "s3"), world)
     snapshots = await with_destinations(observed.snapshots, observed.key.namespace, scheduled, world)
-    return msgspec.structs.replace(observed, s3=found, snapshots=snapshots, s3_secrets=observed.s3_secrets | sources)
+    return replace(observed, s3=found, snapshots=snapshots, s3_secrets=observed.s3_secrets | sources)
 
 
 def _probed_claims(key: Key, world: World) -> Iterator[str]:
@@ -75,13 +74,13 @@ def _requested(observed: Observation, world: World) -> Iterator[Destination | No
         yield snapshot.destination
 
 
-def _unfinished(kind: Kind, namespace: str, cluster: str, world: World) -> list[Any]:
+def _unfinished(kind: Kind[SpecT], namespace: str, cluster: str, world: World) -> list[SpecT]:
     """Return the specs for this cluster, oldest first, so that a later one does not change the nodes' identity."""
     ordered = sorted(world.runs(kind, namespace, cluster), key=lambda resource: resource.metadata.creation_timestamp)
     return [resource.spec for resource in ordered if resource.status.get("phase") not in FINAL_PHASES]
 
 
-def _source_destination(source: RestoreFrom, namespace: str, target: str, world: World) -> Destination | None:
+def _source_destination(source: RestoreSource, namespace: str, target: str, world: World) -> Destination | None:
     named, cluster = source.destination, source.cluster_name or target
     if source.snapshot_name is not None:
         snapshot = world.custom[v1_snapshot.KIND.key].get(namespace, source.snapshot_name)

@@ -3,24 +3,19 @@
 from __future__ import annotations
 
 import msgspec
-from msgspec import Struct
 
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.address import pod_address
-from common.kube.resource import POD
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
 from common.snapshot.arguments import default_destination
-from common.workload import names
 from es_operator.api import v1_snapshot
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.client.cluster import RequestFailed, Unreachable, connect
 from es_operator.objects.backup import repository_for
-from es_operator.objects.names import APPLICATION
-from es_operator.observation.restore import SnapshotLocation
-from es_operator.observe.cache import find_cluster
-from es_operator.observe.cluster import current_credentials
+from es_operator.observation.restore import Recoveries, SnapshotLocation
+from es_operator.observe.cache import find_cluster, observe_cached
+from es_operator.observe.cluster import current_credentials, ready_addresses
 
 _RECOVERY_FIELDS = ("source.repository", "index.size.total_in_bytes", "index.size.recovered_in_bytes")
 
@@ -76,32 +71,9 @@ def _destination_location(destination: Destination, below: str, key: str) -> Sna
     return SnapshotLocation(destination=destination, below=below, key=key)
 
 
-class _Size(Struct, frozen=True):
-    total_in_bytes: int = 0
-    recovered_in_bytes: int = 0
-
-
-class _Index(Struct, frozen=True):
-    size: _Size = _Size()
-
-
-class _Source(Struct, frozen=True):
-    repository: str = ""
-
-
-class _Shard(Struct, frozen=True):
-    source: _Source = _Source()
-    index: _Index = _Index()
-
-
-class _Recoveries(Struct, frozen=True):
-    shards: tuple[_Shard, ...] = ()
-
-
 async def restore_progress(cluster: Key, resource: CustomResource, restore_uid: str, world: World) -> str:
     """Return the progress of the started shards; empty before the first starts, or if no node responds."""
-    pods = [p for p in world.owned(cluster, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
-    addresses = [pod_address(world.route, cluster.namespace, p.metadata.name, p.status.pod_ip) for p in pods if p.ready]
+    addresses = ready_addresses(observe_cached(cluster, resource, world), world)
     if world.offline or not addresses:
         return ""
     fields = ",".join(f"*.shards.{field}" for field in _RECOVERY_FIELDS)
@@ -115,7 +87,7 @@ async def restore_progress(cluster: Key, resource: CustomResource, restore_uid: 
 
 def recovered_percent(response: object, repository: str) -> str:
     """Compute the percentage of recovered bytes from a `_recovery` response."""
-    found = msgspec.convert(response, dict[str, _Recoveries])
+    found = msgspec.convert(response, dict[str, Recoveries])
     sizes = [s.index.size for i in found.values() for s in i.shards if s.source.repository == repository]
     total = sum(s.total_in_bytes for s in sizes)
     return f"{100 * sum(s.recovered_in_bytes for s in sizes) // total}%" if total else ""

@@ -2,21 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 import msgspec
 from msgspec.structs import replace
 
 from common.certificates.parse import InvalidCertificate
 from common.control.operator import World
 from common.kube import objects as kube
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.lookup import Lookup
 from common.kube.resource import DISRUPTION_BUDGET, POD, PVC, SECRET, SERVICE, STATEFUL_SET, Resource
+from common.resources.kind import CustomResource
 from common.workload.names import KIND
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.client.cluster import Client
 from es_operator.observation.cluster import Observation
+from es_operator.observation.environment import ECK_CONDITION
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.settings import flatten_settings
 from es_operator.observation.state import TakeoverRecord
@@ -138,7 +138,7 @@ async def _transport_problem(observed: Observation, world: World) -> str:
     return ""
 
 
-def _spec_of(found: kube.RawObject) -> dict[str, Any]:
+def _spec_of(found: kube.RawObject) -> JsonDict:
     return dict(msgspec.json.decode(found.spec)) if isinstance(found.spec, msgspec.Raw) else {}
 
 
@@ -197,7 +197,7 @@ async def with_source_nodes(client: Client, observed: Observation) -> Observatio
     return replace(observed, source=replace(observed.source, nodes=tuple(map(_parse_node, body["nodes"].values()))))
 
 
-def _parse_node(node: Mapping[str, Any]) -> SourceNode:
+def _parse_node(node: JsonMapping) -> SourceNode:
     settings = flatten_settings(node.get("settings", {}))
     return SourceNode(
         name=node["name"],
@@ -205,3 +205,13 @@ def _parse_node(node: Mapping[str, Any]) -> SourceNode:
         plugins=frozenset(plugin["name"] for plugin in node.get("plugins", ())),
         settings={name: ",".join(v) if isinstance(v, list) else str(v) for name, v in settings.items()},
     )
+
+
+async def with_eck_pvcs(observed: Observation, resource: CustomResource, world: World) -> Observation:
+    """Add those PVCs. The request neither delays the first StatefulSet, nor recurs for a cluster that found none."""
+    forming = bool(observed.workloads) and not observed.reported_uuid
+    if world.lookup is None or not (forming or resource.condition(ECK_CONDITION)):
+        return observed
+    pvcs = await world.lookup.names(PVC, observed.key.namespace, f"{ECK_CLUSTER_LABEL}={observed.key.name}")
+    pvcs = tuple(name for name in pvcs if all(own.name != name for own in observed.claims))
+    return replace(observed, around=replace(observed.around, eck_pvcs=pvcs)) if pvcs else observed

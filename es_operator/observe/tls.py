@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Mapping, Sequence
 
-import msgspec
+from msgspec.structs import replace
 
 from common.certificates.generate import issue_certificate
 from common.certificates.handshake import served_fingerprint
@@ -48,7 +48,7 @@ async def observe_tls(
         return TlsObservation(config=config, user_secrets=dict.fromkeys(sources, ""))
     needed = desired_certificates(key, layout, tls, config)
     mounted = {HTTP: layout.secrets.http, TRANSPORT: layout.secrets.transport}
-    every = msgspec.structs.replace(needed, secrets={**needed.secrets, **mounted})
+    every = replace(needed, secrets={**needed.secrets, **mounted})
     found = observe_managed(key, resource, every, cluster_labels(key, layout), world)
     states, problems = {}, []
     for part, source in sources.items():
@@ -117,7 +117,7 @@ def with_handshake_errors(observed: Observation, errors: Mapping[str, HandshakeE
     if not errors:
         return observed
     by_pod = {pod.name: errors[pod.ip] for pod in observed.pods if pod.ip in errors}
-    return msgspec.structs.replace(observed, tls=msgspec.structs.replace(observed.tls, handshake_errors=by_pod))
+    return replace(observed, tls=replace(observed.tls, handshake_errors=by_pod))
 
 
 async def observe_ca_rotation(
@@ -133,14 +133,14 @@ async def observe_ca_rotation(
     own_parts = [part for part, source in sources.items() if not source and (part != HTTP or observed.config.https)]
     if ca_secret is None or world.now < ca.not_before + BACKDATE_SECONDS + PROPAGATION_SECONDS:
         untrusting = pod_names if TRANSPORT in own_parts else ()
-        return msgspec.structs.replace(observed, untrusting_pods=untrusting, stale=pod_names)
+        return replace(observed, untrusting_pods=untrusting, stale=pod_names)
     pair = KeyPair(ca_secret.data[CERTIFICATE], ca_secret.data[KEY])
     subject = Subject(common_name="probe", client=True)
     probe = await asyncio.to_thread(issue_certificate, pair, subject, world.now, PROBE_VALIDITY_SECONDS)
     fingerprints = await asyncio.gather(*(_served_fingerprints(addresses[p], own_parts, probe) for p in pod_names))
     served = dict(zip(pod_names, fingerprints, strict=True))
     desired = {part: observed.leaves[part].fingerprint for part in own_parts if part in observed.leaves}
-    return msgspec.structs.replace(
+    return replace(
         observed,
         untrusting_pods=tuple(pod for pod in pod_names if served[pod].get(TRANSPORT, "") is None),
         stale=tuple(pod for pod in pod_names if served[pod] != desired),

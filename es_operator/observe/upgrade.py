@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any
 
+from common.kube.json_types import JsonMapping
 from es_operator.api.versions import FIRST_WITH_READ_ONLY_INDICES, Version
 from es_operator.client.cluster import Client, RequestFailed, Unreachable
 from es_operator.objects.settings import is_reserved_setting
@@ -37,7 +37,7 @@ async def observe_upgrade(client: Client, present: Version, desired: Version) ->
     return UpgradeObservation(incompatible_indices=incompatible, deprecated=deprecated, features=features)
 
 
-async def _get_if_supported(client: Client, path: str) -> Mapping[str, Any]:
+async def _get_if_supported(client: Client, path: str) -> JsonMapping:
     """Return the response, which is empty if the node lacks this API. Raises RequestFailed on any other error."""
     status, body = await client.send("GET", path, timeout=CHECK_TIMEOUT_SECONDS)
     if status >= 400 and status not in NO_SUCH_API:
@@ -53,7 +53,7 @@ async def _incompatible_indices(client: Client, desired: Version) -> tuple[str, 
     return tuple(sorted(name for name, index in found.items() if not _is_compatible(index["settings"], desired)))
 
 
-def _is_compatible(settings: Mapping[str, Any], desired: Version) -> bool:
+def _is_compatible(settings: JsonMapping, desired: Version) -> bool:
     """Whether the desired version can open an index. A version of 6082399 means 6.8.23.
 
     Source: Elasticsearch, IndexMetadataVerifier.
@@ -78,7 +78,7 @@ async def _deprecations(client: Client, present: Version) -> tuple[str, ...]:
     return tuple(dict.fromkeys(critical_deprecations(await _get_if_supported(client, path))))
 
 
-def critical_deprecations(response: Mapping[str, Any]) -> Iterator[str]:
+def critical_deprecations(response: JsonMapping) -> Iterator[str]:
     """Yield the deprecations that need manual action, skipping settings that the operator rewrites per version."""
     for section, items in response.items():
         named = items.items() if isinstance(items, Mapping) else [("", items)]
@@ -88,7 +88,7 @@ def critical_deprecations(response: Mapping[str, Any]) -> Iterator[str]:
                     yield f"{name}: {issue['message']}" if name else str(issue["message"])
 
 
-def _resolved_by_upgrade(section: str, issue: Mapping[str, Any]) -> bool:
+def _resolved_by_upgrade(section: str, issue: JsonMapping) -> bool:
     """Whether an item is about one of the operator's settings. One that only recommends such a setting is not."""
     subject = _DEPRECATED_SETTING.match(str(issue.get("message")))
     if subject is not None and section == "node_settings" and is_reserved_setting(subject[1]):

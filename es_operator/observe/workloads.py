@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.control.pvc_protection import template_annotations
@@ -37,27 +37,15 @@ _JSON_MESSAGE = re.compile(r'"error\.message":"((?:[^"\\]|\\.)+)"')
 MAX_ERROR_LENGTH = 300  # short enough for a condition message
 
 
-class _Requests(msgspec.Struct):
-    requests: dict[str, str] = msgspec.field(default_factory=dict)
-
-
-class _ClaimSpec(msgspec.Struct, rename="camel"):
-    storage_class_name: str | None = None
-    resources: _Requests = msgspec.field(default_factory=_Requests)
-
-
-class _Named(msgspec.Struct, frozen=True):
+class _TemplateMeta(msgspec.Struct):
     name: str = ""
+    labels: dict[str, str] = msgspec.field(default_factory=dict)
+    annotations: dict[str, str] = msgspec.field(default_factory=dict)
 
 
 class _ClaimTemplate(msgspec.Struct):
-    spec: _ClaimSpec
-    metadata: _Named = _Named()
-
-
-class _TemplateMeta(msgspec.Struct):
-    labels: dict[str, str] = msgspec.field(default_factory=dict)
-    annotations: dict[str, str] = msgspec.field(default_factory=dict)
+    spec: kube.PVCSpec
+    metadata: _TemplateMeta = msgspec.field(default_factory=_TemplateMeta)
 
 
 class _PodTemplate(msgspec.Struct):
@@ -83,13 +71,11 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
     """Convert a StatefulSet."""
     spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
     current = found.status.observed_generation >= found.metadata.generation
-    claim = spec.volume_claim_templates[0].spec if spec.volume_claim_templates else _ClaimSpec()
+    claim = spec.volume_claim_templates[0].spec if spec.volume_claim_templates else kube.PVCSpec()
     policy = spec.persistent_volume_claim_retention_policy.when_scaled
     stopped = kube.HIBERNATED_REPLICAS in found.metadata.annotations
-    return Workload(
-        name=found.metadata.name,
-        uid=found.metadata.uid,
-        resource_version=found.metadata.resource_version,
+    return replace(
+        _workload(found.metadata, spec),
         replicas=found.resumed_replicas if stopped else spec.replicas,
         stopped=stopped,
         created_for=_created_for(found.metadata),
@@ -101,7 +87,6 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
         claim_annotations=template_annotations(found),
         parting=policy == "Delete",
         claims=tuple(template.metadata.name for template in spec.volume_claim_templates),
-        **_template_fields(found.metadata, spec.template),
     )
 
 
@@ -114,9 +99,7 @@ def _created_for(meta: kube.ObjectMeta) -> VolumeSpec | None:
 def parse_deployment(found: kube.Deployment) -> Workload:
     """Convert a Deployment."""
     spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
-    meta = found.metadata
-    template = _template_fields(meta, spec.template)
-    return Workload(meta.name, meta.uid, meta.resource_version, spec.replicas, kind="Deployment", **template)
+    return replace(_workload(found.metadata, spec), kind="Deployment")
 
 
 def parse_companion(found: kube.Deployment) -> AuxiliaryObject:
@@ -130,20 +113,25 @@ def parse_companion(found: kube.Deployment) -> AuxiliaryObject:
     )
 
 
-def _template_fields(meta: kube.ObjectMeta, template: _PodTemplate) -> dict[str, Any]:
-    """Return the Workload fields that describe the template. Without the annotation, the version is the image tag."""
-    image = meta.annotations.get(workloads.IMAGE_ANNOTATION) or _image(template.spec)
-    return {
-        "version": parse_version(meta.annotations.get(workloads.VERSION_ANNOTATION, ""))
-        or parse_version(image_tag(image)),
-        "image": image,
-        "config": template.metadata.annotations.get(CONFIG_ANNOTATION, ""),
-        "terms": decode_tls_config(meta.annotations, TLS_ANNOTATION),
-        "old_defaults": workloads.DEFAULTS_ANNOTATION not in template.metadata.annotations,
-        "template_hash": meta.annotations.get(workloads.TEMPLATE_HASH_ANNOTATION, ""),
-        "s3_access": template.metadata.annotations.get(ACCESS_ANNOTATION, ""),
-        "master": template.metadata.labels.get(MASTER_LABEL) == "true",
-    }
+def _workload(meta: kube.ObjectMeta, spec: _StatefulSetSpec) -> Workload:
+    """Convert what both kinds have. Without the annotation, the version is the image tag."""
+    template = spec.template.metadata
+    image = meta.annotations.get(workloads.IMAGE_ANNOTATION) or _image(spec.template.spec)
+    recorded = parse_version(meta.annotations.get(workloads.VERSION_ANNOTATION, ""))
+    return Workload(
+        name=meta.name,
+        uid=meta.uid,
+        resource_version=meta.resource_version,
+        replicas=spec.replicas,
+        version=recorded or parse_version(image_tag(image)),
+        image=image,
+        config=template.annotations.get(CONFIG_ANNOTATION, ""),
+        terms=decode_tls_config(meta.annotations, TLS_ANNOTATION),
+        old_defaults=workloads.DEFAULTS_ANNOTATION not in template.annotations,
+        template_hash=meta.annotations.get(workloads.TEMPLATE_HASH_ANNOTATION, ""),
+        s3_access=template.annotations.get(ACCESS_ANNOTATION, ""),
+        master=template.labels.get(MASTER_LABEL) == "true",
+    )
 
 
 def _image(spec: kube.PodSpec) -> str:

@@ -29,20 +29,16 @@ from es_operator.rules.keystore import s3_keys_blocker
 from es_operator.rules.repositories import PLUGIN_MISSING, VOLUME_SHARERS, awaited_restart, unsupported_destination
 
 
-def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
+def snapshot_steps(observed: Observation) -> Iterator[Step]:
     """Apply a CronJob for each usable schedule, and delete the CronJobs of removed schedules.
 
     An invalid schedule does not block the cluster, and its existing CronJob keeps running.
     """
     kept = {snapshot_cron_job_name(observed.key, s.name) for s in observed.hub.snapshots}
-    return (
-        *(
-            Step(Apply(snapshot_cron_job(observed, schedule, client)), f"Applying snapshot schedule {schedule.name}")
-            for schedule, client in usable_schedules(observed)
-        ),
-        *_verification_steps(observed),
-        *delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, kept),
-    )
+    for schedule, client in usable_schedules(observed):
+        yield Step(Apply(snapshot_cron_job(observed, schedule, client)), f"Applying snapshot schedule {schedule.name}")
+    yield from _verification_steps(observed)
+    yield from delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, kept)
 
 
 def usable_schedules(observed: Observation) -> Iterator[tuple[IndexSchedule, str]]:
@@ -74,18 +70,11 @@ def _verification_steps(observed: Observation) -> Iterator[Step]:
         run = observed.snapshots.run(name)
         if run is None:
             yield Step(Apply(manifest), f"Verifying the repository of schedule {schedule.name} on every node")
-        elif (
-            run.ended
-            and not run.succeeded
-            and observed.now - run.ended > SNAPSHOT_RETRY_SECONDS
-            and not _succeeded_since(observed, run.ended)
-        ):
+        elif run.ended and not run.succeeded and observed.now - run.ended > SNAPSHOT_RETRY_SECONDS:
+            if any(other.succeeded and other.ended > run.ended for other in observed.snapshots.runs):
+                continue
             delete = Delete("batch/v1", "Job", observed.key.namespace, name, run.uid)
             yield Step(delete, f"Retrying the repository verification of schedule {schedule.name}")
-
-
-def _succeeded_since(observed: Observation, moment: float) -> bool:
-    return any(run.succeeded and run.ended > moment for run in observed.snapshots.runs)
 
 
 def schedules_condition(observed: Observation) -> Condition | None:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from common.control.outcome import format_names, step, wait
 from common.control.plan import Condition, Plan, Reason, Step
 from es_operator.objects.config_map import config_map
@@ -207,7 +205,7 @@ def await_bootstrap(observed: Observation) -> Plan | None:
     return wait("Forming", "Waiting for the first master election", BOOTSTRAP_POLL_SECONDS)
 
 
-def desired_config_map(observed: Observation, release: Release) -> dict[str, Any]:
+def desired_config_map(observed: Observation, release: Release) -> dict[str, object]:
     """Return the cluster's ConfigMap, with the masters that may bootstrap it now."""
     return config_map(
         observed, release, initial_masters(observed), abandoned_masters(observed), bootstrap_state(observed)

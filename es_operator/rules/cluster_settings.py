@@ -13,9 +13,9 @@ from es_operator.observation.elasticsearch import RESTART_TIMEOUT_SECONDS, Clust
 from es_operator.observation.settings import AWARENESS_SETTING, MINIMUM_MASTERS_SETTING, flatten_settings
 from es_operator.observation.workloads import Pod
 from es_operator.rules.drain import nodes_to_drain, terminating_drained_nodes
-from es_operator.rules.master_handover import is_handing_over
 from es_operator.rules.remediation import ALLOCATION_FAILED
 from es_operator.rules.rollout import next_to_restart
+from es_operator.rules.voting import is_handing_over
 
 ALLOCATION_POLL_SECONDS = 10.0  # no watch reports that a node has rejoined
 PRIMARY_RETRY_SECONDS = 600.0  # a retry is cheap, because a primary starts from its own disk
@@ -58,8 +58,7 @@ def restarting_nodes(observed: Observation) -> set[str]:
 
 
 def _next_restart_ready(observed: Observation) -> bool:
-    health = observed.cluster.health if observed.cluster else None
-    whole = health is not None and health.status == "green"
+    whole = observed.health is not None and observed.health.status == "green"
     return whole and bool(observed.outdated) and not observed.leaving and isinstance(next_to_restart(observed), Pod)
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
 
 from common.control.plan import Condition, Step
 from es_operator.objects import kibana
@@ -36,7 +35,7 @@ def companion_conditions(observed: Observation) -> Iterator[Condition]:
             yield Condition(type_, "False", "PodsNotReady", message)
 
 
-def kibana_status(observed: Observation) -> dict[str, Any]:
+def kibana_status(observed: Observation) -> dict[str, object]:
     """Return status.kibana, if there is a Kibana."""
     spec, name = observed.hub.kibana, next((c.name for c in observed.layout.companions if c.kind == "kibana"), "")
     if spec is None:

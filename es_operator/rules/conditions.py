@@ -35,7 +35,7 @@ _LEGACY_IMAGE = "/docker-elasticsearch-kubernetes:"
 
 def advisory_conditions(observed: Observation) -> Iterator[Condition]:
     """Yield every advisory condition that applies."""
-    for check in (
+    checks = (
         startup_failure,
         rejected_node,
         unused_volumes,
@@ -53,11 +53,10 @@ def advisory_conditions(observed: Observation) -> Iterator[Condition]:
         untested_version,
         ignored_legacy_fields,
         plaintext_credentials,
-    ):
-        condition = check(observed)
-        if condition is not None:
-            yield condition
-    yield from _security_conditions(observed)
+        encryption,
+        *((certificate_problems, user_problems) if observed.tls.config.secured else ()),
+    )
+    return filter(None, (check(observed) for check in checks))
 
 
 def startup_failure(observed: Observation) -> Condition | None:
@@ -135,7 +134,8 @@ def missing_hot_tier(observed: Observation) -> Condition | None:
 
 def unavailable_zones(observed: Observation) -> Condition | None:
     """Report zones that have no Kubernetes node."""
-    absent = missing_zones(observed)
+    known = None if observed.around.offline else observed.around.zones
+    absent = [zone for zone in observed.layout.zones if known is not None and zone not in known]
     if not absent:
         return None
     required = any(g.zone in absent and g.node_set.zone_placement == "Required" for g in observed.layout.groups)
@@ -229,19 +229,6 @@ def plaintext_credentials(observed: Observation) -> Condition | None:
         f"Anyone who can read the resource can read {', '.join(observed.notes.plaintext_credentials)} in plain "
         f"text. Remove and rotate the credentials.{instead * needed}",
     )  # fmt: skip
-
-
-def missing_zones(observed: Observation) -> list[str]:
-    """Return the zones that no Kubernetes node is labeled with."""
-    if observed.around.offline or observed.around.zones is None:
-        return []
-    return [z for z in observed.layout.zones if z not in observed.around.zones]
-
-
-def _security_conditions(observed: Observation) -> Iterator[Condition]:
-    yield encryption(observed)
-    if observed.tls.config.secured:
-        yield from (c for c in (certificate_problems(observed), user_problems(observed)) if c is not None)
 
 
 def encryption(observed: Observation) -> Condition:

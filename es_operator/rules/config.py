@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from graphlib import CycleError, TopologicalSorter
-from typing import Any
 
 from common.control.outcome import format_names
 from common.control.plan import Condition, Plan, Reason, Refused, SpecFinding, Step
@@ -55,12 +54,10 @@ def _conditions(waiting: Reason | None, problems: Mapping[Item, Reason]) -> Iter
             CONDITION, [SpecFinding(r.code, f"{item}: {r.message}", str(item)) for item, r in problems.items()]
         )
         yield from (found, Condition("Degraded", "True", found.reason, found.message))
+    elif waiting:
+        yield Condition(CONDITION, "Unknown", waiting.code, waiting.message)
     else:
-        yield (
-            Condition(CONDITION, "Unknown", waiting.code, waiting.message)
-            if waiting
-            else Condition(CONDITION, "True", "InSync")
-        )
+        yield Condition(CONDITION, "True", "InSync")
 
 
 def problem(observed: ConfigObservation, item: Item) -> Reason | None:
@@ -121,14 +118,14 @@ def is_deleted(observed: ConfigObservation, item: Item) -> bool:
     return exists and observed.ledger[item].origin == "created" and item not in observed.shared
 
 
-def dependencies(item: Item, body: Any, candidates: Mapping[Item, Any]) -> list[Item]:
+def dependencies(item: Item, body: object, candidates: Mapping[Item, object]) -> list[Item]:
     """Return the policies, pipelines and component templates whose name is a string somewhere in the body."""
     rank, named = config.TYPES.index(item.type), set(_strings(body))
     referable = (other for other in candidates if other.type in _REFERABLE and other != item and other.name in named)
     return [other for other in referable if item.type != config.ROLE_MAPPING and config.TYPES.index(other.type) <= rank]
 
 
-def _in_order(bodies: Mapping[Item, Any]) -> list[Item]:
+def _in_order(bodies: Mapping[Item, object]) -> list[Item]:
     try:
         order = list(
             TopologicalSorter({item: dependencies(item, b, bodies) for item, b in bodies.items()}).static_order()
@@ -138,7 +135,7 @@ def _in_order(bodies: Mapping[Item, Any]) -> list[Item]:
     return sorted(order, key=lambda item: config.TYPES.index(item.type))
 
 
-def _strings(value: Any) -> Iterator[str]:
+def _strings(value: object) -> Iterator[str]:
     if isinstance(value, str):
         yield value
     elif isinstance(value, list | dict):

@@ -86,30 +86,27 @@ def drain_blocker(observed: Observation) -> Reason | None:
         return terminating
     closed = sorted(copy.index for copy in cluster.copies if copy.state == CLOSED)
     if closed and any(node is None or node.data for node in map(cluster.node, observed.draining)):
-        return _impossible(
+        return Reason(
+            DRAIN_IMPOSSIBLE,
             "Elasticsearch does not move indices closed before 7.2, so removing a node could lose "
             f"{format_names(closed)}. Open the indices that you need (from 7.2 you can close them again), and "
-            "delete the rest."
+            "delete the rest.",
         )
     present, pending = _available_targets(observed), _pending_targets(observed)
     if observed.drains_for_move:
         return _await_targets(observed, pending) if pending else None
     shortfall = _replica_shortfall(observed, cluster, len(present) + len(pending))
     if shortfall is not None:
-        return _impossible(shortfall)
+        return Reason(DRAIN_IMPOSSIBLE, shortfall)
     shortfall = _replica_shortfall(observed, cluster, len(present)) or _disk_shortfall(observed, present)
     if shortfall is None:
         return None
-    return _await_targets(observed, pending) if pending else _impossible(shortfall)
+    return _await_targets(observed, pending) if pending else Reason(DRAIN_IMPOSSIBLE, shortfall)
 
 
 def _await_targets(observed: Observation, pending: tuple[str, ...]) -> Reason:
     absent = not_joined_reason(observed, pending)
     return Reason(absent.code, f"{absent.message}; the drain needs it to take shards")
-
-
-def _impossible(why: str) -> Reason:
-    return Reason(DRAIN_IMPOSSIBLE, why)
 
 
 def _pending_targets(observed: Observation) -> tuple[str, ...]:
@@ -195,7 +192,7 @@ def role_pending(observed: Observation, role: Literal["data", "master"]) -> bool
     Otherwise no node could take the shards, or only one master would be left.
     """
     for pod in observed.outdated:
-        group, node = observed.layout.group(pod.group), observed.cluster.node(pod.name) if observed.cluster else None
+        group, node = observed.layout.group(pod.group), observed.node(pod.name)
         if group is not None and node is not None and getattr(group.node_set, role) and not getattr(node, role):
             return True
     return False
@@ -298,8 +295,7 @@ def await_drain(observed: Observation) -> Plan:
     shutdowns = [reason for name in observed.departing if (reason := shutdown_blocker(observed, name)) is not None]
     stalled = next((reason for reason in shutdowns if reason.code == SHUTDOWN_STALLED), None)
     if cluster.explanation:
-        elected = _leaving_elected_master(observed)
-        if elected:
+        if elected := _leaving_elected_master(observed, cluster):
             why = f"Excluding {elected} from voting so that another master moves its shards"
             return step(ExcludeFromVoting(elected), why=why)
         message = f"Cannot drain {format_names(full)}: {cluster.explanation}"
@@ -311,15 +307,11 @@ def await_drain(observed: Observation) -> Plan:
     return wait("Draining", f"Moving shards off {format_names(full or list(observed.departing))}", DRAIN_POLL_SECONDS)
 
 
-def _leaving_elected_master(observed: Observation) -> str:
+def _leaving_elected_master(observed: Observation, cluster: ClusterState) -> str:
     """Return the elected master if it is leaving and all remaining masters have joined.
 
     It never gets new allocation settings. If a node set dropped its zones, it would never allocate to the new nodes.
     """
-    if (
-        observed.cluster is None
-        or not observed.has_voting_configuration
-        or not set(observed.layout.masters) <= set(observed.joined)
-    ):
+    if not observed.has_voting_configuration or not observed.joined.issuperset(observed.layout.masters):
         return ""
-    return next((n.name for n in observed.cluster.nodes if n.elected and n.name in observed.leaving), "")
+    return next((n.name for n in cluster.nodes if n.elected and n.name in observed.leaving), "")

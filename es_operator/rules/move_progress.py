@@ -57,7 +57,7 @@ def _pvc_to_replace(observed: Observation, group: NodeGroup) -> Pvc | None:
 
 def _is_dispensable(observed: Observation, group: NodeGroup, pvc: Pvc) -> bool:
     """Whether the volume of an absent node adds no redundancy to what the spec asks for."""
-    health = observed.cluster.health if observed.cluster else None
+    health = observed.health
     extra = pvc.node == group.node(group.spec_count)
     return not pvc.waits and health is not None and health.status in (("green", "yellow") if extra else ("green",))
 
@@ -85,12 +85,11 @@ def has_current_template(observed: Observation, group: NodeGroup) -> bool:
 
 def is_stable(observed: Observation) -> bool:
     """Whether all nodes have joined, their shards have recovered, and nothing else is in progress."""
-    health = observed.cluster.health if observed.cluster else None
     complete = observed.joined.issuperset(observed.layout.nodes) and all(
         p.ready and not p.leaving for p in observed.pods
     )
     busy = observed.draining or observed.outdated or observed.terminating_pvcs or observed.taking_over
-    return health is not None and health.settled and complete and not busy
+    return observed.health is not None and observed.health.settled and complete and not busy
 
 
 def _may_begin_step(observed: Observation, group: NodeGroup) -> bool:
@@ -110,11 +109,8 @@ def move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
     """Return why a group's volumes cannot move until the user changes something."""
     if observed.cluster is None or not remaining_pvcs(observed, group):
         return None
-    if (
-        group.node_set.master
-        and not observed.has_voting_configuration
-        and len(observed.layout.masters) - group.extra < 2
-    ):
+    only_master = group.node_set.master and len(observed.layout.masters) - group.extra < 2
+    if only_master and not observed.has_voting_configuration:
         message = (
             f"Not moving the volume of {group.name}: before 7.0, the only master cannot be replaced without losing "
             "the quorum. Add masters, upgrade, or revert the edit"

@@ -54,18 +54,10 @@ def replace_broken_pods(observed: Observation) -> Plan | None:
     ECK, "forced upgrade of pods that are all pending or bootlooping".
     """
     for pod in observed.stale_pods:
-        trouble = (
-            pod.trouble
-            or _missing_config(observed, pod)
-            or ("no container has started" if is_stuck_pending(observed, pod) else "")
-        )
-        if (
-            trouble
-            and not pod.ready
-            and not pod.leaving
-            and pod.name not in observed.joined
-            and not observed.has_terminating_pvc(pod)
-        ):
+        if pod.ready or pod.leaving or pod.name in observed.joined or observed.has_terminating_pvc(pod):
+            continue
+        stuck = "no container has started" if is_stuck_pending(observed, pod) else ""
+        if trouble := pod.trouble or _missing_config(observed, pod) or stuck:
             why = f"Replacing pod {pod.name}: it cannot start ({trouble}) and its template has changed"
             return step(ReplaceBrokenPod(pod.name, pod.uid), why=why)
     return None

@@ -57,10 +57,9 @@ def awaited_restart(observed: Observation, destination: Destination, *, starting
     With `starting`, a pod that has just been recreated is awaited too.
     """
     if destination.provider != "s3":
-        new = (pod for pod in observed.pods if starting and _is_starting(observed, pod))
-        return awaited_access(observed, destination) or next(
-            (Reason(AWAITING_RESTART, f"Waiting for {pod.name} to start") for pod in new), None
-        )
+        new = (pod.name for pod in observed.pods if starting and _is_starting(observed, pod))
+        reasons = (Reason(AWAITING_RESTART, f"Waiting for {name} to start") for name in new)
+        return awaited_access(observed, destination) or next(reasons, None)
     secret = destination.secret_name if observed.s3.cas.get(destination.secret_name or "") else None
     supported = observed.version is not None and s3_support.supports_web_identity(observed.version)
     identity = desired_identity(observed) if supported and is_keyless(observed, destination) else None

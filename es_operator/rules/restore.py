@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-import msgspec
+from collections.abc import Iterator
+
+from msgspec.structs import replace
 
 from common.control.plan import Apply, Plan, Refused, Step
 from common.snapshot.arguments import default_destination, without_empty
@@ -37,8 +39,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     if requested.optional:
         if found is None:
             return ()
-        destination = msgspec.structs.replace(found.location.destination, prefix=found.backup.prefix)
-        requested = msgspec.structs.replace(requested, optional=False, destination=destination, key=found.backup.name)
+        destination = replace(found.location.destination, prefix=found.backup.prefix)
+        requested = replace(requested, optional=False, destination=destination, key=found.backup.name)
     source = without_nulls(to_unstructured(_resolve_source(observed, requested)))
     del source["optional"]
     contents = without_empty({field: source.pop(field) for field in ("indices", "includeGlobalState", "featureStates")})
@@ -104,26 +106,18 @@ def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFro
     if requested.snapshot_name is not None:
         return requested
     if requested.destination is not None or requested.cluster_name not in (None, observed.key.name):
-        return msgspec.structs.replace(requested, before=before)
+        return replace(requested, before=before)
     destination = default_destination(observed.hub.snapshots)
     if destination is None:
         raise Refused("InvalidSpec", "spec.restoreFrom.destination is required when the cluster has no schedule")
-    return msgspec.structs.replace(requested, destination=destination, before=before)
+    return replace(requested, destination=destination, before=before)
 
 
-def drill_steps(observed: Observation, release: Release) -> tuple[Step, ...]:
+def drill_steps(observed: Observation, release: Release) -> Iterator[Step]:
     """Apply a drill CronJob for each usable schedule that requests one, and delete the other drill CronJobs."""
-    requested = schedules_with_drills(observed.hub.snapshots)
-    return (
-        *(
-            Step(
-                Apply(drill_cron_job(observed, schedule, client, release)),
-                f"Scheduling restore drills for {schedule.name}",
-            )
-            for schedule, client in usable_schedules(observed)
-            if schedule in requested
-        ),
-        *delete_obsolete_drills(
-            observed.drills, observed.key.namespace, cron_job_prefix(observed.key), observed.hub.snapshots
-        ),
-    )
+    key, schedules = observed.key, observed.hub.snapshots
+    for schedule, client in usable_schedules(observed):
+        if schedule in schedules_with_drills(schedules):
+            manifest = drill_cron_job(observed, schedule, client, release)
+            yield Step(Apply(manifest), f"Scheduling restore drills for {schedule.name}")
+    yield from delete_obsolete_drills(observed.drills, key.namespace, cron_job_prefix(key), schedules)

@@ -61,7 +61,7 @@ def _transfer_vote(observed: Observation, pod: Pod) -> tuple[Call, ...]:
     only such a peer there is no master during the restart. `clear_voting_exclusions` ends the exclusion. Source:
     Elasticsearch, "Voting configurations" (even numbers of masters) and "Node roles" (voting-only nodes).
     """
-    node = observed.cluster.node(pod.name) if observed.cluster else None
+    node = observed.node(pod.name)
     if observed.cluster is None or node is None or not observed.has_voting_configuration:
         return ()
     votes = observed.cluster.votes
@@ -75,7 +75,7 @@ def _transfer_vote(observed: Observation, pod: Pod) -> tuple[Call, ...]:
 def _restart_message(observed: Observation, pod: Pod) -> str:
     if pod not in observed.stale_pods:
         return f"Restarting {pod.name} to move it off Kubernetes node {pod.machine}"
-    node = observed.cluster.node(pod.name) if observed.cluster else None
+    node = observed.node(pod.name)
     workload = observed.workload(pod.group)
     if node is None or workload is None or workload.version is None or node.version in ("", str(workload.version)):
         return f"Restarting {pod.name} to apply the new pod template"
@@ -89,15 +89,10 @@ def restart_batch(observed: Observation, first: str) -> tuple[Pod, ...]:
     nodes that share a shard never restart together, and one node with those roles stays up. Source: ECK, "Update
     strategy", do_not_delete_pods_with_same_shards and do_not_delete_all_members_of_a_tier.
     """
-    cluster = observed.cluster
-    node = cluster.node(first) if cluster is not None else None
-    if (
-        observed.hub.max_unavailable == 1
-        or cluster is None
-        or node is None
-        or node.master
-        or not _is_green_and_idle(cluster)
-    ):
+    cluster, node = observed.cluster, observed.node(first)
+    if cluster is None or node is None or node.master:
+        return ()
+    if observed.hub.max_unavailable == 1 or not _is_green_and_idle(cluster):
         return ()
     blockers, peers = restart_blockers(observed), _ready_peers(observed, cluster, node)
     room = min(observed.hub.max_unavailable - 1 - (len(observed.pods) - observed.ready), len(peers) - 1)

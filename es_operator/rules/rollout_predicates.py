@@ -52,8 +52,7 @@ def restart_order(observed: Observation) -> list[Pod]:
 
 def restart_rank(observed: Observation, pod: Pod) -> tuple[int, bool, int]:
     """Return a pod's sort key in the restart order."""
-    node = observed.cluster.node(pod.name) if observed.cluster else None
-    node = node or Node(pod.name, "", "")
+    node = observed.node(pod.name) or Node(pod.name, "", "")
     return role_rank(node), node.elected, -pod.ordinal
 
 
@@ -112,10 +111,9 @@ def _starting_nodes(observed: Observation) -> Reason | None:
 
 def health_red(observed: Observation) -> Reason | None:
     """Block on red, because a running pod may hold the last of a shard. Only `replace_broken_pods` deletes pods."""
-    health = observed.cluster.health if observed.cluster else None
-    if health is None:
+    if observed.health is None:
         return Reason("NoMaster", "No master is elected")
-    if health.status != "red":
+    if observed.health.status != "red":
         return None
     message = f"{describe_unassigned_primaries(observed)}. No node is restarted while a shard is missing."
     return unless_skipped(observed, Reason("Red", message))
@@ -128,7 +126,7 @@ def shards_recovering(observed: Observation) -> Reason | None:
     stops blocking soon after the last node returns. Source: opensearch-k8s-operator #643, #1424, #1569; ECK #1643,
     #8654.
     """
-    health = observed.cluster.health if observed.cluster else None
+    health = observed.health
     if health is None or health.status == "green":
         return None
     if health.busy:
@@ -165,7 +163,8 @@ def pods_not_ready(observed: Observation) -> Reason | None:
     A node rejoins seconds before its Service sends it traffic, and the kubelet notices a dead node before the master.
     """
     unready = (p for p in observed.pods if not p.ready and p.name not in observed.missing)
-    behind = [p.name for p in unready if p not in observed.outdated or _recently_unready(observed, p)]
+    recently = observed.now - FAULT_DETECTION_SECONDS
+    behind = [p.name for p in unready if p not in observed.outdated or p.ready_since > recently]
     message = f"Waiting for {format_names(behind)} to become ready"
     return unless_skipped(observed, Reason("PodsNotReady", message)) if behind else None
 
@@ -174,10 +173,6 @@ def upgrade_imminent(observed: Observation) -> Reason | None:
     """Wait for an upgrade that is about to start, so that each node restarts once for it and for other edits."""
     release = target_release(observed)
     return release.blocker if release.imminent else None
-
-
-def _recently_unready(observed: Observation, pod: Pod) -> bool:
-    return observed.now - pod.ready_since < FAULT_DETECTION_SECONDS
 
 
 # Predicates that block a single node.
@@ -233,7 +228,7 @@ def data_role_not_drained(observed: Observation, pod: Pod) -> Reason | None:
 def upgrade_reverted(observed: Observation, pod: Pod) -> Reason | None:
     """Stop upgrading nodes if the version was reverted after other nodes had started on it."""
     blocker = target_release(observed).blocker
-    node = observed.cluster.node(pod.name) if observed.cluster else None
+    node = observed.node(pod.name)
     behind = node is not None and parse_version(node.version) != observed.newest_started_version
     return blocker if blocker is not None and blocker.code == DOWNGRADE_REFUSED and behind else None
 
@@ -245,7 +240,7 @@ def masters_go_last(observed: Observation, pod: Pod) -> Reason | None:
     theirs, for which they may have to be drained first. If no other node can take those shards, all masters but the
     last make room. Source: Elasticsearch, "Rolling upgrades"; ECK, "do_not_delete_last_master_if_all_…".
     """
-    node = observed.cluster.node(pod.name) if observed.cluster else None
+    node = observed.node(pod.name)
     if node is None or not node.master:
         return None
     group = observed.layout.group(pod.group)
@@ -263,7 +258,7 @@ def masters_go_last(observed: Observation, pod: Pod) -> Reason | None:
 
 
 def _runs(observed: Observation, pod: Pod, version: Version) -> bool:
-    node = observed.cluster.node(pod.name) if observed.cluster else None
+    node = observed.node(pod.name)
     return node is not None and parse_version(node.version) == version
 
 

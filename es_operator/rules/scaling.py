@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
 
 from common.control.outcome import step
 from common.control.plan import Delete, Manifest, Plan
@@ -16,7 +15,7 @@ from es_operator.observation.upgrade import Release
 from es_operator.rules.bootstrap import initial_masters
 
 
-def desired_workloads(observed: Observation, release: Release) -> Iterator[dict[str, Any]]:
+def desired_workloads(observed: Observation, release: Release) -> Iterator[Manifest]:
     """Yield the workloads of all desired groups, except one that is being deleted: it would be recreated unchanged."""
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
@@ -90,8 +89,7 @@ def delete_empty_workloads(observed: Observation) -> Plan | None:
 
     Its PVCs may go with it (`whenDeleted`). If a user scaled it to zero, they may hold the shards that are missing.
     """
-    health = observed.cluster.health if observed.cluster else None
-    complete = health is not None and health.status != "red"
+    complete = observed.health is not None and observed.health.status != "red"
     for workload in observed.workloads:
         removed = observed.layout.group(workload.name) is None
         if removed and workload.replicas == 0 and not any(p.group == workload.name for p in observed.pods):

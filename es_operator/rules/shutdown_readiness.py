@@ -23,7 +23,7 @@ def restarts_by_record(observed: Observation, pod: Pod) -> bool:
 
 def missing_restart_record(observed: Observation, pod: Pod) -> RegisterShutdown | None:
     """Return the call that announces this pod's restart, unless it has been announced by anyone."""
-    node = observed.cluster.node(pod.name) if observed.cluster else None
+    node = observed.node(pod.name)
     if observed.cluster is None or node is None or not restarts_by_record(observed, pod):
         return None
     record = observed.cluster.shutdown(pod.name)

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
 
-import msgspec
+from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.control.outcome import format_names, wait
@@ -66,11 +65,10 @@ def cluster_phase(observed: Observation) -> str:
 
 def cluster_health(observed: Observation) -> str:
     """Return green, yellow or red, or unknown if the cluster does not respond."""
-    health = observed.cluster.health if observed.cluster else None
-    return health.status if health else UNKNOWN
+    return observed.health.status if observed.health else UNKNOWN
 
 
-def cluster_status(observed: Observation, plan: Plan) -> dict[str, Any]:
+def cluster_status(observed: Observation, plan: Plan) -> dict[str, object]:
     """Return the status without its conditions."""
     if observed.resource == enterprises_v1.KIND.resource:
         first = plan.reasons[0].message if plan.reasons else ""
@@ -106,10 +104,10 @@ def with_health(observed: Observation, refused: Plan) -> Plan:
         _degraded(observed, Plan()),
         _at_risk(observed) or Condition("AtRisk", "False", "NoPVCTerminating"),
     )
-    return msgspec.structs.replace(refused, status=status, conditions=(*refused.conditions, *conditions))
+    return replace(refused, status=status, conditions=(*refused.conditions, *conditions))
 
 
-def _node_set_status(observed: Observation, sizes: dict[str, int]) -> dict[str, Any]:
+def _node_set_status(observed: Observation, sizes: dict[str, int]) -> dict[str, object]:
     return {
         **({"version": str(observed.running_versions[0])} if observed.running_versions else {}),
         "nodeSets": [
@@ -136,7 +134,7 @@ def pending_nodes(observed: Observation, plan: Plan) -> list[dict[str, str]]:
 
 
 def _pending_change(observed: Observation, pod: Pod) -> str:
-    node, workload = observed.cluster.node(pod.name) if observed.cluster else None, observed.workload(pod.group)
+    node, workload = observed.node(pod.name), observed.workload(pod.group)
     same = node is None or workload is None or node.version == str(workload.version)
     return "Restart" if same else "Upgrade"
 
@@ -160,23 +158,13 @@ def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]
     yield _available(observed)
     yield _progressing(observed, plan)
     yield _degraded(observed, plan)
-    if (at_risk := _at_risk(observed)) is not None:
-        yield at_risk
-    if observed.hub.paused:
-        yield _paused(observed)
-    if (skipped := skipped_rules_condition(observed)) is not None:
-        yield skipped
+    paused = _paused(observed) if observed.hub.paused else None
+    yield from filter(None, (_at_risk(observed), paused, skipped_rules_condition(observed)))
     if observed.operations.hibernation.stopped:
         yield encryption(observed)
         return
-    schedules = schedules_condition(observed)
-    if schedules is not None:
-        yield schedules
-    drill = drill_condition(observed.drills, observed.hub.snapshots)
-    if drill is not None:
-        yield drill
-    if (takeover := takeover_condition(observed)) is not None:
-        yield takeover
+    schedules, drill = schedules_condition(observed), drill_condition(observed.drills, observed.hub.snapshots)
+    yield from filter(None, (schedules, drill, takeover_condition(observed)))
     yield from companion_conditions(observed)
     yield from advisory_conditions(observed)
 
@@ -252,7 +240,7 @@ def _nodes_down(observed: Observation) -> Reason | None:
     return Reason("NodesDown", f"{format_names(observed.missing)} is not in the cluster. Waiting for it to join.")
 
 
-def _common_status(observed: Observation) -> dict[str, Any]:
+def _common_status(observed: Observation) -> dict[str, object]:
     """Return the status fields that both API groups share."""
     newest = observed.newest_started_version if observed.cluster_uuid else None
     return {
@@ -271,17 +259,16 @@ def monitor_health(observed: Observation) -> Plan:
     absent = remediation.await_missing_nodes(observed)
     if absent is not None:
         return absent
-    health = observed.cluster.health if observed.cluster else None
-    if health is None:
+    if observed.health is None:
         return Plan(requeue_after=RECOVERY_POLL_SECONDS)
     if (restoring := _await_initial_restore(observed)) is not None:
         return restoring
-    if health.status == "red":
+    if observed.health.status == "red":
         message = f"{remediation.describe_unassigned_primaries(observed)}. {remediation.red_health_advice(observed)}."
         return Plan(reasons=(Reason("Red", message),), requeue_after=RECOVERY_POLL_SECONDS * 3)
     if going := terminating_drained_nodes(observed):
         return await_termination(observed, going)
-    return Plan(requeue_after=RECOVERY_POLL_SECONDS if health.busy else HEALTH_POLL_SECONDS)
+    return Plan(requeue_after=RECOVERY_POLL_SECONDS if observed.health.busy else HEALTH_POLL_SECONDS)
 
 
 def _await_initial_restore(observed: Observation) -> Plan | None:

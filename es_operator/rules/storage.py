@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 import msgspec
+from msgspec.structs import replace
 
 from common.control.outcome import format_names, step
 from common.control.plan import Plan, Reason, Step
@@ -90,14 +91,9 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
     """
     for group in observed.layout.groups if may_recreate(observed) else ():
         existing, desired = observed.workload_for(group), volume_bytes(group)
-        if (
-            existing is None
-            or existing.leaving
-            or not existing.storage_size
-            or existing.volume.size >= desired
-            or desired_move(observed, group) is not None
-            or not existing.update_revision
-        ):
+        if existing is None or existing.leaving or not existing.storage_size or not existing.update_revision:
+            continue
+        if existing.volume.size >= desired or desired_move(observed, group) is not None:
             continue
         if existing.replicas == group.count and all(c.requested >= desired for c in group_pvcs(observed, group)):
             renew = renew_stateful_set(observed, existing)
@@ -113,7 +109,7 @@ def may_recreate(observed: Observation) -> bool:
 
 def renew_stateful_set(observed: Observation, existing: Workload) -> calls.RenewStatefulSet:
     """Return the call that deletes a StatefulSet, with the manifest to apply afterwards."""
-    after = msgspec.structs.replace(observed, workloads=tuple(w for w in observed.workloads if w is not existing))
+    after = replace(observed, workloads=tuple(w for w in observed.workloads if w is not existing))
     manifest = next(
         m for m in desired_workloads(after, target_release(observed)) if m["metadata"]["name"] == existing.name
     )
@@ -208,15 +204,9 @@ def delete_drained_pvcs(observed: Observation) -> Plan | None:
         if pvc.node in observed.layout.nodes:
             why = f"Keeping PVC {pvc.name}: its node is back in the spec"
             steps.append(Step(calls.KeepClaim(pvc.name, pvc.uid), why))
-        elif pvc.node not in observed.leaving and observed.pod(pvc.node) is None and _is_redundant(observed, pvc.node):
+        elif pvc.node in observed.leaving or observed.pod(pvc.node) or terminating_pvc_blocker(observed):
+            continue
+        elif observed.cluster is not None and observed.cluster.is_complete_without(pvc.node):
             why = f"Deleting PVC {pvc.name}: its node was drained and removed"
             steps.append(Step(calls.DeleteDrainedClaim(pvc.name, pvc.uid, pvc.node), why))
     return Plan(tuple(steps)) if steps else None
-
-
-def _is_redundant(observed: Observation, node: str) -> bool:
-    return (
-        observed.cluster is not None
-        and observed.cluster.is_complete_without(node)
-        and terminating_pvc_blocker(observed) is None
-    )

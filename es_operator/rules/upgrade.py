@@ -73,9 +73,8 @@ def _refusal(observed: Observation, newest: Version, desired: Version) -> Reason
             return Reason(UPGRADE_REFUSED, f"spec.version: {upgrade_error(running, desired)}")
     if _upgrade_started(observed, desired):
         return None
-    if error := upgrade_error(newest, desired):
-        return unless_skipped(observed, Reason(UPGRADE_REFUSED, f"spec.version: {error}"))
-    return None
+    error = upgrade_error(newest, desired)
+    return unless_skipped(observed, Reason(UPGRADE_REFUSED, f"spec.version: {error}")) if error else None
 
 
 def _is_skipped(observed: Observation, blocker: UpgradeBlocker) -> bool:

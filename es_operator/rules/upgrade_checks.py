@@ -57,8 +57,7 @@ def check_all_nodes_joined(observed: Observation, desired: Version) -> UpgradeBl
 
 def check_health_not_red(observed: Observation, desired: Version) -> UpgradeBlocker | None:
     """Require that the cluster is not red, which is harder to fix after an upgrade."""
-    health = observed.cluster.health if observed.cluster else None
-    if health and health.status == "red":
+    if observed.health and observed.health.status == "red":
         return UpgradeBlocker(UPGRADE_WAITS, "every shard must have a started copy", rule="Red")
     return None
 

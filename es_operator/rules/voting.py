@@ -1,4 +1,4 @@
-"""Takes the vote of a master away before its volume is deleted."""
+"""Takes the vote of a master away before its volume is deleted, or before it restarts without the master role."""
 
 from __future__ import annotations
 
@@ -8,13 +8,15 @@ from es_operator.api.versions import Version
 from es_operator.observation.calls import ExcludeFromVoting
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
+from es_operator.observation.master_handover import voting_former_masters
+from es_operator.rules.storage import terminating_pvc_blocker
 
 JOIN_POLL_SECONDS = 6.0  # no watch reports that a master has joined
 
 
 def is_master_eligible(observed: Observation, name: str) -> bool:
     """Whether a node is or may be master-eligible. For an absent node, its node set decides."""
-    node = observed.cluster.node(name) if observed.cluster else None
+    node = observed.node(name)
     if node is not None:
         return node.master
     group = observed.layout.group(name.rpartition("-")[0])
@@ -61,3 +63,21 @@ def _extra_voting_exclusion(observed: Observation, cluster: ClusterState) -> str
         if any(n.electable for n in voting if n is not one):
             return one.name
     return ""
+
+
+def hand_over_votes(observed: Observation) -> Plan | None:
+    """Exclude one former master from voting, once every master in the spec is running with the role."""
+    voting = voting_former_masters(observed)
+    if not voting or terminating_pvc_blocker(observed) is not None:
+        return None
+    ready = {pod.name for pod in observed.pods if pod.ready and not pod.leaving}
+    if not ready.intersection(observed.joined, observed.masters_joined).issuperset(observed.layout.masters):
+        return None
+    return step(ExcludeFromVoting(voting[0]), why=f"Excluding {voting[0]} from voting before it loses the master role")
+
+
+def is_handing_over(observed: Observation, excluded: list[str]) -> bool:
+    """Whether all of these nodes stay without the master role, and one of them may still run with it."""
+    former = set(observed.layout.nodes).difference(observed.layout.masters)
+    restarted = observed.joined.difference(observed.masters_joined)
+    return former.issuperset(excluded) and not restarted.issuperset(excluded)

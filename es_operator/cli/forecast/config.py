@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from typing import Any
 
 from common.cli.preview.diff import changes
 from common.cli.preview.forecast import Forecast
@@ -45,7 +44,7 @@ def _describe_write(observed: ConfigObservation, item: Item) -> str:
     return f"{item} is replaced. {format_names(found, MAX_FIELDS) or 'No field differs'}."
 
 
-def _leaves(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
+def _leaves(value: object, path: str = "") -> Iterator[tuple[str, str]]:
     """Yield the scalars by path, as the cluster returns settings: as strings, and with the prefix `index`."""
     if isinstance(value, dict):
         for name, part in value.items():
@@ -57,5 +56,5 @@ def _leaves(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
         yield path.replace("settings.index.", "settings."), value if isinstance(value, str) else json.dumps(value)
 
 
-def _shown(value: Any) -> str:
+def _shown(value: object) -> str:
     return "unset" if value is None else str(value)[:80]

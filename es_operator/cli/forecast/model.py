@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from functools import partial
-from typing import Any, assert_never
+from typing import assert_never
 
 from msgspec.structs import replace
 
@@ -196,7 +196,7 @@ def with_shards_moved(observed: Observation) -> Observation:
 def after_call(observed: Observation, call: ClusterCall | ObjectCall | InertCall) -> Observation:
     """Return the cluster after a call that deletes nothing."""
     if isinstance(call, ClusterCall):
-        return observed if observed.cluster is None else _with_cluster(observed, **_changes(observed.cluster, call))
+        return replace(observed, cluster=observed.cluster and _after_request(observed.cluster, call))
     return _after_object_call(observed, call) if isinstance(call, ObjectCall) else observed
 
 
@@ -230,38 +230,33 @@ def _with_http_certificate(observed: Observation, **changes: str) -> Observation
     return replace(observed, tls=replace(observed.tls, leaves=leaves))
 
 
-def _changes(cluster: ClusterState, call: ClusterCall) -> dict[str, Any]:
-    """Return the fields of the cluster state that a request to Elasticsearch changes."""
-    changes: dict[str, Any] = {}
+def _after_request(cluster: ClusterState, call: ClusterCall) -> ClusterState:
+    """Return the cluster state after a request to Elasticsearch."""
     match call:
         case calls.ExcludeFromAllocation(nodes):
-            changes = _setting(cluster, settings.EXCLUDE_SETTING, cluster.exclusions.with_drained(nodes))
-        case calls.EnableAllocation(None):
-            changes = _setting(cluster, settings.ALLOCATION_SETTING, None)
+            return _with_setting(cluster, settings.EXCLUDE_SETTING, cluster.exclusions.with_drained(nodes))
+        case calls.EnableAllocation(shards):
+            return _with_setting(cluster, settings.ALLOCATION_SETTING, None) if shards is None else cluster
         case calls.SetAwareness(attribute):
-            changes = {**_setting(cluster, settings.AWARENESS_SETTING, attribute), "explanation": ""}
+            return replace(_with_setting(cluster, settings.AWARENESS_SETTING, attribute), explanation="")
         case calls.SetMinimumMasters(count):
-            changes = _setting(cluster, settings.MINIMUM_MASTERS_SETTING, count)
+            return _with_setting(cluster, settings.MINIMUM_MASTERS_SETTING, count)
         case calls.ExcludeFromVoting(name):
             node = cluster.node(name)
-            changes = {
-                "votes": VotingConfiguration((*cluster.votes.excluded, (name, node.node_id if node else name))),
-                "nodes": tuple(replace(n, elected=False) if n is node else n for n in cluster.nodes),
-            }
+            votes = VotingConfiguration((*cluster.votes.excluded, (name, node.node_id if node else name)))
+            joined = tuple(replace(n, elected=False) if n is node else n for n in cluster.nodes)
+            return replace(cluster, votes=votes, nodes=joined)
         case calls.ClearVotingExclusions():
-            changes = {"votes": VotingConfiguration()}
+            return replace(cluster, votes=VotingConfiguration())
         case calls.RegisterShutdown(pod, uid, node_id, kind):
             record = ShutdownRecord(node_id, kind, shutdown_reason(pod, uid))
-            changes = {"shutdowns": (*(r for r in cluster.shutdowns or () if r.node_id != node_id), record)}
+            return replace(cluster, shutdowns=(*(r for r in cluster.shutdowns or () if r.node_id != node_id), record))
         case calls.DeleteShutdown(_, node_id):
-            changes = {"shutdowns": tuple(r for r in cluster.shutdowns or () if r.node_id != node_id)}
-        case calls.MigrateFeatures() if cluster.survey is not None:
-            changes = {"survey": replace(cluster.survey, features="NO_MIGRATION_NEEDED")}
-        case calls.MigrateFeatures() | calls.EnableAllocation():
-            pass
+            return replace(cluster, shutdowns=tuple(r for r in cluster.shutdowns or () if r.node_id != node_id))
+        case calls.MigrateFeatures():
+            return replace(cluster, survey=cluster.survey and replace(cluster.survey, features="NO_MIGRATION_NEEDED"))
         case _:
             assert_never(call)
-    return changes
 
 
 def _with_expanded(observed: Observation, claim: str, size: int) -> Observation:
@@ -272,10 +267,10 @@ def _with_expanded(observed: Observation, claim: str, size: int) -> Observation:
     return _with_cluster(replace(observed, claims=claims), disks=disks)
 
 
-def _setting(cluster: ClusterState, name: str, value: str | int | None) -> dict[str, Any]:
+def _with_setting(cluster: ClusterState, name: str, value: str | int | None) -> ClusterState:
     others = {other: text for other, text in cluster.settings.items() if other != name}
-    return {"settings": others if value is None else {**others, name: str(value)}}
+    return replace(cluster, settings=others if value is None else {**others, name: str(value)})
 
 
-def _with_cluster(observed: Observation, **changes: Any) -> Observation:
+def _with_cluster(observed: Observation, **changes: object) -> Observation:
     return observed if observed.cluster is None else replace(observed, cluster=replace(observed.cluster, **changes))

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from msgspec import Struct
 
 from common.cli.revisions import Template, is_equivalent, is_stored_as
 from common.kube.compare import covers
+from common.kube.json_types import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, find_container
 from es_operator.objects.companions import companion_objects
 from es_operator.objects.names import CONTAINER, GROUP_LABEL
@@ -70,17 +70,18 @@ def desired_templates(observed: Observation) -> dict[str, Template]:
 
 
 def changed_access(before: Mapping[str, Template], after: Mapping[str, Template]) -> set[str]:
-    """Return the workloads whose pods get another plugin, CA or identity for S3."""
+    """Return the workloads whose pods get another plugin, CA or identity for their repositories."""
+    old, new = ({name: _annotations(t).get(ACCESS_ANNOTATION) for name, t in each.items()} for each in (before, after))
+    return {name for name, access in new.items() if access != old.get(name, access)}
 
-    def access(template: Template) -> Any:
-        return as_mapping(as_mapping(template.get("metadata")).get("annotations")).get(ACCESS_ANNOTATION)
 
-    return {name for name, template in after.items() if access(template) != access(before.get(name, template))}
+def _annotations(template: Template) -> Mapping[str, object]:
+    return as_mapping(as_mapping(template.get("metadata")).get("annotations"))
 
 
 def describe_change(old: Template, new: Template) -> str:
     """Say in a few words what differs between two templates."""
-    annotations = [as_mapping(as_mapping(t.get("metadata")).get("annotations")) for t in (old, new)]
+    annotations = [_annotations(old), _annotations(new)]
     containers = [find_container(t, CONTAINER) or find_container(t, "kibana") for t in (old, new)]
     changed = [
         word
@@ -99,7 +100,7 @@ def data_loss_cause(old: Template, new: Template, layout: Layout) -> str:
     return "" if before["name"] == after["name"] else f"it restarts on the volume {after['name']}, without its data"
 
 
-def _data_volume(template: Template, layout: Layout) -> Mapping[str, Any]:
+def _data_volume(template: Template, layout: Layout) -> JsonMapping:
     mounts = as_mappings(find_container(template, CONTAINER).get("volumeMounts"))
     claim = layout.claim_of(layout.group(as_mapping(template.get("metadata")).get("labels", {}).get(GROUP_LABEL, "")))
     name = next((mount.get("name") for mount in mounts if mount.get("mountPath") == layout.data_path), claim)

@@ -5,8 +5,9 @@ from __future__ import annotations
 import posixpath
 import re
 
+from common.cli.api import Object
 from es_operator.api.versions import image_tag, parse_version
-from es_operator.cli.migrate.source import Context, Object, SourceNodes, is_true
+from es_operator.cli.migrate.source import Context, SourceNodes, is_true
 
 _CONFIG = "/usr/share/elasticsearch/config"
 _BITNAMI_CERTIFICATES = "/opt/bitnami/elasticsearch/config/certs/tls.crt"

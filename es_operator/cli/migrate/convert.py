@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.certificates.parse import InvalidCertificate, parse_certificate
-from common.cli.api import Api
+from common.cli.api import Api, Object
 from common.cli.migration import Migration
 from common.control.condition import timestamp
 from common.kube.resource import DISRUPTION_BUDGET, SECRET, SERVICE, STATEFUL_SET
@@ -14,7 +14,7 @@ from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import RESOURCE
 from es_operator.cli.migrate import charts, eck
 from es_operator.cli.migrate.node_set import node_set, without_empty
-from es_operator.cli.migrate.source import Context, Object, SourceNodes, is_true
+from es_operator.cli.migrate.source import Context, SourceNodes, is_true
 from es_operator.objects.tls import certificate_keys
 from es_operator.observation.takeover import ECK_CLUSTER_LABEL, origin_of
 

@@ -8,9 +8,10 @@ from typing import Any
 import msgspec
 import yaml
 
+from common.cli.api import Object
 from common.cli.errors import CommandError
 from es_operator.api.security import ElasticsearchRole
-from es_operator.cli.migrate.source import Context, Object, SourceNodes
+from es_operator.cli.migrate.source import Context, SourceNodes
 from es_operator.objects.auth import parse_users_file
 from es_operator.observation.settings import AWARENESS_SETTING, flatten_settings
 from es_operator.observation.takeover import ECK_MANAGED_ANNOTATION
@@ -120,13 +121,13 @@ def _roles(context: Context, file: bytes) -> Iterator[Object]:
             context.block(f"Role {name} has fields that spec.auth.roles lacks. Create it with the role API instead.")
 
 
-def _camel(value: Any) -> Any:
+def _camel(value: object) -> Any:
     if isinstance(value, list):
         return list(map(_camel, value))
     names = {"run_as": "runAs", "allow_restricted_indices": "allowRestrictedIndices"}
     return {names.get(key, key): _camel(part) for key, part in value.items()} if isinstance(value, dict) else value
 
 
-def _keys(value: Any) -> set[str]:
+def _keys(value: object) -> set[str]:
     parts = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
     return set(value if isinstance(value, dict) else ()).union(*map(_keys, parts))

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import Any
 
+from common.cli.api import Object
 from common.kube.quantity import to_bytes
 from common.kube.resource import PVC
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version, parse_version
-from es_operator.cli.migrate.source import Context, Object, SourceNodes, is_settings_file, is_true
+from es_operator.cli.migrate.source import Context, SourceNodes, is_settings_file, is_true
 from es_operator.objects.names import CONTAINER
 from es_operator.objects.settings import is_reserved_setting
 
@@ -155,7 +155,7 @@ def _init_containers(nodes: SourceNodes, image: str) -> Iterator[Object]:
             yield _without_own(nodes, container)
 
 
-def _without_own(nodes: SourceNodes, container: Object) -> dict[str, Any]:
+def _without_own(nodes: SourceNodes, container: Object) -> Object:
     """Remove the tool's variables and mounts, and the fields that the API server has defaulted."""
     mounts = container.get("volumeMounts", ())
     return without_empty({

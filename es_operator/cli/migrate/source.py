@@ -5,17 +5,14 @@ from __future__ import annotations
 import base64
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any
 
 import yaml
 
-from common.cli.api import Api
+from common.cli.api import Api, Object
 from common.cli.migration import Migration
 from common.kube.resource import CONFIG_MAP, SECRET
 from es_operator.observation.settings import flatten_settings
 from es_operator.observation.takeover import Origin
-
-Object = dict[str, Any]
 
 
 @dataclass
@@ -53,7 +50,7 @@ class SourceNodes:
     origin: Origin
     name: str = ""
     """The name of the node set."""
-    settings: dict[str, Any] = field(default_factory=dict)
+    settings: dict[str, object] = field(default_factory=dict)
     """The flattened elasticsearch.yml, including the settings that come from variables."""
     version: str = ""
     image: str = ""
@@ -109,9 +106,9 @@ class SourceNodes:
         name = max(mounts, key=lambda mount: len(mount["mountPath"]))["name"] if mounts else None
         return next((volume for volume in self.pod.get("volumes", ()) if volume["name"] == name), {})
 
-    def mounted_settings(self, context: Context) -> dict[str, Any]:
+    def mounted_settings(self, context: Context) -> dict[str, object]:
         """Return the settings in the ConfigMaps that are mounted as elasticsearch.yml, or as an addition to it."""
-        settings: dict[str, Any] = {}
+        settings: dict[str, object] = {}
         for mount in (m for m in self.container.get("volumeMounts", ()) if is_settings_file(m)):
             name = self.volume_at(mount["mountPath"]).get("configMap", {}).get("name")
             found = context.api.get(CONFIG_MAP, context.namespace, name) if name else None

@@ -23,7 +23,7 @@ from es_operator.observation.environment import Environment
 from es_operator.observation.settings import EXCLUDE_SETTING, Disk, Exclusions
 from es_operator.observation.state import ClusterRecord, KeystoreState
 from es_operator.observation.workloads import Pod, Workload
-from es_operator.observe.legacy import observe_legacy_options
+from es_operator.observe.cache import observe_legacy_options
 from es_operator.rules.upgrade import desired_image
 
 KEYSTORE = KeystoreState(formats=frozenset({4, 5, 6, 7}))

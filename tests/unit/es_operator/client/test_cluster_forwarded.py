@@ -6,7 +6,7 @@ from common.certificates.handshake_error import Cause
 from common.kube.address import pod_address
 from es_operator.client.cluster import Unreachable, connect
 from tests.support.tls_server import tls_server
-from tests.unit.es_operator.client.test_handshake import HEALTH, ROOT, UNTRUSTED, certificate, trusting
+from tests.unit.es_operator.client.test_transport_handshake import HEALTH, ROOT, UNTRUSTED, certificate, trusting
 
 POD_IP = "127.0.0.9"
 

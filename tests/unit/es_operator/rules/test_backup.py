@@ -8,12 +8,12 @@ import msgspec
 
 from common.control.plan import Apply, Delete, Plan
 from common.snapshot.jobs import cron_job_name, drill_name
-from common.snapshot.observation import ObservedCronJob, SnapshotOutcome
+from common.snapshot.observation import ObservedCronJob, ObservedRun, SnapshotOutcome
 from common.snapshot.rules import SNAPSHOT_RETRY_SECONDS
 from es_operator.analyze import analyze
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.api.versions import Version
-from es_operator.observation.backup import BackupObservation, SnapshotRun
+from es_operator.observation.backup import BackupObservation
 from es_operator.observation.cluster import Observation
 from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.rules.backup import pre_upgrade_snapshot
@@ -83,7 +83,7 @@ def test_failed_verification_is_retried() -> None:
     (name,) = made(analyze(observed), "Job")
 
     def after(seconds: float, *others: Any) -> Observation:
-        failed = SnapshotRun(
+        failed = ObservedRun(
             name=name, uid="j", schedule="hourly", started=1.0, ended=NOW - seconds, reason="BucketMissing"
         )
         return replaced(observed, snapshots=BackupObservation(runs=(failed, *others)))
@@ -94,7 +94,7 @@ def test_failed_verification_is_retried() -> None:
     assert condition(after(10.0))[:2] == ("False", "BucketMissing")
     assert deleted(after(10.0)) == []
     assert deleted(after(SNAPSHOT_RETRY_SECONDS + 1)) == [name]
-    good = SnapshotRun(
+    good = ObservedRun(
         name="later", schedule="hourly", started=NOW - 5, ended=NOW - 1, succeeded=True, said=SnapshotOutcome()
     )
     assert deleted(after(SNAPSHOT_RETRY_SECONDS + 1, good)) == []
@@ -135,7 +135,7 @@ def test_upgrade_takes_a_snapshot_if_there_is_a_destination() -> None:
     assert missing is not None and missing.job is not None
     name = missing.job["metadata"]["name"]
     assert name == "c-before-9-2-0-1-1"
-    taken = SnapshotRun(name=name, started=1.0, ended=2.0, succeeded=True)
+    taken = ObservedRun(name=name, started=1.0, ended=2.0, succeeded=True)
     assert pre_upgrade_snapshot(replaced(observed, snapshots=BackupObservation(runs=(taken,))), desired) is None
     failed = msgspec.structs.replace(taken, succeeded=False, ended=NOW, reason="SnapshotPartial", message="a[0]")
     waits = pre_upgrade_snapshot(replaced(observed, snapshots=BackupObservation(runs=(failed,))), desired)
@@ -177,7 +177,7 @@ def test_legacy_schedule_supports_a_custom_endpoint() -> None:
 def test_reported_snapshots_are_read_from_the_status_of_either_api() -> None:
     """Otherwise every reconcile would report the same snapshot again."""
     taken = SnapshotSummary(key="k", schedule="snapshot", time="2026-11-25T12:00:00Z")
-    run = SnapshotRun(name="r", schedule="snapshot", started=1.0, ended=2.0, succeeded=True, taken=taken)
+    run = ObservedRun(name="r", schedule="snapshot", started=1.0, ended=2.0, succeeded=True, taken=taken)
     for kind, spec in (("v1", spec_of()), ("2017", OLD)):
         plan = analyze(running(spec, kind, snapshots=BackupObservation(runs=(run,), catalogue=(taken,))))
         assert [n.reason for n in plan.events] == ["SnapshotTaken"]

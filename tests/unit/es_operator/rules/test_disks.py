@@ -7,7 +7,7 @@ from es_operator.analyze import analyze
 from es_operator.client.cluster import Client
 from es_operator.observation.calls import RetryAllocation
 from es_operator.observation.elasticsearch import ClusterState, FullDisks, ShardCopy
-from es_operator.observe.disks import observe_full_disks
+from es_operator.observe.elasticsearch import observe_full_disks
 from tests.support.es.observations import next_calls, with_cluster
 from tests.unit.es_operator.client.test_cluster import Transport
 from tests.unit.es_operator.rules.test_storage import growing

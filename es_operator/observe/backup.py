@@ -1,19 +1,26 @@
-"""Reads the results of snapshot Jobs and restore drills."""
+"""Observes snapshot Jobs, drills and restores, and the search for the backups of an earlier cluster."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
+from msgspec.structs import replace
+
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.objects import Job, Pod
+from common.kube.objects import Job, ObjectMeta, Pod
 from common.resources.kind import CustomResource
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills, SnapshotOutcome
 from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, read_result, snapshot_outcome
 from common.snapshot.result import decode_result
+from common.snapshot.search import BackupSearch
+from common.snapshot.search_observe import observe_search, schedule_locations
+from common.workload import names
+from es_operator.api import v1, v1_restore
 from es_operator.api.snapshots import SnapshotSummary
-from es_operator.objects.backup import RESTORE_APPLICATION, SNAPSHOT_APPLICATION
+from es_operator.objects.backup import RESTORE_APPLICATION, SNAPSHOT_APPLICATION, job_pod_template, with_node_user
+from es_operator.objects.names import OPERATOR
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 from es_operator.observation.restore import RestoreResult
 
@@ -60,3 +67,31 @@ def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
         message=result.message or end.message,
         note=f"Skipped {'; '.join(result.skipped)}" if result.skipped else "",
     )
+
+
+def observe_backup_search(
+    key: Key, resource: CustomResource, hub: v1.ElasticsearchClusterSpec, world: World
+) -> BackupSearch:
+    """The prefix without a UID covers the repositories of earlier clusters. The legacy kind has no such prefix."""
+    if key.kind != v1.KIND.key:
+        return BackupSearch()
+    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    pod = job_pod_template(hub) if hub.snapshots else {}
+    locations = (
+        replace(at, pod_template=with_node_user(pod, at.destination))
+        for at in schedule_locations(key, hub.snapshots, labels, pod, hub.jobs)
+    )
+    return observe_search(key, resource, world, locations)
+
+
+def was_restored(cluster: ObjectMeta, world: World) -> bool:
+    """Whether a restore into this cluster, and not into an earlier one of its name, has succeeded."""
+    restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
+    succeeded = (restore for restore in restores if restore.status.get("phase") == "Succeeded")
+    return any(restore.status.get("completionTime", "") >= cluster.creation_timestamp for restore in succeeded)
+
+
+def is_restoring(cluster: ObjectMeta, world: World) -> bool:
+    """Whether a restore into this cluster is running."""
+    restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
+    return any(restore.status.get("phase") == "Restoring" for restore in restores)

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Callable, Collection
-from typing import Any
 
 import msgspec
 
+from common.kube.json_types import JsonDict
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client, RequestFailed
 from es_operator.observation.auth import SECURITY_INDEX, LoadedUsers, SecurityIndex
 
@@ -28,8 +28,10 @@ class SecurityIndexClient:
 
     async def state(self, kinds: Collection[str]) -> SecurityIndex:
         """Return the versions of these documents, and the operator's record."""
-        wanted = [{"_id": RECORD_ID}, *({"_id": kind, "_source": False} for kind in kinds)]
-        record, *documents = (await self._client.request("POST", f"/{SECURITY_INDEX}/_mget", {"docs": wanted}))["docs"]
+        requested = [{"_id": RECORD_ID}, *({"_id": kind, "_source": False} for kind in kinds)]
+        record, *documents = (await self._client.request("POST", f"/{SECURITY_INDEX}/_mget", {"docs": requested}))[
+            "docs"
+        ]
         if "error" in record:
             return SecurityIndex(readable=record["error"].get("type") == "index_not_found_exception")
         versions = {found["_id"]: found["_version"] for found in documents if found.get("found")}
@@ -42,7 +44,7 @@ class SecurityIndexClient:
         if status == 404:
             await self._client.request("PUT", f"/{SECURITY_INDEX}", {"settings": INDEX_SETTINGS}, LONG_TIMEOUT_SECONDS)
 
-    async def update(self, kind: str, change: Callable[[dict[str, Any] | None], dict[str, Any]]) -> int:
+    async def update(self, kind: str, change: Callable[[JsonDict | None], JsonDict]) -> int:
         """Change a document, which may be missing, and return its version. A concurrent write raises RequestFailed."""
         path = f"/{SECURITY_INDEX}/_doc/{kind}"
         status, found = await self._client.send("GET", path)
@@ -72,5 +74,5 @@ class SecurityIndexClient:
         return int((await self._client.request("PUT", path, source, LONG_TIMEOUT_SECONDS))["_version"])
 
 
-def _content(found: dict[str, Any], name: str) -> bytes:
+def _content(found: JsonDict, name: str) -> bytes:
     return base64.b64decode(found["_source"][name])

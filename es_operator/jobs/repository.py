@@ -22,7 +22,7 @@ from es_operator.client.cluster import RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials, parse_credentials
 from es_operator.client.snapshots import BUSY, KEYS_NOT_LOADED, UNREACHABLE, SnapshotClient, SnapshotInfo
 from es_operator.jobs.repository_settings import ENCRYPTION, KMS_KEY, settings_for_nodes
-from es_operator.jobs.s3_errors import SNAPSHOT_FAILED, with_remedy
+from es_operator.jobs.storage_errors import SNAPSHOT_FAILED, with_remedy
 from es_operator.observation.backup import TRUST_MOUNT, USER_MOUNT
 
 log = logging.getLogger(__name__)
@@ -77,19 +77,17 @@ async def _verify_with_retries(
     while True:
         await snapshots.reload_secure_settings()
         try:
-            await snapshots.verify(verification)
+            return await snapshots.verify(verification)
         except Failure as failed:
             if failed.reason == OBJECT_MISSING and time.monotonic() < deadline:
                 await register(verification)  # a concurrent Job unregistered it
-                continue
-            if failed.reason == KEYS_NOT_LOADED and time.monotonic() < deadline:
+            elif failed.reason != KEYS_NOT_LOADED:
+                raise
+            elif time.monotonic() < deadline:
                 await asyncio.sleep(RETRY_SECONDS)
-                continue
-            if failed.reason == KEYS_NOT_LOADED:
+            else:
                 message = "Nodes cannot find the credentials. Check whether the image contains its own keystore."
                 raise Failure(KEYS_NOT_LOADED, f"{message} {failed.message}") from None
-            raise
-        return
 
 
 async def retry_while_busy(call: Callable[[], Awaitable[None]], timeout: float = BUSY_TIMEOUT_SECONDS) -> None:

@@ -15,7 +15,7 @@ from es_operator.analyze import analyze
 from es_operator.api import enterprises_v1, v1
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import parse_version
-from es_operator.cli.forecast_model import with_annotations
+from es_operator.cli.forecast.model import with_annotations
 from es_operator.objects.names import layout_of
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health, Node, ShardCopy
@@ -23,7 +23,7 @@ from es_operator.observation.environment import Environment
 from es_operator.observation.settings import EXCLUDE_SETTING, Disk, Exclusions
 from es_operator.observation.state import ClusterRecord, KeystoreState
 from es_operator.observation.workloads import Pod, Workload
-from es_operator.observe.legacy import observe_legacy_options
+from es_operator.observe.cache import observe_legacy_options
 from es_operator.rules.upgrade import desired_image
 
 KEYSTORE = KeystoreState(formats=frozenset({4, 5, 6, 7}))

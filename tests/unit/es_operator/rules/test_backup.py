@@ -8,18 +8,18 @@ import msgspec
 
 from common.control.plan import Apply, Delete, Plan
 from common.snapshot.jobs import cron_job_name, drill_name
-from common.snapshot.observation import ObservedCronJob, SnapshotOutcome
+from common.snapshot.observation import ObservedCronJob, ObservedRun, SnapshotOutcome
 from common.snapshot.rules import SNAPSHOT_RETRY_SECONDS
 from es_operator.analyze import analyze
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.api.versions import Version
-from es_operator.observation.backup import BackupObservation, SnapshotRun
+from es_operator.observation.backup import BackupObservation
 from es_operator.observation.cluster import Observation
-from es_operator.observation.state import KeystoreState, S3KeySource
+from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.rules.backup import pre_upgrade_snapshot
 from tests.support.es.observations import NOW, new, replaced, running, spec_of
 
-KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", client="s3-a1")})
+KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client="s3-a1")})
 
 
 def schedule(name: str = "hourly", when: str = "@hourly", **more: Any) -> dict[str, Any]:
@@ -72,7 +72,7 @@ def test_repository_is_verified_as_soon_as_the_cluster_responds() -> None:
     ((name, trial),) = made(analyze(observed), "Job").items()
     assert "--only-repository" in arguments(trial)
     assert made(analyze(replaced(observed, cluster=None)), "Job") == {}
-    other_keys = msgspec.structs.replace(KEYS, origins={"s3": S3KeySource(version="1", client="s3-b2")})
+    other_keys = msgspec.structs.replace(KEYS, origins={"s3": KeyOrigin(version="1", client="s3-b2")})
     assert set(made(analyze(replaced(observed, keystore=other_keys)), "Job")) != {name}, (
         "new credentials are verified again"
     )
@@ -83,7 +83,7 @@ def test_failed_verification_is_retried() -> None:
     (name,) = made(analyze(observed), "Job")
 
     def after(seconds: float, *others: Any) -> Observation:
-        failed = SnapshotRun(
+        failed = ObservedRun(
             name=name, uid="j", schedule="hourly", started=1.0, ended=NOW - seconds, reason="BucketMissing"
         )
         return replaced(observed, snapshots=BackupObservation(runs=(failed, *others)))
@@ -94,7 +94,7 @@ def test_failed_verification_is_retried() -> None:
     assert condition(after(10.0))[:2] == ("False", "BucketMissing")
     assert deleted(after(10.0)) == []
     assert deleted(after(SNAPSHOT_RETRY_SECONDS + 1)) == [name]
-    good = SnapshotRun(
+    good = ObservedRun(
         name="later", schedule="hourly", started=NOW - 5, ended=NOW - 1, succeeded=True, said=SnapshotOutcome()
     )
     assert deleted(after(SNAPSHOT_RETRY_SECONDS + 1, good)) == []
@@ -106,7 +106,7 @@ def test_no_job_runs_without_credentials_in_the_keystore() -> None:
     assert made(analyze(observed), "CronJob") == {}
     assert condition(replaced(observed, snapshots=missing))[1] == "SecretMissing"
     empty = KeystoreState(
-        formats=frozenset({7}), origins={"s3": S3KeySource(version="1", complaint="the Secret s3 holds no")}
+        formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", complaint="the Secret s3 holds no")}
     )
     assert condition(replaced(observed, keystore=empty, s3_secrets={"s3": "1"}))[1] == "SecretIncomplete"
 
@@ -135,7 +135,7 @@ def test_upgrade_takes_a_snapshot_if_there_is_a_destination() -> None:
     assert missing is not None and missing.job is not None
     name = missing.job["metadata"]["name"]
     assert name == "c-before-9-2-0-1-1"
-    taken = SnapshotRun(name=name, started=1.0, ended=2.0, succeeded=True)
+    taken = ObservedRun(name=name, started=1.0, ended=2.0, succeeded=True)
     assert pre_upgrade_snapshot(replaced(observed, snapshots=BackupObservation(runs=(taken,))), desired) is None
     failed = msgspec.structs.replace(taken, succeeded=False, ended=NOW, reason="SnapshotPartial", message="a[0]")
     waits = pre_upgrade_snapshot(replaced(observed, snapshots=BackupObservation(runs=(failed,))), desired)
@@ -153,7 +153,7 @@ OLD = {
 
 
 def test_legacy_schedule_keeps_its_names() -> None:
-    keys = KeystoreState(formats=frozenset({7}), origins={"elastic-c-snapshot": S3KeySource(version="1", client="k")})
+    keys = KeystoreState(formats=frozenset({7}), origins={"elastic-c-snapshot": KeyOrigin(version="1", client="k")})
     observed = running(OLD, "2017", keystore=keys, s3_secrets={"elastic-c-snapshot": "1"})
     found = made(analyze(observed), "CronJob")["elastic-c-snapshot"]
     assert found["spec"]["schedule"] == "@every 2m"
@@ -163,8 +163,8 @@ def test_legacy_schedule_keeps_its_names() -> None:
     )
     assert not [w for w in args if w.startswith("--base-path")], "the repository is at the root of the bucket"
     assert condition(observed, "CredentialsInSecrets")[0] == "False"
-    (told,) = [c.message for c in analyze(observed).conditions if c.type == "CredentialsInSecrets"]
-    assert "instance role" in told, "removing the credentials must not stop snapshots"
+    (message,) = [c.message for c in analyze(observed).conditions if c.type == "CredentialsInSecrets"]
+    assert "instance role" in message, "removing the credentials must not stop snapshots"
 
 
 def test_legacy_schedule_supports_a_custom_endpoint() -> None:
@@ -177,7 +177,7 @@ def test_legacy_schedule_supports_a_custom_endpoint() -> None:
 def test_reported_snapshots_are_read_from_the_status_of_either_api() -> None:
     """Otherwise every reconcile would report the same snapshot again."""
     taken = SnapshotSummary(key="k", schedule="snapshot", time="2026-11-25T12:00:00Z")
-    run = SnapshotRun(name="r", schedule="snapshot", started=1.0, ended=2.0, succeeded=True, taken=taken)
+    run = ObservedRun(name="r", schedule="snapshot", started=1.0, ended=2.0, succeeded=True, taken=taken)
     for kind, spec in (("v1", spec_of()), ("2017", OLD)):
         plan = analyze(running(spec, kind, snapshots=BackupObservation(runs=(run,), catalogue=(taken,))))
         assert [n.reason for n in plan.events] == ["SnapshotTaken"]

@@ -243,7 +243,7 @@ def _secret_owner_steps(observed: Observation) -> tuple[Step, ...]:
 
 def _with_status(observed: Observation, plan: Plan) -> Plan:
     ignored_data = {IGNORED_METRIC: 1.0} if unmigrated_eck_data(observed) is not None else {}
-    reported = Plan(
+    reported: Plan = Plan(
         steps=plan.steps,
         conditions=tuple(status.cluster_conditions(observed, plan)),
         status=status.cluster_status(observed, plan),

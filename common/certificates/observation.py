@@ -6,6 +6,8 @@ from collections.abc import Iterator, Mapping
 
 from msgspec import Struct, field
 
+from common.resources.renamed import RenamedFields
+
 EXPIRY_WARNING_SECONDS = 30 * 86400.0
 """How long before expiry to warn. For short-lived certificates, the last sixth of the lifetime applies instead."""
 
@@ -70,12 +72,12 @@ class ObservedCertificates(Struct, frozen=True, kw_only=True):
         return ((c.not_before, c.not_after) for c in certificates if c is not None and c.not_after)
 
 
-class RotationContext(Struct, frozen=True, kw_only=True):
+class RotationContext(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     """The cluster state that certificate rules depend on."""
 
     now: float
     """Unix timestamp."""
-    notes: Mapping[str, str]
+    annotations: Mapping[str, str] = {}
     """Annotations of the custom resource, which can request a CA rotation."""
     all_trust: bool
     """Whether every pod has loaded the current CA bundle."""

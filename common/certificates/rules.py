@@ -115,8 +115,8 @@ def _trust_is_outdated(observed: ObservedCertificates, part: str) -> bool:
 
 
 def _rotation_request(context: RotationContext) -> str:
-    return context.notes.get(secret_annotations.ROTATE_CA, "")
+    return context.annotations.get(secret_annotations.ROTATE_CA, "")
 
 
 def _removal_requested(context: RotationContext, ca: ObservedCA) -> bool:
-    return bool(ca.rotation) and context.notes.get(secret_annotations.REMOVE_PREVIOUS_CA) == ca.rotation
+    return bool(ca.rotation) and context.annotations.get(secret_annotations.REMOVE_PREVIOUS_CA) == ca.rotation

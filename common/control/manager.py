@@ -123,9 +123,9 @@ class _Manager:
     async def run(self, access: ClientConfig, election: LeaderElection | None) -> int:
         """Sync the caches, then reconcile until a signal arrives or a task fails."""
         instrumentation = self._operator.instrumentation
-        self._source.around_request = instrumentation.request
+        self._source.instrument_request = instrumentation.request
         for informer in self._informers:
-            informer.around_request = instrumentation.request
+            informer.instrument_request = instrumentation.request
             self._start(informer.run(), f"informer of {informer.watch.resource.plural}")
         try:
             await self.watched.sync()

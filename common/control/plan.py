@@ -8,8 +8,8 @@ from typing import Generic, Literal, cast
 import msgspec
 from typing_extensions import TypeVar
 
-from common.compat import ALIASES
 from common.kube.json_types import JsonMapping
+from common.resources.renamed import RenamedFields
 
 Manifest = JsonMapping
 """A Kubernetes object, or a part of one, as plain values."""
@@ -109,7 +109,7 @@ class Event(msgspec.Struct, frozen=True):
     note: str
 
 
-class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=True):
+class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=True, metaclass=RenamedFields):
     """The result of analyzing a cluster in one reconcile."""
 
     steps: tuple[Step, ...] = ()
@@ -126,7 +126,7 @@ class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=Tru
     """True if manual action is required, which the first reason describes."""
     provisional: bool = False
     """The spec can be validated only after these steps, so it is not recorded as accepted yet."""
-    # The field names of 0.1.0. An alias is not enough for them, because msgspec.structs.replace accepts only fields.
+    # These earlier names are declared to keep their released positions.
     look_again: object = msgspec.UNSET
     news: object = msgspec.UNSET
     figures: object = msgspec.UNSET
@@ -134,12 +134,6 @@ class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=Tru
     """Annotations of the resource itself, recorded before the steps unless it is new. None removes one."""
     unready_pods: tuple[str, ...] = ()
     """Pods that no Service sends requests to yet. A new or edited cluster does not become Ready before them."""
-
-    def __post_init__(self) -> None:
-        for slot, name in _LEGACY_FIELDS:
-            if (value := slot.__get__(self)) is not msgspec.UNSET:
-                msgspec.structs.force_setattr(self, name, value)
-                slot.__set__(self, msgspec.UNSET)
 
     def with_status(self, status: _Struct, *conditions: Condition) -> Plan[_Struct]:
         """Return the plan with a typed status, and with these conditions in addition."""
@@ -150,9 +144,6 @@ class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=Tru
     def rejects_spec(self) -> bool:
         """Whether the submitted spec is not in effect. The cluster may still be reconciled with an earlier one."""
         return self.refused or any(c.type == "Accepted" and c.status == "False" for c in self.conditions)
-
-
-_LEGACY_FIELDS = [(vars(Plan)[old], new) for old, new in ALIASES["members"][__name__]["Plan"].items()]
 
 
 def merge_plans(plans: Sequence[Plan]) -> Plan:

@@ -50,7 +50,7 @@ class ResourceSource:
         self._world = world
         self._kinds = kinds
         self._enqueue = enqueue
-        self.around_request = metrics.Instrumentation().request
+        self.instrument_request = metrics.Instrumentation().request
         self.on_denied: Callable[[str, Forbidden], None] | None = None
         """Receives each namespace that RBAC hides, in place of an exception. The cache keeps its resources."""
         self.denied: set[str] = set()
@@ -92,7 +92,7 @@ class ResourceSource:
         present: set[tuple[str, str, str]] = set()
         known = store.all() if namespace is None else store.of(namespace)
         before = {(r.metadata.namespace, r.metadata.name, r.metadata.uid) for r in known}
-        with self.around_request("list", kind.resource):
+        with self.instrument_request("list", kind.resource):
             items, _ = await client.list_(kind.resource, namespace, Object)
         for meta in (item.metadata for item in items):
             present.add((meta.namespace, meta.name, meta.uid))

@@ -89,7 +89,7 @@ class Informer(Generic[T]):
         self.denied: set[str] = set()
         """The reported namespaces that have not been listed since."""
         self.watch = watch
-        self.around_request: Callable[[str, Resource], AbstractContextManager[None]] = lambda *_: nullcontext()
+        self.instrument_request: Callable[[str, Resource], AbstractContextManager[None]] = lambda *_: nullcontext()
         """Surrounds each `list` and `watch`, for metrics. A list that the fallback replaces does not fail."""
         self._client = client
         self._codec: Codec[T] = Codec(watch.view, watch.decode) if watch.decode else codec_for(watch.view)
@@ -135,10 +135,10 @@ class Informer(Generic[T]):
             since = clock()
             try:
                 if not self._position[namespace]:
-                    with self.around_request("list", self.watch.resource):
+                    with self.instrument_request("list", self.watch.resource):
                         await self._list_or_fall_back(namespace)
                 if not self._polling and namespace not in self.store.forbidden:
-                    with self.around_request("watch", self.watch.resource):
+                    with self.instrument_request("watch", self.watch.resource):
                         await self._watch_changes(namespace)
                 if clock() - since >= BACKOFF_RESET_SECONDS:
                     backoff.reset()

@@ -91,7 +91,7 @@ def _rotation_context(app: ReplicatedApplication, observed: ClusterObservation) 
     settled = not observed.blocker and not rules.outdated_members(app, observed)
     return RotationContext(
         now=observed.now,
-        notes=observed.resource.metadata.annotations,
+        annotations=observed.resource.metadata.annotations,
         all_trust=trusts and (settled or not pods),
         at_rest=settled or not pods,
         defers_restarts=observed.operations.window.defers(observed.certificates.expires),

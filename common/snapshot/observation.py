@@ -11,6 +11,7 @@ from common.control.condition import timestamp
 from common.control.key import Key
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
+from common.resources.renamed import RenamedFields
 from common.snapshot.api import Destination
 from common.snapshot.backup_volumes import ClaimState
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult
@@ -59,7 +60,7 @@ class SnapshotOutcome(Struct, Generic[T], frozen=True, kw_only=True):
     """The schedule's complete snapshots, newest first, as many as fit in the message."""
 
 
-class ObservedRun(Struct, Generic[T], frozen=True, kw_only=True):
+class ObservedRun(Struct, Generic[T], frozen=True, kw_only=True, metaclass=RenamedFields):
     """A snapshot Job."""
 
     name: str
@@ -77,7 +78,7 @@ class ObservedRun(Struct, Generic[T], frozen=True, kw_only=True):
     message: str = ""
     complaint: str = ""
     """Why its pod does not start, according to the kubelet or the scheduler."""
-    said: SnapshotOutcome[T] | None = None
+    outcome: SnapshotOutcome[T] | None = None
     """The result that the Job reported; None if its pod was deleted first."""
     taken: T | None = None
 
@@ -109,7 +110,7 @@ class ObservedCronJob(Struct, frozen=True):
     schedule: str
 
 
-class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True):
+class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass=RenamedFields):
     """The snapshots, snapshot Jobs and CronJobs of one cluster."""
 
     catalogue: tuple[T, ...] = ()
@@ -117,9 +118,9 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True):
     runs: tuple[ObservedRun[T], ...] = ()
     """Scheduled, on-demand and pre-upgrade Jobs, newest first."""
     schedules: tuple[ObservedCronJob, ...] = ()
-    told: tuple[T, ...] = ()
+    reported: tuple[T, ...] = ()
     """The snapshots in the previous status."""
-    told_failures: frozenset[str] = frozenset()
+    reported_failures: frozenset[str] = frozenset()
     """The words of the previous condition message, which include the names of the failed Jobs already reported."""
     missing_secrets: tuple[str, ...] = ()
     secret_keys: Mapping[str, frozenset[str]] = {}
@@ -138,8 +139,8 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True):
 
         If other schedules fill the list, return its oldest time, because everything older was already reported.
         """
-        oldest = min(s.time for s in self.told) if len(self.told) >= MAX_LISTED_SNAPSHOTS else ""
-        return max((s.time for s in self.told if s.schedule == schedule), default=oldest)
+        oldest = min(s.time for s in self.reported) if len(self.reported) >= MAX_LISTED_SNAPSHOTS else ""
+        return max((s.time for s in self.reported if s.schedule == schedule), default=oldest)
 
     @property
     def last(self) -> T | None:
@@ -176,18 +177,18 @@ class ObservedDrill(Struct, frozen=True, kw_only=True):
     """What to report about a drill that succeeded, such as the indices that it skipped."""
 
 
-class ObservedDrills(Struct, frozen=True, kw_only=True):
+class ObservedDrills(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     """The restore drills of one cluster."""
 
     cron_jobs: tuple[ObservedCronJob, ...] = ()
     ended: tuple[ObservedDrill, ...] = ()
-    told: JsonDict | None = None
+    reported: JsonDict | None = None
     """The last drill in the previous status."""
 
     @property
     def last(self) -> JsonDict:
         """The status of the last drill, which outlives its Job; empty if there was none."""
-        reported = self.told or {}
+        reported = self.reported or {}
         if not self.ended:
             return reported
         last = max(self.ended, key=lambda drill: (drill.ended, drill.name))

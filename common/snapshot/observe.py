@@ -111,8 +111,8 @@ def observe_snapshot_jobs(
         catalogue=merge_catalog(reported, runs),
         runs=runs,
         schedules=observe_cron_jobs(key, world, job_format.application),
-        told=reported,
-        told_failures=_reported_failures(resource),
+        reported=reported,
+        reported_failures=_reported_failures(resource),
         missing_secrets=find_missing_secrets(key, world, secrets),
         image=job_image(),
     )
@@ -200,8 +200,8 @@ def merge_catalog(reported: Sequence[T], runs: Sequence[ObservedRun[T]]) -> tupl
             continue  # the pod reports before its Job finishes; wait, so that the result is reported once
         if not run.schedule and run.taken is not None:
             single.append(run.taken)
-        elif run.schedule and run.said is not None and run.said.newest:
-            listed.setdefault(run.schedule, run.said.newest)
+        elif run.schedule and run.outcome is not None and run.outcome.newest:
+            listed.setdefault(run.schedule, run.outcome.newest)
     found = {s.key: s for s in reported if s.schedule not in listed}
     found |= {s.key: s for group in listed.values() for s in group}
     found |= {s.key: s for s in single}
@@ -220,7 +220,7 @@ def _observe_run(job: Job, pods: Sequence[Pod], job_format: SnapshotJobFormat[T]
         by_hand=labels.get(ON_DEMAND_LABEL, ""),
         started=epoch(job.status.start_time or job.metadata.creation_timestamp),
         complaint="" if end is not None else job_start_error(job, pods),
-        said=outcome,
+        outcome=outcome,
     )
     if end is None:
         return run

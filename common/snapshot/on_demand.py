@@ -111,8 +111,13 @@ def snapshot_job_plan(
         return Plan(status=status, conditions=(Condition("Succeeded", "False", run.reason, run.message),))
     taken = run.taken
     status |= {"phase": "Succeeded", "message": "" if taken else "The Job's pod was deleted before its result was read"}
-    if taken is not None and run.said is not None:
-        status |= {"bucket": run.said.bucket, "key": taken.key, "size": taken.size, **extra_status(run.said, taken)}
+    if taken is not None and run.outcome is not None:
+        status |= {
+            "bucket": run.outcome.bucket,
+            "key": taken.key,
+            "size": taken.size,
+            **extra_status(run.outcome, taken),
+        }
     return Plan(status=status, conditions=(snapshot_result_condition(status),))
 
 

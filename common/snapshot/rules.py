@@ -77,12 +77,12 @@ def snapshot_condition(
 
 def retention_warning(run: ObservedRun[T] | None) -> Event | None:
     """Return why a Job that stored its snapshot did not delete the expired ones."""
-    if run is None or run.said is None or not run.said.warning:
+    if run is None or run.outcome is None or not run.outcome.warning:
         return None
-    reason, _, message = run.said.warning.partition(": ")
+    reason, _, message = run.outcome.warning.partition(": ")
     if reason == OBJECT_LOCKED:
         return Event("Warning", OBJECT_LOCKED, message)
-    return Event("Warning", "RetentionFailed", run.said.warning)
+    return Event("Warning", "RetentionFailed", run.outcome.warning)
 
 
 def schedule_finding(
@@ -153,7 +153,7 @@ def snapshot_events(snapshots: ObservedSnapshots[T], described: Callable[[T], st
 
     The status records what was reported, so a restarted operator emits each missed event once.
     """
-    reported = {s.key for s in snapshots.told}
+    reported = {s.key for s in snapshots.reported}
     events = []
     for run in reversed(snapshots.runs):
         last_reported_time = snapshots.last_reported_time(run.schedule)
@@ -169,7 +169,7 @@ def snapshot_events(snapshots: ObservedSnapshots[T], described: Callable[[T], st
 def _is_unreported_failure(snapshots: ObservedSnapshots[T], run: ObservedRun[T]) -> bool:
     """Only scheduled Jobs count: an on-demand resource reports its own failure."""
     over = not run.running and not run.succeeded
-    return over and bool(run.schedule) and run.name not in snapshots.told_failures
+    return over and bool(run.schedule) and run.name not in snapshots.reported_failures
 
 
 def snapshot_status(snapshots: ObservedSnapshots[T]) -> dict[str, object]:

@@ -73,7 +73,7 @@ def network_policies(observed: Observation) -> Iterator[Manifest]:
 def delete_unused_objects(observed: Observation) -> Iterator[Step]:
     """Delete the optional objects that the spec no longer requests."""
     desired = {(o["kind"], o["metadata"]["name"]) for o in (*companion_objects(observed), *network_policies(observed))}
-    for found in observed.beside:
+    for found in observed.auxiliary_objects:
         if (found.kind, found.name) not in desired:
             delete = Delete(found.api_version, found.kind, observed.key.namespace, found.name, found.uid)
             yield Step(delete, f"Deleting {found.kind} {found.name}: the spec no longer requests it")

@@ -38,7 +38,7 @@ def uses_azure_identity(destination: Destination) -> bool:
 def desired_volumes(observed: Observation) -> tuple[str, ...]:
     """Return the PVCs to mount. A running cluster gets one only after its probe, and loses one that is deleted."""
     named = {to.name for to in all_destinations(observed) if to.volume is not None}
-    if (observed.workloads or observed.pods) and not observed.around.offline:
+    if (observed.workloads or observed.pods) and not observed.environment.offline:
         named &= observed.s3.probed
     named.update(claim for access in _recorded(observed) for claim in access.volumes)
     return tuple(sorted(claim for claim in named if observed.s3.volumes.get(claim, "shared") == "shared"))

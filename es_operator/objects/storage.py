@@ -33,13 +33,13 @@ Source: Kubernetes, "Kubernetes 1.31: completion of in-tree cloud provider remov
 
 def missing_csi_driver(observed: Observation) -> str | None:
     """Return the CSI driver that the resource's provisioner needs, if it is not installed."""
-    return _missing_driver(observed, observed.notes.provisioner)
+    return _missing_driver(observed, observed.legacy_options.provisioner)
 
 
 def _missing_driver(observed: Observation, provisioner: str) -> str | None:
     driver = CSI_DRIVER_BY_PROVISIONER.get(provisioner)
-    installed = observed.around.csi_drivers
-    return None if observed.around.offline or installed is None or driver in installed else driver
+    installed = observed.environment.csi_drivers
+    return None if observed.environment.offline or installed is None or driver in installed else driver
 
 
 def storage_class_for(observed: Observation, group: NodeGroup) -> str | None:
@@ -63,7 +63,7 @@ def desired_storage_class(observed: Observation, group: NodeGroup) -> str | None
     if observed.layout.zone_classes and group.zone and missing_csi_driver(observed):
         return None
     if observed.layout.role_label and group.storage_class == LEGACY_DEFAULT_CLASS:
-        return LEGACY_DEFAULT_CLASS if LEGACY_DEFAULT_CLASS in (observed.around.storage_classes or ()) else None
+        return LEGACY_DEFAULT_CLASS if LEGACY_DEFAULT_CLASS in (observed.environment.storage_classes or ()) else None
     return group.storage_class
 
 
@@ -72,7 +72,7 @@ def zone_class(observed: Observation, group: NodeGroup) -> ZoneClass | None:
 
     One that this operator created for another cluster yields to `storage-class`, and is of no use without its driver.
     """
-    found = observed.notes.zone_classes.get(group.zone or "")
+    found = observed.legacy_options.zone_classes.get(group.zone or "")
     if found is None or not found.managed:
         return found
     yields = group.node_set.storage.storage_class_name is not None
@@ -81,7 +81,7 @@ def zone_class(observed: Observation, group: NodeGroup) -> ZoneClass | None:
 
 def storage_classes_unreadable(observed: Observation) -> bool:
     """Whether the operator lacks the permission to list StorageClasses or CSIDrivers."""
-    return observed.around.storage_classes is None or observed.around.csi_drivers is None
+    return observed.environment.storage_classes is None or observed.environment.csi_drivers is None
 
 
 def missing_zone_classes(observed: Observation) -> list[tuple[str, str]]:
@@ -89,7 +89,7 @@ def missing_zone_classes(observed: Observation) -> list[tuple[str, str]]:
     if not observed.layout.zone_classes or storage_classes_unreadable(observed) or missing_csi_driver(observed):
         return []
     named = {g.zone: g.storage_class for g in observed.layout.groups if g.zone and g.storage_class}
-    return [(zone, name) for zone, name in named.items() if zone not in observed.notes.zone_classes]
+    return [(zone, name) for zone, name in named.items() if zone not in observed.legacy_options.zone_classes]
 
 
 def volume_bytes(group: NodeGroup) -> int:
@@ -114,8 +114,8 @@ def storage_classes(observed: Observation) -> Iterator[Manifest]:
             "storage_class",
             name=name,
             managed_by=OPERATOR,
-            provisioner=observed.notes.provisioner,
-            parameters=observed.notes.class_parameters,
-            reclaim_policy=observed.notes.reclaim_policy or "Delete",
+            provisioner=observed.legacy_options.provisioner,
+            parameters=observed.legacy_options.class_parameters,
+            reclaim_policy=observed.legacy_options.reclaim_policy or "Delete",
             zone="" if zone == LEGACY_ANY_ZONE else zone,
         )

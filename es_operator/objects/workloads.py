@@ -59,7 +59,7 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
     group = with_retained_master_role(observed, group)
     labels, effective = pod_labels(observed, group), group_release(observed, group, release)
     annotations = {VERSION_ANNOTATION: str(effective.version), **encode_tls_config(observed.tls.config, TLS_ANNOTATION)}
-    if observed.around.registry.image(effective.image) != effective.image:
+    if observed.environment.registry.image(effective.image) != effective.image:
         annotations[IMAGE_ANNOTATION] = effective.image
     if group.workload == "StatefulSet":
         annotations[WHEN_SCALED_DOWN_ANNOTATION] = group.node_set.storage.when_scaled_down

@@ -12,6 +12,7 @@ from common.kube.resource import Resource
 from common.operations import balance
 from common.operations.moves import Move, recorded_moves
 from common.operations.settings import Operations
+from common.resources.renamed import RenamedFields
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.search import BackupSearch
 from es_operator.api.v1 import ElasticsearchClusterSpec
@@ -35,7 +36,7 @@ from es_operator.observation.volume_move import MoveProgress, decode_progress
 from es_operator.observation.workloads import Pod, Pvc, Workload
 
 
-class Observation(Struct, frozen=True, kw_only=True, dict=True):
+class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=RenamedFields):
     """The observed state of one cluster.
 
     Released fields cannot be renamed, because `msgspec.structs.replace` accepts no alias.
@@ -55,15 +56,15 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     workloads: tuple[Workload, ...] = ()
     pods: tuple[Pod, ...] = ()
     claims: tuple[Pvc, ...] = ()
-    beside: tuple[AuxiliaryObject, ...] = ()
+    auxiliary_objects: tuple[AuxiliaryObject, ...] = ()
     cluster: ClusterState | None = None
     """None if no node responded."""
     rejected: bool = False
     """Whether the nodes rejected the operator's password, which they have not loaded yet."""
     tls: TlsObservation = NO_TLS
     auth: AuthObservation = NO_AUTH
-    around: Environment = Environment()
-    notes: LegacyOptions = LegacyOptions()
+    environment: Environment = Environment()
+    legacy_options: LegacyOptions = LegacyOptions()
     keystore: KeystoreState | None = None
     """None if the keystore Secret does not exist."""
     s3_secrets: dict[str, str] = field(default_factory=dict)
@@ -113,7 +114,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     def companion(self, name: str) -> AuxiliaryObject | None:
         """The existing Deployment of a companion."""
-        return next((o for o in self.beside if (o.kind, o.name) == ("Deployment", name)), None)
+        return next((o for o in self.auxiliary_objects if (o.kind, o.name) == ("Deployment", name)), None)
 
     @property
     def cluster_name(self) -> str:
@@ -285,7 +286,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         Their downgrade error reveals a start that no reconcile observed.
         """
         templates = [self.template_version(p) for p in self.pods if p.started]
-        marked = [version_from_downgrade_error(p.said) for p in self.pods if p.said]
+        marked = [version_from_downgrade_error(p.exit_error) for p in self.pods if p.exit_error]
         recorded = self.surviving_record.version if self.surviving_record else None
         known = [*self.running_versions, *templates, *marked, recorded]
         if self.cluster_uuid and not any(known) and not self.hub.image:

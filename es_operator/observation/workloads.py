@@ -8,6 +8,7 @@ from msgspec import Struct, field
 
 from common.kube.quantity import to_bytes
 from common.operations.moves import VolumeSpec
+from common.resources.renamed import RenamedFields
 from common.workload.pvc import ObservedPVC
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.api.versions import Version
@@ -64,7 +65,7 @@ class Workload(Struct, frozen=True):
         return f"{self.name}-{ordinal}"
 
 
-class Pod(Struct, frozen=True):
+class Pod(Struct, frozen=True, metaclass=RenamedFields):
     """A pod of the cluster. Times are in seconds since the epoch."""
 
     name: str
@@ -83,13 +84,13 @@ class Pod(Struct, frozen=True):
     """Why it is not running, such as Unschedulable or CrashLoopBackOff; empty if it is running or starting."""
     config: str = ""
     """The hash of the settings that it was created with."""
-    said: str = ""
+    exit_error: str = ""
     """The error with which Elasticsearch last exited; empty once the pod is ready."""
     created: float = 0.0
     ready_since: float = 0.0
     """The last transition of its Ready condition, in either direction."""
     version: Version | None = None  # from the image tag, if that is a version
-    told: VolumeRefresh = VolumeRefresh()
+    refresh: VolumeRefresh = VolumeRefresh()
     """The certificates and users that its kubelet was last prompted to sync."""
     old_defaults: bool = False
     """Whether it has the pod defaults of 0.1.0."""

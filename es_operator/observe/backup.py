@@ -51,7 +51,7 @@ def observe_drills(key: Key, resource: CustomResource, world: World) -> Observed
             for job, pods in jobs_with_pods(key, world, RESTORE_APPLICATION)
             if SCHEDULE_LABEL in job.metadata.labels and job.end is not None
         ),
-        told=resource.status.get("drill"),
+        reported=resource.status.get("drill"),
     )
 
 

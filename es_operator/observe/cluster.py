@@ -60,8 +60,8 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
     """Add the state that Elasticsearch reports."""
     key, observed = observed.key, await with_repositories(observed, world)
     if legacy_workload := await _legacy_operator_workload(observed, world):
-        environment = replace(observed.around, legacy_workload=legacy_workload)
-        return replace(observed, around=environment)
+        environment = replace(observed.environment, legacy_workload=legacy_workload)
+        return replace(observed, environment=environment)
     if observed.operations.hibernation.stopped:
         HEALTH_METRICS.forget(key)
         return observed
@@ -171,8 +171,8 @@ async def with_volume_expansion(observed: Observation, world: World) -> Observat
         return observed  # a validation rule reports this
     small = {c.storage_class for c in observed.claims if c.may_grow(sizes.get(c.node, 0))}
     unexpandable = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
-    environment = replace(observed.around, unexpandable_classes=unexpandable)
-    return replace(observed, around=environment) if unexpandable else observed
+    environment = replace(observed.environment, unexpandable_classes=unexpandable)
+    return replace(observed, environment=environment) if unexpandable else observed
 
 
 async def with_imbalance(observed: Observation, world: World) -> Observation:

@@ -214,4 +214,4 @@ async def with_eck_pvcs(observed: Observation, resource: CustomResource, world: 
         return observed
     pvcs = await world.lookup.names(PVC, observed.key.namespace, f"{ECK_CLUSTER_LABEL}={observed.key.name}")
     pvcs = tuple(name for name in pvcs if all(own.name != name for own in observed.claims))
-    return replace(observed, around=replace(observed.around, eck_pvcs=pvcs)) if pvcs else observed
+    return replace(observed, environment=replace(observed.environment, eck_pvcs=pvcs)) if pvcs else observed

@@ -35,7 +35,7 @@ def sync_mounted_secrets(observed: Observation) -> Plan | None:
     if not observed.tls.config.secured or observed.auth.desired_digest != observed.auth.current_digest:
         return None
     digest = _mounted_files_digest(observed)
-    running = ((pod.name, pod.uid, pod.told) for pod in observed.pods if pod.ready and not pod.leaving)
+    running = ((pod.name, pod.uid, pod.refresh) for pod in observed.pods if pod.ready and not pod.leaving)
     due, later = schedule_refreshes(running, digest, observed.now)
     why = "Refreshing the mounted certificates, users and passwords"
     steps = tuple(Step(TellPods(tuple(pods), mark), why, quiet=True) for mark, pods in due.items())
@@ -77,7 +77,7 @@ def await_password(observed: Observation) -> Plan | None:
     """Wait for the nodes to load the operator's new password."""
     if not observed.rejected:
         return None
-    refreshed = max((pod.told.at for pod in observed.pods), default=0.0)
+    refreshed = max((pod.refresh.at for pod in observed.pods), default=0.0)
     if refreshed and observed.now - refreshed > PROPAGATION_TIMEOUT_SECONDS:
         secrets = observed.layout.secrets
         message = (

@@ -50,7 +50,7 @@ def usable_schedules(observed: Observation) -> Iterator[tuple[IndexSchedule, str
             continue
         secret = key_source(schedule.destination)
         known = observed.keystore.client(secret) if observed.keystore is not None else None
-        client = secret or "" if observed.around.offline or secret is None else known
+        client = secret or "" if observed.environment.offline or secret is None else known
         if client is not None and not schedule_error(schedule.schedule, schedule.time_zone):
             yield schedule, client
 

@@ -84,7 +84,7 @@ def _late_initial_masters(observed: Observation, record: ClusterRecord) -> tuple
 
     Existing masters are preferred, as none is added during the first election. Used volumes never get a list.
     """
-    if record.version is not None or observed.around.has_retained_volumes or any(p.started for p in observed.pods):
+    if record.version is not None or observed.environment.has_retained_volumes or any(p.started for p in observed.pods):
         return ()
     began_as_6 = any(w.version is not None and not w.version.has_voting_configuration for w in observed.workloads)
     if (observed.workloads or observed.claims) and not began_as_6:
@@ -171,9 +171,9 @@ def await_previous_cluster_deletion(observed: Observation) -> Plan | None:
 
     Its volumes and its record would be mistaken for ours, and either would prevent the bootstrap.
     """
-    if not observed.around.previous_objects:
+    if not observed.environment.previous_objects:
         return None
-    names = format_names(observed.around.previous_objects)
+    names = format_names(observed.environment.previous_objects)
     why = Reason("FormerClusterGoes", f"Waiting for the deletion of {names}, left by a previous cluster with this name")
     unavailable = Condition("Available", "False", why.code, why.message)
     return Plan(conditions=(unavailable,), reasons=(why,), requeue_after=BOOTSTRAP_POLL_SECONDS)

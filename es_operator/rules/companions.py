@@ -13,7 +13,7 @@ from es_operator.observation.cluster import Observation
 def key_steps(observed: Observation) -> tuple[Step, ...]:
     """Create the encryption keys once. Without them, sessions and saved connectors do not survive a restart."""
     secret = observed.layout.secrets.kibana_keys
-    if not secret or observed.around.has_kibana_keys:
+    if not secret or observed.environment.has_kibana_keys:
         return ()
     return (Step(CreateKibanaKeys(secret), "Generating Kibana's encryption keys"),)
 

@@ -64,12 +64,12 @@ def startup_failure(observed: Observation) -> Condition | None:
 
     The rolling restart stops, and the next edit replaces the pod unless its node set was removed from the spec.
     """
-    pod = next((p for p in observed.pods if p.said and not p.leaving and p.name not in observed.joined), None)
+    pod = next((p for p in observed.pods if p.exit_error and not p.leaving and p.name not in observed.joined), None)
     if pod is None:
         return None
-    reason = "SettingRefused" if "setting" in pod.said else "EndsAtStart"
+    reason = "SettingRefused" if "setting" in pod.exit_error else "EndsAtStart"
     advice = "" if observed.layout.group(pod.group) else f". {RESTORE_NODE_SET_ADVICE}"
-    return Condition("ElasticsearchStarts", "False", reason, f"{pod.name}: {pod.said}{advice}")
+    return Condition("ElasticsearchStarts", "False", reason, f"{pod.name}: {pod.exit_error}{advice}")
 
 
 def rejected_node(observed: Observation) -> Condition | None:
@@ -102,11 +102,11 @@ def unused_volumes(observed: Observation) -> Condition | None:
 def unmigrated_eck_data(observed: Observation) -> Condition | None:
     """Report a cluster that started empty next to the PVCs of an ECK cluster, which its user may expect it to use."""
     restored = observed.was_restored or observed.initial_restore_phase
-    if not observed.around.eck_pvcs or restored or observed.meta.annotations.get(DISMISS_ANNOTATION) == "true":
+    if not observed.environment.eck_pvcs or restored or observed.meta.annotations.get(DISMISS_ANNOTATION) == "true":
         return None
     message = (
         f"The cluster does not use the data of the ECK cluster {observed.key.name}, which is in PVC "
-        f"{format_names(observed.around.eck_pvcs)}. Delete this cluster and run `triad migrate`, or restore a "
+        f"{format_names(observed.environment.eck_pvcs)}. Delete this cluster and run `triad migrate`, or restore a "
         f"snapshot of that one. To keep this cluster as it is, set the annotation {DISMISS_ANNOTATION}=true."
     )
     return Condition(ECK_CONDITION, "False", "EckVolumesExist", message)
@@ -134,7 +134,7 @@ def missing_hot_tier(observed: Observation) -> Condition | None:
 
 def unavailable_zones(observed: Observation) -> Condition | None:
     """Report zones that have no Kubernetes node."""
-    known = None if observed.around.offline else observed.around.zones
+    known = None if observed.environment.offline else observed.environment.zones
     absent = [zone for zone in observed.layout.zones if known is not None and zone not in known]
     if not absent:
         return None
@@ -212,21 +212,22 @@ def untested_version(observed: Observation) -> Condition | None:
 
 def ignored_legacy_fields(observed: Observation) -> Condition | None:
     """Report legacy fields that are set but have no effect."""
-    if not observed.notes.ignored:
+    if not observed.legacy_options.ignored:
         return None
-    message = f"These fields are set but have no effect: {', '.join(observed.notes.ignored)}"
+    message = f"These fields are set but have no effect: {', '.join(observed.legacy_options.ignored)}"
     return Condition("FieldsNotActedOn", "True", "NotActedOn", message)
 
 
 def plaintext_credentials(observed: Observation) -> Condition | None:
     """Report credentials that are stored in the resource in plain text."""
-    if not observed.notes.plaintext_credentials:
+    if not observed.legacy_options.plaintext_credentials:
         return None
-    needed = any("repo-authentication" in key for key in observed.notes.plaintext_credentials)
+    fields = observed.legacy_options.plaintext_credentials
+    needed = any("repo-authentication" in key for key in fields)
     instead = " Snapshots work without keys if the nodes have an instance role; otherwise move to data.triad.dev/v1."
     return Condition(
         "CredentialsInSecrets", "False", "PlainText",
-        f"Anyone who can read the resource can read {', '.join(observed.notes.plaintext_credentials)} in plain "
+        f"Anyone who can read the resource can read {', '.join(fields)} in plain "
         f"text. Remove and rotate the credentials.{instead * needed}",
     )  # fmt: skip
 

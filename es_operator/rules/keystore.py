@@ -36,7 +36,7 @@ def sync_secure_settings(observed: Observation) -> Plan | None:
     would restart each node twice. Source: Elasticsearch, "Secure settings", on reloadable settings.
     """
     read = observed.keystore.settings.secrets if observed.keystore is not None else ()
-    if observed.around.offline or read == observed.around.secure_settings:
+    if observed.environment.offline or read == observed.environment.secure_settings:
         return None
     why = "Writing the secure settings to the keystore"
     return Plan(
@@ -98,7 +98,7 @@ def s3_keys_blocker(observed: Observation) -> Reason | None:
         return None
     reported = observed.cluster.s3_plugin if observed.cluster is not None else {}
     lacking = [name for name, installed in sorted(reported.items()) if not installed]
-    lacking += [pod.name for pod in observed.pods if _UNKNOWN_S3_SETTING_ERROR in pod.said]
+    lacking += [pod.name for pod in observed.pods if _UNKNOWN_S3_SETTING_ERROR in pod.exit_error]
     if lacking:
         return Reason(
             PLUGIN_MISSING,

@@ -35,9 +35,9 @@ def await_ready_pod(observed: Observation) -> Plan | None:
     """Wait while no pod is ready. There is nothing to poll, and a watch reports every relevant change."""
     if observed.cluster is not None or any(p.ready for p in observed.pods):
         return None
-    troubled = next((p for p in observed.pods if (p.said or p.trouble) and not p.leaving), None)
+    troubled = next((p for p in observed.pods if (p.exit_error or p.trouble) and not p.leaving), None)
     if troubled is not None:
-        return wait("PodsDoNotStart", f"{troubled.name}: {troubled.said or troubled.trouble}", None)
+        return wait("PodsDoNotStart", f"{troubled.name}: {troubled.exit_error or troubled.trouble}", None)
     if (stuck := stuck_terminating_reason(observed)) is not None:
         return wait(stuck.code, stuck.message, None)
     # No watch reports that a pod has been terminating or pending (`is_stuck_pending`) for too long.
@@ -193,9 +193,9 @@ def not_joined_reason(observed: Observation, names: tuple[str, ...]) -> Reason:
     if stuck is not None and any(p.leaving for p in pods):
         return stuck
     pods = [p for p in pods if not p.leaving]  # a process that exits on SIGTERM leaves its pod in phase Failed
-    if all(not (p.said or p.trouble) and observed.now - p.created < STARTUP_TIMEOUT_SECONDS for p in pods):
+    if all(not (p.exit_error or p.trouble) and observed.now - p.created < STARTUP_TIMEOUT_SECONDS for p in pods):
         return Reason("NodesStart", f"Waiting for {format_names(names)} to start")
-    why = next((f" ({p.said or p.trouble})" for p in pods if p.said or p.trouble), "")
+    why = next((f" ({p.exit_error or p.trouble})" for p in pods if p.exit_error or p.trouble), "")
     return Reason("NodesMissing", f"Node {format_names(names)} has not joined{why}")
 
 

@@ -44,7 +44,7 @@ def expand_volumes(observed: Observation) -> Plan | None:
     for group in observed.layout.groups:
         desired = volume_bytes(group)
         small = [c for c in _staying_pvcs(observed, group) if c.may_grow(desired)]
-        if not small or small[0].storage_class in observed.around.unexpandable_classes:
+        if not small or small[0].storage_class in observed.environment.unexpandable_classes:
             continue
         proven = any(c.capacity >= desired for c in _staying_pvcs(observed, group))
         size = str(group.node_set.storage.size)
@@ -113,7 +113,7 @@ def renew_stateful_set(observed: Observation, existing: Workload) -> calls.Renew
     manifest = next(
         m for m in desired_workloads(after, target_release(observed)) if m["metadata"]["name"] == existing.name
     )
-    successor = msgspec.json.encode(observed.around.registry.manifest(manifest), order="sorted").decode()
+    successor = msgspec.json.encode(observed.environment.registry.manifest(manifest), order="sorted").decode()
     return calls.RenewStatefulSet(existing.name, existing.uid, existing.resource_version, successor)
 
 
@@ -121,7 +121,7 @@ def unexpandable_pvc(observed: Observation) -> Pvc | None:
     """Return the first PVC that is too small and whose StorageClass does not allow expansion."""
     for group in observed.layout.groups:
         for pvc in _staying_pvcs(observed, group):
-            if pvc.may_grow(volume_bytes(group)) and pvc.storage_class in observed.around.unexpandable_classes:
+            if pvc.may_grow(volume_bytes(group)) and pvc.storage_class in observed.environment.unexpandable_classes:
                 return pvc
     return None
 
@@ -145,7 +145,7 @@ def volume_usages(observed: Observation) -> list[VolumeUsage]:
             nearly_full=full.get(pvc.node, 0) > MIN_FILESYSTEM_RATIO * pvc.capacity
             and pvc.requested >= volume_bytes(group),
             max_size=to_bytes(group.node_set.storage.max_size or 0),
-            expandable=pvc.storage_class not in observed.around.unexpandable_classes,
+            expandable=pvc.storage_class not in observed.environment.unexpandable_classes,
         )
         for group in observed.layout.groups
         for pvc in group_pvcs(observed, group)

@@ -61,7 +61,7 @@ def _rejected_parameter(observed: Observation) -> Condition | None:
 def _classes_not_created(observed: Observation) -> Condition | None:
     layout = observed.layout
     if not layout.zone_classes:
-        if not (layout.role_label and layout.zones and observed.around.storage_classes is None):
+        if not (layout.role_label and layout.zones and observed.environment.storage_classes is None):
             return None
         message = "The operator may not list StorageClasses, so it cannot use those that are named after the zones."
         return Condition(_TYPE, "Unknown", "StorageClassesNotReadable", message)
@@ -76,7 +76,7 @@ def _classes_not_created(observed: Observation) -> Condition | None:
     if driver is None or not _zones_without_class(observed):
         return None
     message = (
-        f"Provisioner {observed.notes.provisioner} needs the CSI driver {driver}, which is not installed. New "
+        f"Provisioner {observed.legacy_options.provisioner} needs the CSI driver {driver}, which is not installed. New "
         "volumes use the default StorageClass."
     )
     return Condition(_TYPE, "False", "ProvisionerMissing", message)
@@ -132,7 +132,7 @@ def _zone_without_class(observed: Observation) -> Condition | None:
 
 def _class_differs(observed: Observation) -> Condition | None:
     """Report storage fields that an existing class of a zone overrides."""
-    options = observed.notes
+    options = observed.legacy_options
     for group, found in _classes_in_use(observed):
         parameters = {"encrypted": "false", **found.parameters}
         differs = {

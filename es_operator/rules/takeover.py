@@ -51,7 +51,7 @@ def adopt_source(observed: Observation, release: Release, prepare: Callable[[], 
     `prepare` returns the steps for the Secrets and the ConfigMap that a restarted pod mounts.
     """
     source = observed.source
-    if not observed.taking_over or observed.around.offline:
+    if not observed.taking_over or observed.environment.offline:
         return None
     if source.record is None:
         _refuse(checks.object_problems(observed, release))
@@ -133,7 +133,7 @@ def takeover_condition(observed: Observation) -> Condition | None:
     requested, record = observed.hub.takeover, observed.takeover_record
     if requested is None:
         return None
-    if observed.around.offline:
+    if observed.environment.offline:
         return Condition(CONDITION, "False", TAKING_OVER, "The source is not checked without a connection to it")
     if record is None or not record.committed:
         if requested.commit or jobs_blocker(observed) is not None:

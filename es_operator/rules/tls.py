@@ -130,7 +130,7 @@ def _rotation_state(observed: Observation) -> RotationContext:
     idle = formed and not is_rolling(observed) and not observed.leaving and not observed.missing
     return RotationContext(
         now=observed.now,
-        notes=observed.meta.annotations,
+        annotations=observed.meta.annotations,
         all_trust=nodes_trust and (clients_had_time or expires_before_start(observed)),
         at_rest=idle or observed.is_hibernated,
         trust_before=max(trusts, key=int, default=""),

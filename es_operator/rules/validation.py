@@ -150,10 +150,10 @@ def check_name_syntax(observed: Observation) -> None:
 
 def check_no_legacy_operator(observed: Observation) -> None:
     """Refuse a cluster that the legacy operator runs. Its Services would be taken over, but its nodes cannot be."""
-    if observed.around.legacy_workload:
+    if observed.environment.legacy_workload:
         raise Refused(
             "RunByAnotherOperator",
-            f"StatefulSet {observed.around.legacy_workload} belongs to the legacy operator and is left unchanged. "
+            f"StatefulSet {observed.environment.legacy_workload} belongs to the legacy operator and is left unchanged. "
             "Snapshot its indices and restore them into a cluster with another name, or delete the legacy "
             "StatefulSets, Deployment and Services so that new nodes start from the existing volumes.",
             requeue_after=60.0,
@@ -253,14 +253,16 @@ def check_storage_size(observed: Observation) -> None:
 
 def check_secrets_exist(observed: Observation) -> None:
     """Reject references to missing Secrets, because the pods would never start."""
-    if observed.around.missing_secrets:
-        problem = f"Secret {format_names(observed.around.missing_secrets)} is not in namespace {observed.key.namespace}"
+    if observed.environment.missing_secrets:
+        problem = (
+            f"Secret {format_names(observed.environment.missing_secrets)} is not in namespace {observed.key.namespace}"
+        )
         raise Refused("SecretMissing", f"{problem}. Create it, or remove the reference.")
 
 
 def check_reclaim_policy(observed: Observation) -> None:
     """Reject a reclaim policy that is not valid in a StorageClass."""
-    policy = observed.notes.reclaim_policy
+    policy = observed.legacy_options.reclaim_policy
     if observed.layout.zone_classes and policy not in ("", "Delete", "Retain"):
         raise Refused("ReclaimPolicyUnknown", f"volume-reclaim-policy is {policy[:40]!r}. Use Delete or Retain.")
 

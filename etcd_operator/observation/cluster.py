@@ -14,6 +14,7 @@ from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.operations.balance import Imbalance
 from common.operations.settings import Operations
+from common.resources.renamed import RenamedFields
 from common.snapshot.search import BackupSearch
 from common.workload.manifests import owner_reference
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage
@@ -44,7 +45,7 @@ MIN_CONNECTED_SECONDS = 8.0
 """
 
 
-class Observation(Struct, frozen=True, kw_only=True):
+class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     """The state of one cluster at one point in time."""
 
     key: Key
@@ -82,7 +83,7 @@ class Observation(Struct, frozen=True, kw_only=True):
     """During a CORRUPT alarm, the members whose hash differs from the majority's; None if there is no majority."""
     alike: tuple[int, ...] = ()
     """During a CORRUPT alarm, the members of that majority."""
-    notes: MaintenanceState = MaintenanceState()
+    maintenance_state: MaintenanceState = MaintenanceState()
     """The released name of `maintenance_state`."""
     expandable: bool | None = None
     """Whether undersized PVCs can be expanded; None if there are none or it is unknown."""
@@ -144,11 +145,6 @@ class Observation(Struct, frozen=True, kw_only=True):
     def recovery_state(self) -> RecoveryState:
         """The progress of restores and rebuilds."""
         return self.record.recovery if self.record is not None else RecoveryState()
-
-    @property
-    def maintenance_state(self) -> MaintenanceState:
-        """The progress and backoffs of remediation and maintenance."""
-        return self.notes
 
     @property
     def is_standby(self) -> bool:

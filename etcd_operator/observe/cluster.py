@@ -21,6 +21,7 @@ from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, RawObjec
 from common.kube.resource import CONFIG_MAP, CRD, POD, POD_MONITOR, PVC, SECRET, SERVICE, STATEFUL_SET
 from common.operations.observe import observe_imbalance, observe_operations
 from common.resources.kind import CustomResource
+from common.resources.renamed import RenamedFields
 from common.snapshot.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
@@ -53,12 +54,12 @@ from etcd_operator.rules.state.record import volume_state
 POD_MONITOR_CRD = f"{POD_MONITOR.plural}.{POD_MONITOR.group}"
 
 
-class OwnedObjects(Struct):
+class OwnedObjects(Struct, metaclass=RenamedFields):
     """The Kubernetes objects of one cluster."""
 
     stateful_set: StatefulSet | None = None
     members: RawObject | None = None
-    notes: RawObject | None = None
+    maintenance: RawObject | None = None
     pods: Sequence[Pod] = ()
     claims: Sequence[PersistentVolumeClaim] = ()
 
@@ -164,7 +165,7 @@ async def _build_observation(
         outvoted=report.outvoted,
         alike=report.alike,
         protocol=report.protocol,
-        notes=state.decode_maintenance_state(config_map_data(objects.notes)),
+        maintenance_state=state.decode_maintenance_state(config_map_data(objects.maintenance)),
         missing_secrets=find_missing_secrets(key, world, pod_template_secrets(hub.spec.pod_template)),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=await with_destinations(
@@ -212,7 +213,7 @@ async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: 
 
 def _previous_owner_objects(cluster: str, meta: ObjectMeta, objects: OwnedObjects) -> tuple[str, ...]:
     """Return the objects of a deleted resource with this name that await collection. Retained PVCs have no owner."""
-    own = [o.metadata for o in (objects.stateful_set, objects.members, objects.notes) if o is not None]
+    own = [o.metadata for o in (objects.stateful_set, objects.members, objects.maintenance) if o is not None]
     if own:
         return tuple(o.name for o in own if has_previous_owner(o, meta))
     members = [p.metadata for p in objects.pods if pod_ordinal(cluster, p.metadata.name) >= 0]

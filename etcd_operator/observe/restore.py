@@ -94,7 +94,7 @@ def observe_restores(
         drills=ObservedDrills(
             cron_jobs=observe_cron_jobs(key, world, RESTORE_APPLICATION),
             ended=tuple(observe_drill(run) for run in runs if run.part == "drill" and run.ended),
-            told=resource.status.get("drill"),
+            reported=resource.status.get("drill"),
         ),
     )
 

@@ -124,7 +124,7 @@ def test_pending_etcd_job_is_recreated_only_when_the_pull_secrets_change():
 
 def test_elasticsearch_stops_using_a_removed_mirror_during_a_blocked_downgrade():
     registry = Registry(mirror=MIRROR)
-    mirrored = es.running(around=Environment(registry=registry))
+    mirrored = es.running(environment=Environment(registry=registry))
     (manifest,) = map(registry.manifest, desired_workloads(mirrored, target_release(mirrored)))
     live = es_pods.parse_stateful_set(msgspec.json.decode(msgspec.json.encode(manifest), type=StatefulSet))
 

@@ -76,6 +76,16 @@ def test_old_plan_fields_are_accepted_and_read():
     assert msgspec.structs.replace(plan, requeue_after=1).look_again == 1
 
 
+def test_old_struct_fields_are_accepted_read_and_replaced():
+    from common.snapshot.observation import ObservedSnapshots
+    from es_operator.observation.workloads import Pod
+
+    snapshots = ObservedSnapshots(told_failures=frozenset("a"))
+    assert snapshots == ObservedSnapshots(reported_failures=snapshots.told_failures) != ObservedSnapshots()
+    assert msgspec.structs.replace(snapshots, told=("b",)).reported == ("b",)
+    assert {"said", "exit_error"} <= set(Pod.__struct_fields__)
+
+
 def test_old_modules_parameters_and_members_reach_the_new_ones():
     from common.control import roles
     from common.control.operator import Reconciler

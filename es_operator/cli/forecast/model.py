@@ -45,10 +45,12 @@ def without_transients(observed: Observation) -> Observation:
     """Return the cluster once what ends by itself has ended: terminating and starting pods, recoveries, snapshots."""
     going = () if stuck_terminating_reason(observed) else [pod.name for pod in observed.pods if pod.leaving]
     observed = replace(without_pods(observed, going), tls=replace(observed.tls, untrusting_pods=(), stale=()))
-    if observed.around.previous_objects:
-        environment = replace(observed.around, previous_objects=())
+    if observed.environment.previous_objects:
+        environment = replace(observed.environment, previous_objects=())
         retained = tuple(pvc for pvc in observed.claims if not pvc.terminating)
-        return replace(observed, around=environment, workloads=(), pods=(), claims=retained, record=None, cluster=None)
+        return replace(
+            observed, environment=environment, workloads=(), pods=(), claims=retained, record=None, cluster=None
+        )
     cluster = observed.cluster
     if cluster is not None and cluster.health is not None:
         migrating = cluster.survey is not None and cluster.survey.features == "IN_PROGRESS"
@@ -157,7 +159,7 @@ def _started(observed: Observation, names: Collection[str], *, recovers: bool = 
     if not names:
         return observed
     pods = [
-        replace(pod, ready=True, started=True, trouble="", said="") if pod.name in names else pod
+        replace(pod, ready=True, started=True, trouble="", exit_error="") if pod.name in names else pod
         for pod in observed.pods
     ]
     observed = replace(observed, pods=tuple(pods))

@@ -192,12 +192,14 @@ class Projection:
     def _apply_companion(self, name: str, encoded: bytes, changed: bool) -> None:
         observed = self._observed
         existing, new = observed.companion(name), parse_companion(msgspec.json.decode(encoded, type=Deployment))
-        others = tuple(found for found in observed.beside if found is not existing)
+        others = tuple(found for found in observed.auxiliary_objects if found is not existing)
         self._effects.scale_deployment(name, existing.replicas if existing else 0, new.replicas)
         if existing is not None and changed and name in self._start.templates.live:
             self._effects.restart(f"{name}-*", self._effects.changes[name], together="Deployment")
         objects = (*others, replace(new, uid=name))
-        self._observed = replace(observed, beside=tuple(sorted(objects, key=lambda found: (found.kind, found.name))))
+        self._observed = replace(
+            observed, auxiliary_objects=tuple(sorted(objects, key=lambda found: (found.kind, found.name)))
+        )
 
     def _put(self, new: Workload) -> None:
         workloads = {workload.name: workload for workload in (*self._observed.workloads, new)}
@@ -243,5 +245,7 @@ class Projection:
             model.without_pods(observed, pods),
             workloads=tuple(other for other in observed.workloads if other is not workload),
             claims=tuple(pvc for pvc in observed.claims if pvc not in owned),
-            beside=tuple(found for found in observed.beside if (found.kind, found.name) != ("Deployment", name)),
+            auxiliary_objects=tuple(
+                found for found in observed.auxiliary_objects if (found.kind, found.name) != ("Deployment", name)
+            ),
         )

@@ -112,7 +112,7 @@ async def _with_secure_settings(observed: Observation, before: Observation | Non
         seed = stored_entries(await world.secret(namespace, observed.layout.keystore))[SEED_ENTRY]
         secrets = [secret for name in names if (secret := await world.secret(namespace, name)) is not None]
         digest = secure_settings_entries(secrets, seed)[1].digest
-    settings = SecureSettingsState(observed.around.secure_settings, digest)
+    settings = SecureSettingsState(observed.environment.secure_settings, digest)
     return replace(observed, keystore=replace(keystore, settings=settings))
 
 

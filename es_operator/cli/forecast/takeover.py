@@ -14,7 +14,7 @@ from es_operator.rules.takeover import TAKING_OVER
 
 def predict_takeover(observed: Observation, plan: Plan) -> Forecast:
     """Return the effects for a source that still has its StatefulSets. `plan` is the operator's first reconcile."""
-    if observed.around.offline:
+    if observed.environment.offline:
         return Forecast(unknown=("Whether the spec matches the source: its objects and nodes cannot be read.",))
     pods = sorted(observed.pods, key=lambda pod: restart_rank(observed, pod))
     sets = format_names([found.workload.name for found in observed.source.stateful_sets])

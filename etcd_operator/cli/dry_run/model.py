@@ -127,7 +127,7 @@ class Model:
             denying=(),
             foreign=(),
             handshake_errors={},
-            notes=MaintenanceState(),
+            maintenance_state=MaintenanceState(),
         )
 
     def _set(self, **changes: object) -> None:

@@ -129,8 +129,8 @@ def _safety_outcome(run: ObservedSnapshotJob, now: float) -> SafetySnapshot | No
         return SafetySnapshot(skipped=f"Job {run.name} did not finish in {timeout:g} s{cause}")
     if not run.succeeded:
         return SafetySnapshot(skipped=f"Job {run.name} failed: {run.reason}: {run.message}")
-    if run.taken is not None and run.said is not None:
-        return SafetySnapshot(bucket=run.said.bucket, key=run.taken.key, revision=run.taken.revision)
+    if run.taken is not None and run.outcome is not None:
+        return SafetySnapshot(bucket=run.outcome.bucket, key=run.taken.key, revision=run.taken.revision)
     # The pod's result may reach the cache after the Job's.
     if now - run.ended < SAFETY_START_TIMEOUT_SECONDS:
         return None

@@ -239,7 +239,7 @@ def _rotation_inputs(observed: Observation) -> tuple[DesiredCertificates, TlsObs
     restarting = observed.tls.config.switch is not None or any(p.outdated for p in observed.pods)
     context = RotationContext(
         now=observed.now,
-        notes=observed.meta.annotations,
+        annotations=observed.meta.annotations,
         all_trust=trusted,
         # a rotation restarts every member, twice
         at_rest=stopped or (observed.leader is not None and trusted and not restarting),

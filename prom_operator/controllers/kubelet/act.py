@@ -65,7 +65,7 @@ class _Controller:
         self._settings = settings
         self._client = client
         self._nodes = Informer(client, Watch(NODE, Node, settings.node_selector, decode=decode_node), [None])
-        self._nodes.around_request = _instrument_node_request
+        self._nodes.instrument_request = _instrument_node_request
         self._nodes.on_change.append(self._on_change)
         self._changed = asyncio.Event()
         self._reported: set[str] = set()

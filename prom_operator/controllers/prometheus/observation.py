@@ -8,6 +8,7 @@ from functools import cached_property
 from msgspec import Raw, Struct
 
 from common.kube.json_types import JsonDict
+from common.resources.renamed import RenamedFields
 from common.snapshot.search import BackupSearch
 from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
@@ -36,7 +37,7 @@ class InitialRestore(Struct, frozen=True, kw_only=True):
     """Whether the Prometheus has PVCs that no such restore created."""
 
 
-class Observation(Workload, frozen=True, kw_only=True, dict=True):
+class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=RenamedFields):
     """One Prometheus or PrometheusAgent, with the monitors and rules that it selects."""
 
     DEFAULT_VERSION = DEFAULT_VERSION
@@ -49,7 +50,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     monitors: tuple[Monitor, ...] = ()
     """The selected monitors, sorted by kind, namespace and name."""
     rule_sets: tuple[SelectedRule, ...] = ()
-    told: Mapping[ResourceRef, BindingState] = {}
+    bindings: Mapping[ResourceRef, BindingState] = {}
     """The bindings that this Prometheus has reported on monitors and rules."""
     sidecars: bool = False
     """A Prometheus in this namespace has a Thanos sidecar, so the shared Service must expose its port."""

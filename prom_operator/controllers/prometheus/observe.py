@@ -52,7 +52,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         monitors=monitors,
         rule_sets=rule_sets,
         unreadable=tuple(selection.unreadable),
-        told=reported_bindings(key, world, cache),
+        bindings=reported_bindings(key, world, cache),
         configured=find_referenced("Secret", key.namespace, names.config_secret(key.name), world) is not None,
         generated=workload.secret_data(key.namespace, names.config_secret(key.name), world),
         sidecars=_namespace_has_sidecar(key, world),

@@ -178,7 +178,7 @@ def _report_runs(observed: SnapshotObservation, runs: Sequence[SnapshotRun]) -> 
     status: JsonDict = {"phase": "Succeeded", "startTime": timestamp(started), "message": ""}
     status["completionTime"] = timestamp(max(r.ended for r in runs))
     status |= snapshot_status(observed.snapshots)
-    status["bucket"] = next((r.said.bucket for r in runs if r.said and r.said.bucket), "")
+    status["bucket"] = next((r.outcome.bucket for r in runs if r.outcome and r.outcome.bucket), "")
     failed = next((run for run in runs if not run.succeeded), None)
     if failed is not None:
         status |= {"phase": "Failed", "message": f"{failed.reason}: {failed.message}"}

@@ -66,7 +66,7 @@ def new(spec: dict[str, Any] | None = None, kind: str = "v1", name: str = "c", *
         hub=hub,
         layout=layout_of(key, found, hub),
         version=parse_version(hub.version),
-        notes=observe_legacy_options(found, layout_of(key, found, hub), ()),
+        legacy_options=observe_legacy_options(found, layout_of(key, found, hub), ()),
         now=NOW,
         operations=read_operations(found, (), NOW),
         **more,
@@ -115,7 +115,7 @@ def replaced(observed: Observation, **changes: Any) -> Observation:
 def asks_for(observed: Observation, spec: dict[str, Any], kind: str = "v1") -> Observation:
     """Return the same cluster with an edited spec."""
     desired = new(spec, kind)
-    fields = ("hub", "layout", "version", "notes", "operations")
+    fields = ("hub", "layout", "version", "legacy_options", "operations")
     return replaced(observed, **{name: getattr(desired, name) for name in fields})
 
 

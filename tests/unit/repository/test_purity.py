@@ -20,7 +20,7 @@ ALLOWED = {
 }
 SETUP = {"common", "common.compat"}  # The import hook runs once, before any rule.
 RULES = (
-    "etcd_operator.rules.scaling",
+    "etcd_operator.rules.membership.scaling",
     "es_operator.rules.drain",
     "prom_operator.controllers.prometheus.rules",
     "prom_operator.controllers.alertmanager.rules.apply",

@@ -246,7 +246,7 @@ def apply(observed: Observation) -> Plan:
         observed, adoption, files=files, digest=digest, servers=servers, stateful_sets=desired, other_secrets=secrets
     )
     selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
-    bindings = update_bindings(observed.told, rendered.skipped, selected, observed.selected)
+    bindings = update_bindings(observed.bindings, rendered.skipped, selected, observed.selected)
     plan = status.combine_plans(plan, expire_shards(observed))
     return replace(
         plan,

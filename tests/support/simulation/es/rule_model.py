@@ -125,7 +125,7 @@ class RuleModel:
             pods=tuple(
                 Pod(
                     name, p.uid, p.group, str(p.revision), ready=p.age >= STARTS_AFTER and not p.error, ip="10.0.0.1",
-                    said=p.error, trouble="CrashLoopBackOff" if p.error else "", created=self.now - p.age * TICK,
+                    exit_error=p.error, trouble="CrashLoopBackOff" if p.error else "", created=self.now - p.age * TICK,
                     ready_since=self.now - (p.age - STARTS_AFTER) * TICK,
                 )
                 for name, p in sorted(self.pods.items())

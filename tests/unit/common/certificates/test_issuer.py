@@ -12,7 +12,7 @@ from common.certificates.secret_keys import CERTIFICATE
 from common.kube.errors import Conflict
 from common.kube.resource import SECRET
 from etcd_operator.act.tls import certificate_issuer
-from etcd_operator.rules.tls import certificate_steps
+from etcd_operator.rules.security.tls import certificate_steps
 from tests.support.etcd.observations import KEY
 from tests.support.etcd.tls import tls_harness
 

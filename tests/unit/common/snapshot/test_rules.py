@@ -19,7 +19,9 @@ def schedules(**destination):
 def after_runs(*warnings):
     """Return the state after successful runs with these warnings, newest first."""
     runs = tuple(
-        ObservedRun(name="job", schedule="h", ended=1, succeeded=True, taken=TAKEN, said=SnapshotOutcome(warning=text))
+        ObservedRun(
+            name="job", schedule="h", ended=1, succeeded=True, taken=TAKEN, outcome=SnapshotOutcome(warning=text)
+        )
         for text in warnings
     )
     return ObservedSnapshots(catalogue=(TAKEN,), runs=runs)

@@ -49,7 +49,7 @@ def cluster(spec=SPEC, kind="v1"):
     companions = (
         AuxiliaryObject("apps/v1", "Deployment", c.name, "u", observed.version) for c in observed.layout.companions
     )
-    observed = replace(observed, pods=(*observed.pods, *clients), claims=claims, beside=tuple(companions))
+    observed = replace(observed, pods=(*observed.pods, *clients), claims=claims, auxiliary_objects=tuple(companions))
     elected = observed.layout.masters[0]
     nodes = (replace(joined_node(observed, p), elected=p.name == elected) for p in observed.pods)
     return with_cluster(observed, nodes=tuple(nodes))

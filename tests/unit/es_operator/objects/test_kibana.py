@@ -88,7 +88,9 @@ def built(observed):
 
 def deployed(observed, deployment, ready=1):
     stored = {**deployment, "status": {"readyReplicas": ready}}
-    return replaced(observed, beside=(parse_companion(msgspec.json.decode(json.dumps(stored), type=Deployment)),))
+    return replaced(
+        observed, auxiliary_objects=(parse_companion(msgspec.json.decode(json.dumps(stored), type=Deployment)),)
+    )
 
 
 @pytest.mark.parametrize("mode", ["Own", "Off"])
@@ -159,7 +161,7 @@ def test_kibana_starts_after_the_restore(phase, starts):
 def test_an_existing_kibana_gets_the_new_variables_with_its_next_rollout():
     observed = running(spec_of(kibana={}))
     released = replaced(
-        observed, beside=(AuxiliaryObject("apps/v1", "Deployment", "c-es-kibana", "uid", Version(8, 19, 0)),)
+        observed, auxiliary_objects=(AuxiliaryObject("apps/v1", "Deployment", "c-es-kibana", "uid", Version(8, 19, 0)),)
     )
     first = built(released)
     assert list(environment(first)) == ["ELASTICSEARCH_HOSTS", "SERVER_HOST"]
@@ -193,4 +195,7 @@ def test_kibana_is_upgraded_after_the_last_node_and_never_downgraded(nodes, expe
     joined = tuple(msgspec.structs.replace(n, version=v) for n, v in zip(observed.cluster.nodes, nodes, strict=False))
     existing = AuxiliaryObject("apps/v1", "Deployment", NAME, "uid", Version(8, 19, 0))
     state = msgspec.structs.replace(observed.cluster, nodes=joined)
-    assert str(kibana_version(msgspec.structs.replace(observed, cluster=state, beside=(existing,)), NAME)) == expected
+    assert (
+        str(kibana_version(msgspec.structs.replace(observed, cluster=state, auxiliary_objects=(existing,)), NAME))
+        == expected
+    )

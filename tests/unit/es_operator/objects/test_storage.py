@@ -12,7 +12,7 @@ LEGACY = {
     "zones": ["east"],
     "storage": {"storage-class-provisioner": "kubernetes.io/aws-ebs"},
 }
-OBSERVED = new(LEGACY, "2017", around=Environment(zones=None, csi_drivers=None, storage_classes=None))
+OBSERVED = new(LEGACY, "2017", environment=Environment(zones=None, csi_drivers=None, storage_classes=None))
 GROUP = next(group for group in OBSERVED.layout.groups if group.zone)
 
 

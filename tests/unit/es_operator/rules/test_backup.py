@@ -95,7 +95,7 @@ def test_failed_verification_is_retried() -> None:
     assert deleted(after(10.0)) == []
     assert deleted(after(SNAPSHOT_RETRY_SECONDS + 1)) == [name]
     good = ObservedRun(
-        name="later", schedule="hourly", started=NOW - 5, ended=NOW - 1, succeeded=True, said=SnapshotOutcome()
+        name="later", schedule="hourly", started=NOW - 5, ended=NOW - 1, succeeded=True, outcome=SnapshotOutcome()
     )
     assert deleted(after(SNAPSHOT_RETRY_SECONDS + 1, good)) == []
 

@@ -144,7 +144,7 @@ def test_cluster_created_as_6_gets_a_list_when_its_version_changes() -> None:
     for other in (
         ran,
         replaced(observed, record=ClusterRecord(version=Version(6, 8, 23))),
-        replaced(observed, around=KEPT),
+        replaced(observed, environment=KEPT),
     ):
         assert initial_masters(other) == ()
 
@@ -157,7 +157,7 @@ def test_volumes_older_than_the_resource_belong_to_a_previous_cluster() -> None:
     for day, kept in (("03", False), ("01", True)):
         metadata = msgspec.structs.replace(_left("data-c-es-all-0"), creation_timestamp=f"2026-01-{day}T00:00:00Z")
         world.store(PVC).put(KubeClaim(metadata=metadata))
-        assert observe_cached(new().key, found, world).around.has_retained_volumes == kept
+        assert observe_cached(new().key, found, world).environment.has_retained_volumes == kept
 
 
 def test_no_master_is_added_during_the_first_election() -> None:

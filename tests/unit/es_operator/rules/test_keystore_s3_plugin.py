@@ -80,7 +80,7 @@ def test_keys_that_already_stop_every_node_are_removed():
         "java.lang.IllegalArgumentException: unknown secure setting [s3.client.s3-a1.access_key] please"
     )
     observed = cluster(keystore=WITH_KEYS)
-    pods = tuple(msgspec.structs.replace(pod, ready=False, said=error) for pod in observed.pods)
+    pods = tuple(msgspec.structs.replace(pod, ready=False, exit_error=error) for pod in observed.pods)
     assert [call.remove_s3_keys for call in keystore_calls(replaced(observed, pods=pods, cluster=None))] == [True]
 
 

@@ -28,7 +28,7 @@ async def kept(there: Stage, **settings: str) -> tuple[dict[str, str], str]:
 
 def test_no_template_is_applied_before_the_keystore_is_written() -> None:
     secrets = (("s3", "2"),)
-    observed = new(SPEC, around=Environment(secure_settings=secrets))
+    observed = new(SPEC, environment=Environment(secure_settings=secrets))
     assert calls_and_kinds(observed) == ["KeepKeys"]
     written = replaced(observed, keystore=replace(KEYSTORE, settings=SecureSettingsState(secrets, "abc")))
     assert "KeepKeys" not in calls_and_kinds(written)

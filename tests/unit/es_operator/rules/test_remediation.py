@@ -232,7 +232,7 @@ def test_rejected_setting_is_parsed_from_the_log_tail(log: Path) -> None:
 def test_rejected_setting_is_reported_and_fixed_by_the_next_edit() -> None:
     observed = outdated(running(), "c-es-all-0", "c-es-all-1")
     assert observed.cluster is not None
-    broken = pod("c-es-all-2", "c-es-all", ready=False, said="unknown setting [x]", trouble="CrashLoopBackOff: …")
+    broken = pod("c-es-all-2", "c-es-all", ready=False, exit_error="unknown setting [x]", trouble="CrashLoopBackOff: …")
     stuck = with_cluster(replaced(observed, pods=(*observed.pods[:2], broken)), nodes=observed.cluster.nodes[:2])
     assert waits_for(stuck) == "NodesMissing", "no other node restarts"
     shown = next(c for c in analyze(stuck).conditions if c.type == "ElasticsearchStarts")
@@ -252,7 +252,7 @@ def test_pod_waiting_for_a_missing_volume_gets_the_fixed_template() -> None:
 def test_removed_node_set_that_cannot_start_must_be_added_back() -> None:
     """Edits no longer reach its pods, and their volumes may hold shards or votes."""
     observed = asks_for(running(), spec_of(node_set("other")))
-    broken = pod("c-es-all-2", "c-es-all", ready=False, said="unknown setting [x]", trouble="CrashLoopBackOff: …")
+    broken = pod("c-es-all-2", "c-es-all", ready=False, exit_error="unknown setting [x]", trouble="CrashLoopBackOff: …")
     stuck = replaced(observed, pods=(*observed.pods[:2], broken), cluster=None)
     shown = next(c for c in analyze(stuck).conditions if c.type == "ElasticsearchStarts")
     assert "Add its node set back" in shown.message

@@ -74,4 +74,4 @@ def test_last_drill_is_reported_and_kept_in_the_status() -> None:
     assert condition(both, "DrillFailed")[:2] == ("False", "Restored")
     status = analyze(both).status["drill"]
     assert (status["key"], status["message"]) == (good.key, "Skipped .a")
-    assert analyze(replaced(observed, drills=ObservedDrills(told=status))).status["drill"] == status
+    assert analyze(replaced(observed, drills=ObservedDrills(reported=status))).status["drill"] == status

@@ -99,7 +99,7 @@ def test_rejected_expansion_blocks_nothing_else() -> None:
 
 def test_storage_class_without_expansion_is_reported() -> None:
     observed = growing(20, (10, 10), (10, 10), (10, 10))
-    fixed = replaced(observed, around=Environment(unexpandable_classes=frozenset({"fast"})))
+    fixed = replaced(observed, environment=Environment(unexpandable_classes=frozenset({"fast"})))
     assert grown(fixed) == []
     condition = next(c for c in analyze(fixed).conditions if c.type == "VolumesAsAsked")
     assert (condition.reason, "allowVolumeExpansion" in condition.message) == ("VolumesCannotGrow", True)

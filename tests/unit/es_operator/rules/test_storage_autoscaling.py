@@ -29,7 +29,7 @@ def test_volume_is_not_expanded_again_until_its_file_system_has_grown() -> None:
 
 
 def test_volume_that_cannot_grow_is_reported() -> None:
-    rigid = replaced(filled(9), around=Environment(unexpandable_classes=frozenset({"fast"})))
+    rigid = replaced(filled(9), environment=Environment(unexpandable_classes=frozenset({"fast"})))
     for observed in (filled(9, most="10Gi"), rigid):
         assert next_calls(observed) == []
         assert [c.reason for c in analyze(observed).conditions if c.type == "DisksHaveRoom"] == ["LowWatermark"]

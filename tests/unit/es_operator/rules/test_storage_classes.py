@@ -79,7 +79,7 @@ def test_recreated_stateful_set_keeps_the_class_of_bound_volumes_only():
 
 
 def test_unreadable_classes_are_reported():
-    condition = unavailable_storage_class(new(CLUSTER, "2017", around=Environment(storage_classes=None)))
+    condition = unavailable_storage_class(new(CLUSTER, "2017", environment=Environment(storage_classes=None)))
     assert (condition.status, condition.reason) == ("Unknown", "StorageClassesNotReadable")
 
 

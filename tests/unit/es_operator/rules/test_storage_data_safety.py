@@ -194,7 +194,7 @@ def test_a_pvc_that_waits_for_an_existing_volume_may_hold_data():
 
 def test_a_spec_is_not_recorded_as_accepted_before_it_has_been_validated():
     for environment in (Environment(previous_objects=("c-es-config",)), Environment(secure_settings=(("ldap", "1"),))):
-        assert analyze(running(around=environment)).provisional
+        assert analyze(running(environment=environment)).provisional
     assert not analyze(running()).provisional
 
 

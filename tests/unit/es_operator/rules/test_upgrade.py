@@ -126,7 +126,7 @@ def test_downgrade_error_reveals_an_unobserved_upgrade() -> None:
     observed = running()
     assert observed.cluster is not None
     ends = tuple(
-        msgspec.structs.replace(p, said=error, ready=False) if p.name.endswith("2") else p for p in observed.pods
+        msgspec.structs.replace(p, exit_error=error, ready=False) if p.name.endswith("2") else p for p in observed.pods
     )
     observed = with_cluster(replaced(observed, pods=ends), nodes=observed.cluster.nodes[:2])
     assert (given(observed), blocked_by(observed)) == ("8.19.4", "DowngradeRefused")

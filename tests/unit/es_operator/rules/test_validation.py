@@ -83,7 +83,7 @@ def test_a_heap_that_fits_is_accepted() -> None:
 
 
 def test_a_missing_secret_is_named() -> None:
-    observed = replaced(new(), around=Environment(missing_secrets=("pull",)))
+    observed = replaced(new(), environment=Environment(missing_secrets=("pull",)))
     assert refusal(observed) == "SecretMissing"
 
 

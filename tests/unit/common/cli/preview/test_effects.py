@@ -7,10 +7,10 @@ from msgspec.structs import replace
 
 from common.cli.applications import applications
 from common.control.plan import Call, Step
-from es_operator.cli import forecast_projection
 from es_operator.cli.forecast import predict
-from es_operator.cli.forecast_observe import Start
-from es_operator.cli.forecast_templates import Templates, desired_templates
+from es_operator.cli.forecast import projection as forecast_projection
+from es_operator.cli.forecast.start import Start
+from es_operator.cli.forecast.templates import Templates, desired_templates
 from etcd_operator.cli.dry_run import run
 from tests.support.etcd.observations import cluster
 from tests.unit.es_operator.cli import test_forecast as es

@@ -38,7 +38,7 @@ def good(time: str = NOON, name: str = "hourly", **fields: Any) -> ObservedSnaps
     at = epoch(time)
     return ObservedSnapshotJob(
         name=f"db-{name}-{time[11:13]}", schedule=name, started=at, ended=at + 5, succeeded=True,
-        taken=taken(time, name=name), said=SnapshotOutcome(), **fields,
+        taken=taken(time, name=name), outcome=SnapshotOutcome(), **fields,
     )  # fmt: skip
 
 
@@ -151,7 +151,7 @@ def test_nothing_is_reported_without_a_schedule() -> None:
 def test_each_finished_run_is_reported_once() -> None:
     events = events_of(observation(schedule(), runs=(good(ONE), bad())))
     assert [(n.level, n.reason) for n in events] == [("Warning", "SnapshotFailed"), ("Normal", "SnapshotTaken")]
-    reported = observation(schedule(), runs=(good(ONE), bad()), told=(taken(ONE),))
+    reported = observation(schedule(), runs=(good(ONE), bad()), reported=(taken(ONE),))
     assert events_of(reported) == ()
 
 
@@ -162,24 +162,24 @@ def test_failure_is_reported_once_until_a_success() -> None:
     assert len(events_of(first)) == 2
     names = frozenset({"db-hourly-13", "db-hourly-12"})
     assert all(name in condition.message for name in names)
-    assert events_of(observation(schedule(), runs=(bad(ONE), bad()), told_failures=names)) == ()
+    assert events_of(observation(schedule(), runs=(bad(ONE), bad()), reported_failures=names)) == ()
 
 
 def test_snapshot_deleted_by_retention_is_not_reported_again() -> None:
-    assert events_of(observation(schedule(), runs=(good(ONE), good()), told=(taken(ONE),))) == ()
+    assert events_of(observation(schedule(), runs=(good(ONE), good()), reported=(taken(ONE),))) == ()
 
 
 def test_snapshot_dropped_from_a_full_status_is_not_reported_again() -> None:
     """Twenty snapshots of a frequent schedule displace those of a daily one, whose Jobs remain for days."""
     often = tuple(taken(f"2026-11-25T13:{i:02}:00Z", name="often") for i in range(MAX_LISTED_SNAPSHOTS))
     runs = (good("2026-11-25T11:00:00Z", "daily"), bad("2026-11-25T10:00:00Z", name="daily"))
-    assert events_of(observation(schedule("daily"), schedule("often"), runs=runs, told=often)) == ()
+    assert events_of(observation(schedule("daily"), schedule("often"), runs=runs, reported=often)) == ()
     late = good("2026-11-25T14:00:00Z", "daily")
-    assert len(events_of(observation(schedule("daily"), schedule("often"), runs=(late, *runs), told=often))) == 1
+    assert len(events_of(observation(schedule("daily"), schedule("often"), runs=(late, *runs), reported=often))) == 1
 
 
 def test_failure_after_the_upload_is_a_warning() -> None:
-    run = msgspec.structs.replace(good(), said=SnapshotOutcome(warning="StorageError: no"))
+    run = msgspec.structs.replace(good(), outcome=SnapshotOutcome(warning="StorageError: no"))
     assert [n.reason for n in events_of(observation(schedule(), runs=(run,)))] == [
         "SnapshotTaken",
         "RetentionFailed",

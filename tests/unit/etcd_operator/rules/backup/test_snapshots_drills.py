@@ -95,8 +95,8 @@ def test_last_drill_is_reported() -> None:
 @pytest.mark.parametrize("succeeded", [True, False])
 def test_drill_result_outlives_its_job(succeeded: bool) -> None:
     reported = {"time": "2026-11-25T03:00:00Z", "key": "k", "succeeded": succeeded, "message": "Reason: words"}
-    assert analyze(drilled(told=reported)).status["drill"] == reported
-    assert condition(drilled(told=reported))[0] == ("False" if succeeded else "True")
+    assert analyze(drilled(reported=reported)).status["drill"] == reported
+    assert condition(drilled(reported=reported))[0] == ("False" if succeeded else "True")
 
 
 def test_invalid_drill_schedule_is_reported_and_not_applied() -> None:

@@ -107,10 +107,10 @@ def test_repeated_replacements_are_recorded_and_back_off() -> None:
     plan = analyze(ending({"b": DataFault.BROKEN}))
     assert '"db-1":{"count":1,"last":1000000.0}' in str(plan.steps[-1].action)
     once = msgspec.structs.replace(
-        cluster("ac", size=3), notes=MaintenanceState(tries={"db-1": Attempts(1, NOW - 1)}), now=NOW
+        cluster("ac", size=3), maintenance_state=MaintenanceState(tries={"db-1": Attempts(1, NOW - 1)}), now=NOW
     )
     assert next_actions(once) == ["AddLearner db-1"]
-    twice = msgspec.structs.replace(once, notes=MaintenanceState(tries={"db-1": Attempts(2, NOW - 59)}))
+    twice = msgspec.structs.replace(once, maintenance_state=MaintenanceState(tries={"db-1": Attempts(2, NOW - 59)}))
     assert next_actions(twice) == []
     assert reasons(twice) == ["LearnerStuck"]
     assert next_actions(msgspec.structs.replace(twice, now=NOW + 2)) == ["AddLearner db-1"]

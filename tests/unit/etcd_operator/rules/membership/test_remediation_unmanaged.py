@@ -26,7 +26,7 @@ def with_unmanaged(*, started: bool, learner: bool = False, since: float | None 
     observed = cluster("abc", **rest)
     unmanaged = Member(id=0x1F, pod="", url=URL, learner=learner, started=started)
     state = MaintenanceState() if since is None else MaintenanceState(unstarted={"1f": NOW - since})
-    return msgspec.structs.replace(observed, members=(*observed.members, unmanaged), notes=state, now=NOW)
+    return msgspec.structs.replace(observed, members=(*observed.members, unmanaged), maintenance_state=state, now=NOW)
 
 
 def saved_state(observed: Observation) -> MaintenanceState | None:
@@ -56,10 +56,12 @@ def test_unstarted_unmanaged_member_is_recorded_once() -> None:
 def test_record_is_dropped_when_an_unmanaged_member_starts_or_leaves() -> None:
     assert saved_state(with_unmanaged(started=True, since=5)) == MaintenanceState()
     assert (
-        saved_state(msgspec.structs.replace(cluster("abc"), notes=MaintenanceState(unstarted={"1f": 1.0})))
+        saved_state(msgspec.structs.replace(cluster("abc"), maintenance_state=MaintenanceState(unstarted={"1f": 1.0})))
         == MaintenanceState()
     )
-    unknown = msgspec.structs.replace(cluster("abc", known=False), notes=MaintenanceState(unstarted={"1f": 1.0}))
+    unknown = msgspec.structs.replace(
+        cluster("abc", known=False), maintenance_state=MaintenanceState(unstarted={"1f": 1.0})
+    )
     assert saved_state(unknown) is None
 
 

@@ -58,7 +58,7 @@ REQUEST = RestoreRequest(
 )
 TAKEN = SnapshotTaken(key="default/db/before-restore-r1/2.db", time="2026-11-25T03:00:00Z", revision=57, size=10)
 SAFETY = SnapshotRun(
-    name="db-safety-1-r1", ended=900.0, succeeded=True, taken=TAKEN, said=SnapshotOutcome(bucket="backups")
+    name="db-safety-1-r1", ended=900.0, succeeded=True, taken=TAKEN, outcome=SnapshotOutcome(bucket="backups")
 )
 
 
@@ -71,7 +71,7 @@ def chosen(id_: str = "r1", **outcome: Any) -> ObservedRestoreJob:
 def asked(observed: Observation, *runs: ObservedRestoreJob, stopped: bool = False) -> Observation:
     restores = RestoreObservation(requests=(REQUEST,), runs=runs, image="ours", stopped=stopped)
     return msgspec.structs.replace(
-        observed, restores=restores, snapshots=ObservedSnapshots(runs=(SAFETY,), told=(TAKEN,))
+        observed, restores=restores, snapshots=ObservedSnapshots(runs=(SAFETY,), reported=(TAKEN,))
     )
 
 

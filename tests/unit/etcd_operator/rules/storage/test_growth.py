@@ -82,7 +82,9 @@ def test_full_volume_grows_once_until_its_member_has_had_time_to_restart():
     def crashed(capacity, now):
         observed = filled(0.1, (capacity, 8, 8), down="a", leader="b")
         pods = (replace(observed.pods[0], sign=DataFault.FULL), *observed.pods[1:])
-        return replace(observed, pods=pods, now=now, notes=MaintenanceState(expanded={"db-0": Expansion(8 * GIB, 0)}))
+        return replace(
+            observed, pods=pods, now=now, maintenance_state=MaintenanceState(expanded={"db-0": Expansion(8 * GIB, 0)})
+        )
 
     assert expansions(crashed(8, now=1)) == [("data-db-0", "12288Mi")]
     assert expansions(crashed(12, now=300)) == []
@@ -94,4 +96,4 @@ def test_restart_for_the_raised_quota_does_not_wait_for_the_window():
     observed = replace(filled(1.7, (12, 12, 12), outdated="abc"), operations=closed, now=1000)
     assert next_actions(observed) == []
     grown = MaintenanceState(expanded={"db-2": Expansion(8 * GIB, 990)})
-    assert next_actions(replace(observed, notes=grown)) == ["RestartMember db-2"]
+    assert next_actions(replace(observed, maintenance_state=grown)) == ["RestartMember db-2"]

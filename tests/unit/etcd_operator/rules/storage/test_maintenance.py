@@ -37,7 +37,7 @@ def full(
     observed = cluster(members, **rest)
     alarms = tuple(Alarm(member, NOSPACE) for member in raised)
     grown = tuple(msgspec.structs.replace(m, revision=500) for m in observed.members)
-    return msgspec.structs.replace(observed, alarms=alarms, notes=state, now=NOW, members=grown)
+    return msgspec.structs.replace(observed, alarms=alarms, maintenance_state=state, now=NOW, members=grown)
 
 
 def saved_state(observed: Observation) -> MaintenanceState:
@@ -57,7 +57,7 @@ def fragmented(
         msgspec.structs.replace(m, db_size=size * MIB, db_size_in_use=used * MIB) if m.id in ids else m
         for m in observed.members
     )
-    return msgspec.structs.replace(observed, members=holes, notes=state, now=NOW)
+    return msgspec.structs.replace(observed, members=holes, maintenance_state=state, now=NOW)
 
 
 def test_nospace_remediation_compacts_first_and_records_its_start() -> None:
@@ -129,7 +129,7 @@ def test_alarm_that_returns_immediately_is_not_disarmed_in_a_loop() -> None:
     """The real quota comes from `envFrom`, which the operator does not read, and is below the default."""
     observed = with_size(full(), 1024)
     assert next_actions(observed) == ["Disarm"]
-    assert next_actions(msgspec.structs.replace(observed, notes=saved_state(observed))) == ["Compact"]
+    assert next_actions(msgspec.structs.replace(observed, maintenance_state=saved_state(observed))) == ["Compact"]
 
 
 def test_quota_of_legacy_types_comes_from_the_environment() -> None:
@@ -255,7 +255,7 @@ def test_sizes_in_the_status_are_rounded() -> None:
 def scheduled(schedule: str, now: float, state: MaintenanceState = NOTHING) -> Observation:
     """A cluster with a defragmentation schedule."""
     policy = {"defragmentation": {"mode": "Schedule", "schedule": schedule}}
-    return msgspec.structs.replace(cluster("abc", maintenance=policy), now=now, notes=state)
+    return msgspec.structs.replace(cluster("abc", maintenance=policy), now=now, maintenance_state=state)
 
 
 def test_schedule_defragments_every_member_once_regardless_of_free_space() -> None:

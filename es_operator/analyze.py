@@ -7,19 +7,10 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.control.outcome import with_reason
-from common.control.plan import (
-    Apply,
-    Plan,
-    Refused,
-    Step,
-    apply_all,
-    in_lane,
-    merge_plans,
-    refused_with_steps,
-    remediation_steps,
-)
+from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps
 from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
 from common.operations.settings import with_operations
+from common.sdk import Apply, Plan, Refused, Step, apply_all
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from common.snapshot.search import IGNORED_METRIC, with_search
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies

@@ -3,11 +3,22 @@
 from __future__ import annotations
 
 from common.control.key import owner_key
-from common.control.operator import Operator, Reconciler, Reconcilers, owned_state
+from common.control.operator import owned_state
 from common.kube import informer
 from common.kube import resource as kinds
-from common.kube.informer import Watch
-from common.kube.objects import CronJob, Deployment, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.objects import CronJob, Deployment
+from common.sdk import (
+    Job,
+    Object,
+    Operator,
+    PersistentVolumeClaim,
+    Pod,
+    RawObject,
+    Reconciler,
+    Reconcilers,
+    StatefulSet,
+    Watch,
+)
 from common.workload.names import MANAGED_BY
 from es_operator.act import config as config_act
 from es_operator.act.cluster import act

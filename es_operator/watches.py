@@ -4,12 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from common.control.key import Key
-from common.control.operator import World
 from common.control.references import ReferenceIndex
-from common.kube.objects import Object
-from common.kube.resource import JOB, NODE, POD, SECRET, STORAGE_CLASS, Resource
-from common.resources.kind import CustomResource
+from common.kube.resource import NODE, STORAGE_CLASS
+from common.sdk import JOB, POD, SECRET, CustomResource, Key, Object, Resource, World
 from common.snapshot.observation import ON_DEMAND_LABEL
 from common.snapshot.observe import pending_resource_keys
 from common.workload.names import MANAGED_BY

@@ -22,7 +22,7 @@ PROGRAMS = (
 if __name__ == "__main__":
     code = run_job_command(PROGRAMS)
     if code is None:
-        from common.control.cli import main
+        from common.sdk import main
         from etcd_operator.operator import OPERATOR
 
         code = main(OPERATOR, programs=PROGRAMS)

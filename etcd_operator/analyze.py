@@ -6,25 +6,14 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.control.plan import (
-    Apply,
-    Call,
-    Condition,
-    Plan,
-    Refused,
-    Step,
-    in_lane,
-    merge_plans,
-    refused_with_steps,
-    remediation_steps,
-    with_rejection,
-)
+from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps, with_rejection
 from common.operations.balance import with_balance
 from common.operations.growth import usage_metrics
 from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
 from common.operations.moves import moves_annotation
 from common.operations.settings import with_operations
 from common.operations.window import select_rule
+from common.sdk import Apply, Call, Condition, Plan, Refused, Step
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from etcd_operator.api import v1
 from etcd_operator.objects.cluster import ClusterObjects

@@ -7,12 +7,22 @@ from typing import Any
 
 from common.control.key import owner_key
 from common.control.metrics import CLUSTER_METRICS
-from common.control.operator import Operator, Reconciler, Reconcilers
 from common.kube import informer
 from common.kube import resource as kinds
-from common.kube.informer import Watch
-from common.kube.objects import CronJob, Deployment, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
-from common.resources.kind import CustomResource
+from common.kube.objects import CronJob, Deployment
+from common.sdk import (
+    CustomResource,
+    Job,
+    Object,
+    Operator,
+    PersistentVolumeClaim,
+    Pod,
+    RawObject,
+    Reconciler,
+    Reconcilers,
+    StatefulSet,
+    Watch,
+)
 from common.workload.names import MANAGED_BY
 from etcd_operator.act.cluster import act
 from etcd_operator.analyze import analyze

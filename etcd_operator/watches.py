@@ -7,11 +7,9 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.control.key import Key
-from common.control.operator import World
 from common.control.references import ReferenceIndex
-from common.kube.resource import CRD, JOB, POD, SECRET, SERVICE, Resource
-from common.resources.kind import CustomResource
+from common.kube.resource import CRD
+from common.sdk import JOB, POD, SECRET, SERVICE, CustomResource, Key, Resource, World
 from common.snapshot.observation import ON_DEMAND_LABEL
 from common.snapshot.observe import pending_resource_keys
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot

@@ -10,11 +10,11 @@ from pathlib import Path
 import msgspec
 import yaml
 
-from common.control.plan import Refused
 from common.control.plan_command import print_error, write_output
 from common.kube.resource import CRD
 from common.resources.decode import format_validation_error
 from common.resources.drift import CrdSpec, Difference, differences
+from common.sdk import Refused
 from common.workload.yaml_loader import Loader
 from prom_operator.api.ignored import SHAPES
 from prom_operator.api.v1 import PROMETHEUS

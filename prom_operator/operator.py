@@ -7,14 +7,24 @@ from functools import partial
 from typing import Any, TypeVar
 
 from common.control.key import owner_key
-from common.control.operator import Operator, Reconciler, Reconcilers
-from common.control.plan import Plan
 from common.kube import informer
 from common.kube import resource as kinds
-from common.kube.informer import Watch
-from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
-from common.kube.resource import Resource
-from common.resources.kind import Kind
+from common.kube.objects import CronJob
+from common.sdk import (
+    Job,
+    Kind,
+    Object,
+    Operator,
+    PersistentVolumeClaim,
+    Plan,
+    Pod,
+    RawObject,
+    Reconciler,
+    Reconcilers,
+    Resource,
+    StatefulSet,
+    Watch,
+)
 from common.workload.names import MANAGED_BY
 from prom_operator.api import alertmanager, thanos_ruler, v1_restore, v1_snapshot
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1

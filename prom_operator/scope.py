@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.operator import World
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, World
 from prom_operator.api import alertmanager, thanos_ruler, v1
 from prom_operator.server.observation.selectors import matches
 from prom_operator.settings import CONTROLLER_ID, settings_of

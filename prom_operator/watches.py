@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from common.control.key import Key, owner_key
-from common.control.operator import World
-from common.kube.objects import Object, ObjectMeta, RawObject
-from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE, SERVICE, Resource
+from common.control.key import owner_key
+from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE
+from common.sdk import SERVICE, Key, Object, ObjectMeta, RawObject, Resource, World
 from common.workload.names import APPLICATION, INSTANCE
 from prom_operator.api import alertmanager, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec

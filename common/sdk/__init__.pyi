@@ -13,6 +13,8 @@ from common.resources.kind import Kind as Kind
 from common.resources.kind import OneShot as OneShot
 from common.resources.kind import Readiness as Readiness
 from common.resources.kind import Scale as Scale
+from common.snapshot.api import Destination as Destination
+from common.workload.version import Version as Version
 
 # isort: split
 # Operators
@@ -30,6 +32,7 @@ from common.workload.owned import owned_object as owned_object
 
 # isort: split
 # Plans
+from common.control.condition import timestamp as timestamp
 from common.control.outcome import format_names as format_names
 from common.control.outcome import proceed as proceed
 from common.control.outcome import step as step

@@ -14,16 +14,11 @@ import secrets
 from collections.abc import Mapping
 from functools import partial
 
-from common.control.key import Key
-from common.control.operator import World
 from common.control.ownership import set_secret_owner, write_object
-from common.kube.client import Client
-from common.kube.errors import Conflict
 from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
-from common.kube.resource import SECRET
 from common.kube.secrets import read_secret, secret_version
-from common.resources.kind import CustomResource
+from common.sdk import SECRET, Client, Conflict, CustomResource, Key, World
 from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects import security_config
 from es_operator.objects.auth import USERS_FILE, desired_realm, parse_users_file, realm_files, security_plugin_files

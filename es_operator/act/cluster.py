@@ -8,16 +8,10 @@ from contextlib import suppress
 
 from common.certificates.calls import DropAuthority, TlsCall
 from common.control.executor import execute_delete
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Call
 from common.control.storage import GrowClaim, orphan_stateful_set
-from common.kube.client import Client as Kubernetes
 from common.kube.client import annotate_pod
-from common.kube.errors import Conflict
-from common.kube.objects import StatefulSet
-from common.kube.resource import PVC, STATEFUL_SET
-from common.resources.kind import CustomResource
+from common.sdk import PVC, STATEFUL_SET, Call, Conflict, CustomResource, Key, StatefulSet, World
+from common.sdk import Client as Kubernetes
 from common.workload.pvc_expansion import expand_pvc
 from es_operator.act.auth import FileRealmWriter, load_users, set_secret_owners
 from es_operator.act.keystore import write_keystore, write_legacy_s3_secret

@@ -7,11 +7,9 @@ from collections.abc import Mapping
 import msgspec
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Call
-from common.kube.client import Client as Kubernetes
 from common.resources.decode import decode
+from common.sdk import Call, Key, World
+from common.sdk import Client as Kubernetes
 from es_operator.act.preconditions import PreconditionFailed, require_resource
 from es_operator.client.config import ConfigClient
 from es_operator.observation.config import LEDGER_ANNOTATION, SETTING, ConfigObservation, Entry, Item, Ledger

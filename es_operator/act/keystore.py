@@ -8,17 +8,13 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.control.key import Key
-from common.control.operator import World
 from common.control.ownership import write_object
-from common.kube.client import Client, annotate_pod
-from common.kube.errors import Conflict
+from common.kube.client import annotate_pod
 from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
 from common.kube.ownership import create_owned, write_owned
-from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
-from common.resources.kind import CustomResource
+from common.sdk import SECRET, Client, Conflict, CustomResource, Key, World
 from common.workload.manifests import owner_reference
 from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore, new_seed
 from es_operator.act.repository_keys import client_settings

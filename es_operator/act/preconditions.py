@@ -4,13 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.client import Client as Kubernetes
-from common.kube.errors import Conflict
-from common.kube.objects import Object, PersistentVolumeClaim, Pod
-from common.kube.resource import POD, PVC, Resource
-from common.resources.kind import CustomResource
+from common.sdk import POD, PVC, Conflict, CustomResource, Key, Object, PersistentVolumeClaim, Pod, Resource, World
+from common.sdk import Client as Kubernetes
 from common.workload.names import selector
 from es_operator.api.versions import Version, parse_versions
 from es_operator.client.cluster import Client

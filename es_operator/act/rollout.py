@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.client import Client as Kubernetes
-from common.kube.objects import PersistentVolumeClaim, Pod
-from common.kube.resource import POD, PVC
+from common.sdk import POD, PVC, Key, PersistentVolumeClaim, Pod, World
+from common.sdk import Client as Kubernetes
 from es_operator.act.preconditions import (
     PreconditionFailed,
     label_selector,

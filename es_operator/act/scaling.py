@@ -5,11 +5,8 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.client import Client as Kubernetes
-from common.kube.objects import Pod, StatefulSet
-from common.kube.resource import POD, STATEFUL_SET
+from common.sdk import POD, STATEFUL_SET, Key, Pod, StatefulSet, World
+from common.sdk import Client as Kubernetes
 from es_operator.act.preconditions import (
     PreconditionFailed,
     label_selector,

@@ -5,9 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 
-from common.control.key import Key
-from common.control.operator import World
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, World
 from es_operator.client.cluster import connect
 from es_operator.client.node_shutdown import delete_shutdown, shutdown_records
 from es_operator.observation.cluster import Observation

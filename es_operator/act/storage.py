@@ -4,11 +4,8 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.client import Client as Kubernetes
-from common.kube.objects import PersistentVolumeClaim, StatefulSet
-from common.kube.resource import PVC, STATEFUL_SET
+from common.sdk import PVC, STATEFUL_SET, Key, PersistentVolumeClaim, StatefulSet, World
+from common.sdk import Client as Kubernetes
 from es_operator.act.preconditions import PreconditionFailed, read_cluster_state, read_pods_and_pvcs, refresh_cache
 from es_operator.client.cluster import Client
 from es_operator.objects.names import CLUSTER_RECORD_ANNOTATION, DRAINED_ANNOTATION

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.client import Client as Kubernetes
-from common.kube.resource import POD, PVC, SECRET, SERVICE
+from common.sdk import POD, PVC, SECRET, SERVICE, Key, World
+from common.sdk import Client as Kubernetes
 from common.workload.manifests import owner_reference
 from es_operator.act.preconditions import require_resource
 from es_operator.objects.names import ADOPTED_ANNOTATION, GROUP_LABEL, cluster_labels

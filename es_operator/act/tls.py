@@ -9,13 +9,9 @@ from common.certificates import secret_annotations
 from common.certificates.issuer import Issuer
 from common.certificates.parse import InvalidCertificate, as_pkcs8, bundle_digest, parse_certificate
 from common.certificates.secret_keys import STANDARD_KEYS
-from common.control.key import Key
-from common.control.operator import World
 from common.control.ownership import write_object
-from common.kube.client import Client
-from common.kube.errors import Conflict
 from common.kube.secrets import read_secret, secret_version
-from common.resources.kind import CustomResource
+from common.sdk import Client, Conflict, CustomResource, Key, World
 from es_operator.objects.names import OPERATOR
 from es_operator.objects.secrets import TLS_SECRET_TYPE, secret_manifest
 from es_operator.objects.tls import certificate_keys, desired_certificates

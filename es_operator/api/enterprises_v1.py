@@ -6,10 +6,9 @@ the image tag. `Scheduler` and the top-level `type` are internals of the origina
 
 from __future__ import annotations
 
-from common.kube.resource import Resource
 from common.resources import fields
-from common.resources.kind import AGE, Column, CustomResource, Kind, LegacyAPI
-from common.snapshot.api import Destination
+from common.resources.kind import AGE, LegacyAPI
+from common.sdk import Column, CustomResource, Destination, Kind, Resource
 from common.snapshot.arguments import without_empty
 from es_operator.api.auxiliary import HttpService
 from es_operator.api.enterprises_v1_storage import ignored_storage_fields

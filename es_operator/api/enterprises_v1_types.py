@@ -7,16 +7,8 @@ from typing import Annotated
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
-from common.resources.fields import (
-    CertificatesExpire,
-    Conditions,
-    Embedded,
-    EmbeddedList,
-    ObservedGeneration,
-    Text,
-    doc,
-    matching,
-)
+from common.resources.fields import CertificatesExpire, EmbeddedList, Text
+from common.sdk import Conditions, Embedded, ObservedGeneration, doc, matching
 from common.snapshot.api import ENDPOINT_PATTERN, LastSnapshotTime
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.api.v1 import NewestVersion

@@ -1,6 +1,6 @@
 """How the reasons of an Elasticsearch cluster affect its Ready condition."""
 
-from common.resources.kind import Readiness
+from common.sdk import Readiness
 
 CLUSTER_READINESS = Readiness(
     stalled=frozenset(

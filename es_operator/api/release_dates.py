@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
-from common.workload.version import Version
+from common.sdk import Version
 
 _TAGGED = {
     (5, 6): "2017-09-12 09-18 09-26 10-11 11-08 12-07 2018-01-16 01-30 02-20 04-17 06-13 08-23 09-19 11-06 12-11 "

@@ -7,17 +7,8 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 from msgspec.structs import force_setattr
 
-from common.resources.fields import (
-    EmbeddedList,
-    ObjectName,
-    PasswordSource,
-    Period,
-    Text,
-    doc,
-    go_duration,
-    keyed,
-    matching,
-)
+from common.resources.fields import EmbeddedList, ObjectName, PasswordSource, Period, Text, go_duration, keyed
+from common.sdk import doc, matching
 
 UserName = Annotated[
     str,

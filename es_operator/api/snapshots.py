@@ -6,10 +6,10 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.resources.fields import Label, ObjectName, Timestamp, doc, matching
+from common.resources.fields import ObjectName, Timestamp
+from common.sdk import Destination, Label, doc, matching
 from common.snapshot.api import (
     CronSchedule,
-    Destination,
     OptionalRestore,
     ScheduleName,
     ScheduleWithDrill,

@@ -7,23 +7,21 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
-from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
-from common.resources.fields import (
-    CertificatesExpire,
+from common.resources.fields import CertificatesExpire, Image, ObjectName, Resources, Text, keyed
+from common.resources.kind import AGE, ValidationRule
+from common.sdk import (
+    Column,
     Conditions,
+    CustomResource,
     Embedded,
-    Image,
-    ObjectName,
+    Kind,
     ObservedGeneration,
     Quantity,
-    Resources,
-    Text,
+    Resource,
     doc,
-    keyed,
     matching,
 )
-from common.resources.kind import AGE, Column, CustomResource, Kind, ValidationRule
 from common.snapshot.api import DrillStatus, LastSnapshotTime
 from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 from es_operator.api.auxiliary import DisruptionBudget, Exporter, HttpService, Kibana, KibanaStatus

@@ -6,9 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.kube.resource import Resource
-from common.resources.fields import Conditions, Embedded, Label, ObservedGeneration, doc
-from common.resources.kind import AGE, Column, Kind, Readiness
+from common.resources.kind import AGE
+from common.sdk import Column, Conditions, Embedded, Kind, Label, ObservedGeneration, Readiness, Resource, doc
 
 _ATOMIC = Meta(extra_json_schema={"x-kubernetes-map-type": "atomic"})
 """Otherwise server-side apply turns a map that an edit has emptied into null, and then rejects that."""

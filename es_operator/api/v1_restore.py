@@ -6,17 +6,9 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.kube.resource import Resource
-from common.resources.fields import (
-    CompletionTime,
-    Conditions,
-    Label,
-    ObservedGeneration,
-    StartTime,
-    StatusMessage,
-    doc,
-)
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
+from common.resources.fields import CompletionTime, StartTime, StatusMessage
+from common.resources.kind import AGE
+from common.sdk import Column, Conditions, Kind, Label, ObservedGeneration, OneShot, Readiness, Resource, doc
 from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
 from es_operator.api.snapshots import FeatureStates, IncludeGlobalState, Indices, RestoreSource
 from es_operator.api.v1 import ElasticsearchClusterSpec

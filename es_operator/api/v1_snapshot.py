@@ -6,10 +6,21 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.kube.resource import Resource
-from common.resources.fields import CompletionTime, Conditions, Label, ObservedGeneration, StartTime, StatusMessage, doc
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
-from common.snapshot.api import Destination, SnapshotPhase, StatusBucket
+from common.resources.fields import CompletionTime, StartTime, StatusMessage
+from common.resources.kind import AGE
+from common.sdk import (
+    Column,
+    Conditions,
+    Destination,
+    Kind,
+    Label,
+    ObservedGeneration,
+    OneShot,
+    Readiness,
+    Resource,
+    doc,
+)
+from common.snapshot.api import SnapshotPhase, StatusBucket
 from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
 from es_operator.api.snapshots import Indices
 

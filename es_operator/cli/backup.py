@@ -10,11 +10,8 @@ from common.cli.backup.places import destination_fields, schedule_places
 from common.cli.connection.endpoint import choose_pod, read_endpoint
 from common.cli.errors import CommandError
 from common.cli.status.probe import get
-from common.control.key import Key
-from common.control.outcome import format_names
 from common.kube.errors import Forbidden
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import CustomResource, Destination, Key, format_names
 from common.snapshot.job_settings import JobSettings
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids

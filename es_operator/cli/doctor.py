@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from common.cli.doctor.permissions import permissions
 from common.cli.doctor.profile import Profile
-from common.kube.resource import CRON_JOB, JOB, POD, PVC
+from common.kube.resource import CRON_JOB
+from common.sdk import JOB, POD, PVC
 from es_operator.api.secret_references import referenced_secrets
 
 PROFILE = Profile(

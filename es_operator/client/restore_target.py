@@ -7,7 +7,7 @@ from typing import Any
 import msgspec
 from msgspec import Struct
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from es_operator.client.snapshots import REQUEST_REJECTED, SnapshotClient
 from es_operator.observation.restore import Inventory, LiveIndex
 

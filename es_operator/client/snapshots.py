@@ -10,8 +10,8 @@ import msgspec
 from msgspec import Struct, field
 
 from common.kube.json_types import JsonDict
+from common.sdk import Failure
 from common.snapshot import failure
-from common.snapshot.failure import Failure
 from es_operator.api.versions import Version
 from es_operator.client.cluster import Client, Unreachable
 from es_operator.observation.restore import SnapshotContents

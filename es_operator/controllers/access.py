@@ -5,12 +5,7 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Call, Plan, Reason
-from common.kube.client import Client
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import Call, Client, CustomResource, Destination, Key, Plan, Reason, World
 from common.snapshot.observe import job_image
 from common.snapshot.on_demand import FINAL_PHASES, pending_plan
 from common.workload.manifests import owner_reference

@@ -4,11 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Apply, Call, Condition, Plan, Reason, Step
-from common.kube.client import Client
-from common.resources.kind import CustomResource
+from common.sdk import Apply, Call, Client, Condition, CustomResource, Key, Plan, Reason, Step, World
 from common.snapshot.act import create_restored_cluster
 from common.snapshot.arguments import default_destination, without_empty
 from common.snapshot.jobs import build_job, on_demand_job_name

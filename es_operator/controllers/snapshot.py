@@ -4,11 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Plan
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import CustomResource, Destination, Key, Plan, World
 from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import JobTemplate
 from common.snapshot.observation import OnDemandSnapshot, SnapshotOutcome

@@ -14,9 +14,9 @@ from itertools import pairwise
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
+from common.sdk import Failure, timestamp
 from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, run_snapshot_job, snapshot_parser
-from common.snapshot.failure import OBJECT_LOCKED, OBJECT_MISSING, PERMANENT_REASONS, STORAGE_FULL, Failure
+from common.snapshot.failure import OBJECT_LOCKED, OBJECT_MISSING, PERMANENT_REASONS, STORAGE_FULL
 from common.snapshot.manifest import Owner
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest

@@ -10,9 +10,10 @@ import tarfile
 from collections.abc import Iterator, Sequence
 from functools import partial
 
+from common.sdk import Failure
 from common.snapshot.backups_program import BackupFormat, backups_parser, run_backups_program
 from common.snapshot.copying import COPY_DIFFERS, Copier
-from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
+from common.snapshot.failure import CHECKSUM_MISMATCH
 from common.snapshot.list_program import ListRequest
 from common.snapshot.listing import COMPLETE, StoredSnapshot
 from common.snapshot.report import Check

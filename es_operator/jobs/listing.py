@@ -14,10 +14,10 @@ import msgspec
 from msgspec import Raw, Struct
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
+from common.sdk import Failure, timestamp
 from common.snapshot.catalog import OWNER_MARKER
 from common.snapshot.entrypoint import retry_failures
-from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR, Failure
+from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR
 from common.snapshot.list_program import ListRequest, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, FAILED, PARTIAL, StoredSnapshot, newest_first, select
 from common.snapshot.storage import Storage

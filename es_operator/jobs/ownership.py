@@ -5,9 +5,10 @@ from __future__ import annotations
 import logging
 from collections.abc import Sequence
 
+from common.sdk import Failure
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import claim_prefix
-from common.snapshot.failure import PREFIX_TAKEN, Failure
+from common.snapshot.failure import PREFIX_TAKEN
 from common.snapshot.manifest import Owner
 from common.snapshot.storage import BucketConfig, Storage
 from common.workload.manifests import decode_or

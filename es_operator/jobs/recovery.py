@@ -8,7 +8,7 @@ from collections.abc import Sequence
 import msgspec
 from msgspec import Struct
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.repository import retry_while_unreachable

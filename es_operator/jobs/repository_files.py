@@ -14,7 +14,8 @@ from itertools import chain
 import msgspec
 from msgspec import Struct
 
-from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.sdk import Failure
+from common.snapshot.failure import OBJECT_MISSING
 from common.snapshot.report import Check
 from common.snapshot.storage import Storage, StoredObject
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.repository import await_snapshot, retry_while_busy
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
+from common.sdk import Failure
 from common.snapshot import failure
-from common.snapshot.failure import Failure
 from common.snapshot.s3_errors import FULL, FULL_REMEDY
 from es_operator.client.snapshots import PLUGIN_MISSING, REQUEST_REJECTED
 

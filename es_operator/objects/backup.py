@@ -6,8 +6,7 @@ import hashlib
 from collections.abc import Mapping
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
-from common.control.key import Key
-from common.snapshot.api import Destination
+from common.sdk import Destination, Key
 from common.snapshot.arguments import bucket_options, default_destination, format_args, s3_mounts, without_empty
 from common.snapshot.job_pods import inherited_patch, with_container_user
 from common.snapshot.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, build_job, cron_job_name, job_name

@@ -7,8 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Literal
 
-from common.control.key import Key
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key
 from common.workload import names
 from es_operator.api import enterprises_v1
 from es_operator.api.auxiliary import Exporter, Kibana

@@ -9,7 +9,8 @@ import msgspec
 from msgspec.structs import replace
 
 from common.kube.json_types import JsonDict, JsonMapping
-from common.snapshot.api import BackupVolume, Destination
+from common.sdk import Destination
+from common.snapshot.api import BackupVolume
 from common.snapshot.job_pods import AZURE_IDENTITY_LABEL, backup_volume
 from common.snapshot.jobs import Manifest, build_job, job_name
 from common.snapshot.search import Location, listing_template

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from msgspec.structs import replace
 
-from common.snapshot.api import Destination
+from common.sdk import Destination
 from common.workload.manifests import decode_or
 from common.workload.pod_template import as_mapping, as_mappings
 from es_operator.api.distribution import DISTRIBUTIONS

@@ -6,11 +6,9 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.control.key import Key
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.kube.compare import PREEXISTING
-from common.kube.objects import ObjectMeta
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, ObjectMeta
 from common.workload.manifests import owner_reference
 from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import cluster_labels

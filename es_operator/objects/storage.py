@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.plan import Manifest
 from common.kube.quantity import to_bytes
 from common.operations.moves import VolumeSpec
+from common.sdk import Manifest
 from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import OPERATOR
 from es_operator.observation.cluster import Observation

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.control.plan import Call
+from common.sdk import Call
 
 ELASTIC_USER = "elastic"
 OPERATOR_USER = "triad-operator"

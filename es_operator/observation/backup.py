@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.control.key import Key
+from common.sdk import Destination, Key
 from common.snapshot import observation
-from common.snapshot.api import Destination, Retention
+from common.snapshot.api import Retention
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.result import BaseResult
 from es_operator.api.snapshots import SnapshotSummary

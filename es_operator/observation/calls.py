@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal
 
-from common.control.plan import Call
+from common.sdk import Call
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.observation.node_shutdown import ShutdownType
 

@@ -8,8 +8,7 @@ from typing import Literal, NamedTuple
 
 from msgspec import Struct
 
-from common.control.key import Key
-from common.control.plan import Call, Reason
+from common.sdk import Call, Key, Reason
 from common.workload.manifests import decode_or, json_digest
 from es_operator.api.v1_config import ElasticsearchConfigSpec
 from es_operator.observation import settings

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct, field
 
-from common.kube.objects import Object, RawObject
-from common.kube.resource import Resource
+from common.sdk import Object, RawObject, Resource
 from common.workload.registry import Registry
 from es_operator.api.versions import Version
 

@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from msgspec import Struct
 
-from common.snapshot.api import Destination, WebIdentity
+from common.sdk import Destination
+from common.snapshot.api import WebIdentity
 from common.snapshot.backup_volumes import ClaimState
 from common.snapshot.secret_keys import CREDENTIALS_FILE, key_names
 

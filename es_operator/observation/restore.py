@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 
 from msgspec import Struct
 
-from common.snapshot.api import Destination
+from common.sdk import Destination
 from common.snapshot.result import BaseResult
 
 

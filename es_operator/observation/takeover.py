@@ -7,7 +7,7 @@ from typing import Literal
 
 from msgspec import Struct
 
-from common.control.plan import Call
+from common.sdk import Call
 from es_operator.observation.state import TakeoverRecord
 from es_operator.observation.workloads import Workload
 

@@ -6,7 +6,7 @@ from typing import Literal
 
 from msgspec import Struct
 
-from common.control.plan import Apply, Call, Reason
+from common.sdk import Apply, Call, Reason
 from es_operator.api.versions import Version
 
 FeatureMigrationStatus = Literal["", "NO_MIGRATION_NEEDED", "MIGRATION_NEEDED", "IN_PROGRESS", "ERROR"]

@@ -7,10 +7,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import Job, ObjectMeta, Pod
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Job, Key, ObjectMeta, Pod, World
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills, SnapshotOutcome
 from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, read_result, snapshot_outcome
 from common.snapshot.result import decode_result

@@ -8,13 +8,11 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.control.key import Key
-from common.control.operator import World, oldest_resource, resource_keys
+from common.control.operator import oldest_resource, resource_keys
 from common.kube import objects as kube
 from common.kube import resource as kinds
 from common.operations.observe import observe_operations
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import CustomResource, Destination, Key, World
 from common.snapshot.observe import observe_snapshot_jobs
 from common.snapshot.restore import initial_restore_name
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids

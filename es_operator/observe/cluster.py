@@ -6,15 +6,11 @@ from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
 from common.control.ownership import find_unmanaged
-from common.control.plan import Reason
 from common.kube.address import pod_address
 from common.kube.quantity import QuantityError, to_bytes
-from common.kube.resource import SECRET, STATEFUL_SET
 from common.operations.observe import observe_imbalance
-from common.resources.kind import CustomResource
+from common.sdk import SECRET, STATEFUL_SET, CustomResource, Key, Reason, World
 from common.workload.names import MANAGED_BY
 from common.workload.pvc_expansion import allows_expansion
 from es_operator.api.security import TLS

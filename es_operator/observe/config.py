@@ -7,10 +7,7 @@ from contextlib import asynccontextmanager
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Reason
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, Reason, World
 from es_operator.client.cluster import RequestFailed, Unauthorized, Unreachable, connect
 from es_operator.client.config import ConfigClient
 from es_operator.observation.config import MAX_ITEMS, ConfigObservation, Item, desired_items, read_ledger

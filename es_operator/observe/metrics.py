@@ -8,9 +8,8 @@ from prometheus_client import Metric
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
-from common.control.key import Key
 from common.control.metrics import REGISTRY
-from common.control.operator import World
+from common.sdk import Key, World
 from es_operator.observation.elasticsearch import Health
 
 LABELS = ("kind", "namespace", "cluster")

@@ -7,10 +7,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.resources.kind import Kind, SpecT
-from common.snapshot.api import BackupVolume, Destination
+from common.resources.kind import SpecT
+from common.sdk import Destination, Key, Kind, World
+from common.snapshot.api import BackupVolume
 from common.snapshot.arguments import default_destination
 from common.snapshot.observe import jobs_with_pods, observe_volumes, with_destinations
 from common.snapshot.on_demand import FINAL_PHASES

@@ -4,10 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.key import Key
-from common.control.operator import World
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import CustomResource, Destination, Key, World
 from common.snapshot.arguments import default_destination
 from es_operator.api import v1_snapshot
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec

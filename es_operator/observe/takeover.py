@@ -6,12 +6,11 @@ import msgspec
 from msgspec.structs import replace
 
 from common.certificates.parse import InvalidCertificate
-from common.control.operator import World
 from common.kube import objects as kube
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.lookup import Lookup
-from common.kube.resource import DISRUPTION_BUDGET, POD, PVC, SECRET, SERVICE, STATEFUL_SET, Resource
-from common.resources.kind import CustomResource
+from common.kube.resource import DISRUPTION_BUDGET
+from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, CustomResource, Resource, World
 from common.workload.names import KIND
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.client.cluster import Client

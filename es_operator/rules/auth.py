@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import hashlib
 
-from common.control.outcome import format_names, step, wait
-from common.control.plan import Plan, Step
+from common.sdk import Plan, Step, format_names, step, wait
 from common.workload.volume_refresh import schedule_refreshes
 from es_operator.objects.security_config import REQUIRED_DOCUMENTS
 from es_operator.observation.auth import SECURITY_INDEX, LoadUsers

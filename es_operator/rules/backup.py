@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Literal
 
-from common.control.plan import Apply, Condition, Delete, SpecFinding, Step
 from common.control.verdict import failing
+from common.sdk import Apply, Condition, Delete, SpecFinding, Step
 from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import job_name
 from common.snapshot.observation import SNAPSHOTS_CONDITION

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.outcome import format_names, step, wait
-from common.control.plan import Condition, Plan, Reason, Step
+from common.sdk import Condition, Plan, Reason, Step, format_names, step, wait
 from es_operator.objects.config_map import config_map
 from es_operator.observation.calls import GiveUpMasters, ResumeBootstrap
 from es_operator.observation.cluster import Observation

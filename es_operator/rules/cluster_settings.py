@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 
-from common.control.outcome import format_names, step
-from common.control.plan import Plan
+from common.sdk import Plan, format_names, step
 from es_operator.objects.settings import NODE_ATTRIBUTE, quorum
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.plan import Condition, Step
+from common.sdk import Condition, Step
 from es_operator.objects import kibana
 from es_operator.observation.calls import CreateKibanaKeys
 from es_operator.observation.cluster import Observation

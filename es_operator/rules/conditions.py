@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.condition import timestamp
-from common.control.outcome import format_names
-from common.control.plan import Condition, SpecFinding
 from common.control.verdict import failing
+from common.sdk import Condition, SpecFinding, format_names, timestamp
 from common.snapshot.search import DISMISS_ANNOTATION
 from es_operator.api import v1
 from es_operator.api.enterprises_v1 import DEFAULT_IMAGE

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from graphlib import CycleError, TopologicalSorter
 
-from common.control.outcome import format_names
-from common.control.plan import Condition, Plan, Reason, Refused, SpecFinding, Step
 from common.control.verdict import failing
+from common.sdk import Condition, Plan, Reason, Refused, SpecFinding, Step, format_names
 from common.workload.manifests import json_digest
 from es_operator.observation import config
 from es_operator.observation.config import ConfigObservation, Entry, Item, SyncItems

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.control.outcome import format_names
-from common.control.plan import Condition, Reason
 from common.operations.growth import exhausted
+from common.sdk import Condition, Reason, format_names
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation

@@ -6,8 +6,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Literal
 
-from common.control.outcome import format_names, step, wait
-from common.control.plan import Plan, Reason
+from common.sdk import Plan, Reason, format_names, step, wait
 from es_operator.api.versions import parse_version
 from es_operator.observation.calls import ExcludeFromVoting, LowerReplicas
 from es_operator.observation.cluster import Observation

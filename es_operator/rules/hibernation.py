@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.outcome import format_names
-from common.control.plan import Call, Reason, Step
 from common.operations.hibernation import stop_blocker
+from common.sdk import Call, Reason, Step, format_names
 from common.workload.pod_template import as_mappings, find_container
 from es_operator.objects.names import CONTAINER
 from es_operator.observation.calls import ConfirmStop, EnableAllocation, Flush

@@ -6,8 +6,7 @@ So they are written only after every node has reported the plugin. Only the node
 
 from __future__ import annotations
 
-from common.control.plan import Plan, Reason, Step
-from common.snapshot.api import Destination
+from common.sdk import Destination, Plan, Reason, Step
 from common.snapshot.on_demand import pending_plan
 from common.snapshot.secret_keys import has_key_pair
 from es_operator.objects.keystore import keystore_format

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.plan import Reason
 from common.control.verdict import MAINTENANCE_PENDING
+from common.sdk import Reason
 from es_operator.observation.cluster import Observation
 
 

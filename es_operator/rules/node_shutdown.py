@@ -6,8 +6,7 @@ reverted removal also shards. `rolling_restart` creates the restart records.
 
 from __future__ import annotations
 
-from common.control.outcome import format_names, step
-from common.control.plan import Plan, Reason
+from common.sdk import Plan, Reason, format_names, step
 from es_operator.observation.calls import DeleteShutdown, RegisterShutdown
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node

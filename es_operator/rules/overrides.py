@@ -6,8 +6,8 @@ rolling upgrades".
 
 from __future__ import annotations
 
-from common.control.outcome import format_names, join_names
-from common.control.plan import Condition, Reason
+from common.control.outcome import join_names
+from common.sdk import Condition, Reason, format_names
 from es_operator.observation.cluster import Observation
 
 SKIP_ANNOTATION = "triad.dev/skip-rules"

@@ -5,8 +5,8 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.control.plan import Plan
 from common.operations.balance import attempt_annotation, pod_to_move, with_balance
+from common.sdk import Plan
 from es_operator.observation.cluster import Observation
 from es_operator.rules.move_progress import is_stable
 from es_operator.rules.rollout_predicates import restart_rank

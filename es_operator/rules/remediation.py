@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 
-from common.control.outcome import format_names, step, wait
-from common.control.plan import Plan, Reason
+from common.sdk import Plan, Reason, format_names, step, wait
 from es_operator.objects.names import settings_file
 from es_operator.observation.calls import ReplaceBrokenPod, ReplaceShutOutNode
 from es_operator.observation.cluster import Observation

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.plan import Apply, Reason, Step
-from common.snapshot.api import Destination
+from common.sdk import Apply, Destination, Reason, Step
 from common.snapshot.backup_volumes import volume_problem
 from es_operator.api import s3_support
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED, supports_azure_identity

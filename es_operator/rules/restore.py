@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.plan import Apply, Plan, Refused, Step
+from common.sdk import Apply, Plan, Refused, Step
 from common.snapshot.arguments import default_destination, without_empty
 from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.snapshot.rules import delete_obsolete_drills, schedules_with_drills

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.outcome import format_names, step, wait
-from common.control.plan import Call, Plan, Reason
+from common.sdk import Call, Plan, Reason, format_names, step, wait
 from es_operator.observation.calls import EnableAllocation, ExcludeFromVoting, Flush, RestartNode
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node

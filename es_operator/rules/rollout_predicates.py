@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from common.control.outcome import format_names
-from common.control.plan import Reason
+from common.sdk import Reason, format_names
 from es_operator.api.versions import Version, parse_version
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import Node

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.outcome import step
-from common.control.plan import Delete, Manifest, Plan
+from common.sdk import Delete, Manifest, Plan, step
 from es_operator.objects.settings import quorum
 from es_operator.objects.workloads import workload_manifest
 from es_operator.observation.cluster import Observation

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Reason
+from common.sdk import Reason
 from es_operator.observation.calls import RegisterShutdown
 from es_operator.observation.cluster import Observation
 from es_operator.observation.node_shutdown import shutdown_reason

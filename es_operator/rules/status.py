@@ -6,10 +6,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
-from common.control.outcome import format_names, wait
-from common.control.plan import Call, Condition, Plan, Reason
 from common.control.pvc_protection import terminating_pvcs_condition
+from common.sdk import Call, Condition, Plan, Reason, format_names, timestamp, wait
 from common.snapshot.restore import initial_restore_name
 from common.snapshot.rules import drill_condition, drill_status, snapshot_status
 from es_operator.api import enterprises_v1

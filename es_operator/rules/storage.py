@@ -7,11 +7,10 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
-from common.control.outcome import format_names, step
-from common.control.plan import Plan, Reason, Step
 from common.control.storage import GrowClaim, await_expansion
 from common.kube.quantity import to_bytes
 from common.operations.growth import VolumeUsage, grow_volumes, usage_metrics
+from common.sdk import Plan, Reason, Step, format_names, step
 from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation

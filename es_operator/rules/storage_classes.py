@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.outcome import format_names
-from common.control.plan import Condition
+from common.sdk import Condition, format_names
 from es_operator.api.enterprises_v1_storage import REJECTS_ENCRYPTED
 from es_operator.objects.storage import (
     LEGACY_DEFAULT_CLASS,

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.outcome import format_names
-from common.control.plan import Reason
+from common.sdk import Reason, format_names
 from common.workload.pod_template import as_mappings
 from es_operator.api.v1 import DefaultRoles
 from es_operator.api.versions import Version, parse_version

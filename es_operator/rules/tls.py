@@ -12,8 +12,7 @@ from common.certificates import rules, secret_annotations
 from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
 from common.certificates.observation import RotationContext
 from common.certificates.spec import BACKDATE_SECONDS
-from common.control.outcome import format_names, wait
-from common.control.plan import Plan, Reason, Refused, Step
+from common.sdk import Plan, Reason, Refused, Step, format_names, wait
 from es_operator.objects.tls import desired_certificates
 from es_operator.observation.calls import CopyCertificate
 from es_operator.observation.cluster import Observation

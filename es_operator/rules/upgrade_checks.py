@@ -6,8 +6,7 @@ from collections.abc import Callable
 
 from msgspec import Struct
 
-from common.control.outcome import format_names
-from common.control.plan import Apply
+from common.sdk import Apply, format_names
 from es_operator.api.versions import Version
 from es_operator.observation.calls import MigrateFeatures
 from es_operator.observation.cluster import Observation

@@ -6,12 +6,11 @@ import re
 from collections import Counter
 from collections.abc import Callable
 
-from common.control.outcome import format_names
-from common.control.plan import Refused
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.corrections import did_you_mean
 from common.resources.fields import IMAGE_PATTERN, QUANTITY_PATTERN, SUBDOMAIN_PATTERN
 from common.resources.kind import InvalidResource
+from common.sdk import Refused, format_names
 from common.workload.names import MAX_NAME_LENGTH, check_name
 from es_operator.api.v1 import NodeSet
 from es_operator.api.versions import OLDEST_ELASTICSEARCH, OLDEST_OPENSEARCH, Version, product_name

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Refused
+from common.sdk import Refused
 from es_operator.objects.settings import render_settings
 from es_operator.observation.cluster import Observation
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 
 from common.certificates.spec import is_ip_address
-from common.control.plan import Refused
 from common.resources.fields import SUBDOMAIN_PATTERN, duration_seconds
+from common.sdk import Refused
 from es_operator.api.security_plugin import OLDEST_WITH_HOT_RELOAD, unsupported_auth
 from es_operator.objects.auth import companion_users
 from es_operator.observation.auth import ELASTIC_USER, EXPORTER_USER, KIBANA_USER, OPERATOR_USER

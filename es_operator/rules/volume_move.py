@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.outcome import format_names, step, wait
-from common.control.plan import Plan
 from common.control.storage import delete_unbound_pvc
+from common.sdk import Plan, format_names, step, wait
 from es_operator.observation.calls import DropSurplusCopies, ReplaceVolume
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ShardCopy

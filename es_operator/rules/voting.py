@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.outcome import format_names, step, wait
-from common.control.plan import Plan
+from common.sdk import Plan, format_names, step, wait
 from es_operator.api.versions import Version
 from es_operator.observation.calls import ExcludeFromVoting
 from es_operator.observation.cluster import Observation

@@ -8,16 +8,11 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
 from common.control.ownership import write_object
-from common.kube.client import Client
-from common.kube.errors import Conflict
-from common.kube.objects import RawObject, Secret
+from common.kube.objects import Secret
 from common.kube.ownership import require_owned
-from common.kube.resource import CONFIG_MAP, SECRET
 from common.kube.secrets import read_secret, secret_version
-from common.resources.kind import CustomResource
+from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, RawObject, World
 from common.workload.manifests import owner_reference
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.auth import apply_auth_change, read_auth_state, read_auth_status

@@ -5,13 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.certificates.calls import TlsCall
-from common.control.key import Key
-from common.control.operator import World
 from common.control.ownership import set_secret_owner
-from common.control.plan import Call
 from common.control.storage import GrowClaim
-from common.kube.client import Client
-from common.kube.resource import POD, PVC
+from common.sdk import POD, PVC, Call, Client, Key, World
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition

@@ -7,10 +7,8 @@ import logging
 import time
 
 from common.control.storage import GrowClaim
-from common.kube.client import Client
-from common.kube.errors import Conflict
-from common.kube.objects import PersistentVolumeClaim
 from common.kube.store import Store
+from common.sdk import Client, Conflict, PersistentVolumeClaim
 from common.workload.pvc_expansion import expand_pvc
 from etcd_operator.client.cluster import EtcdError, session
 from etcd_operator.observation import calls

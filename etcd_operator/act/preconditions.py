@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.plan import Call
 from common.control.storage import GrowClaim
-from common.kube.errors import Conflict
 from common.kube.quantity import to_bytes
+from common.sdk import Call, Conflict
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, holds_last_copy, lost_voters, voters_at_risk

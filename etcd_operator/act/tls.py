@@ -6,11 +6,7 @@ from collections.abc import Mapping
 
 from common.certificates.calls import DropAuthority, TlsCall
 from common.certificates.issuer import Issuer
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.client import Client
-from common.kube.resource import PVC
-from common.resources.kind import CustomResource
+from common.sdk import PVC, Client, CustomResource, Key, World
 from etcd_operator.act.preconditions import PreconditionError
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.cluster import session

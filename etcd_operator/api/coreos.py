@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.control.plan import Refused
 from common.kube.json_types import JsonDict, JsonMapping
-from common.resources.kind import AGE, Column, CustomResource, LegacyAPI
+from common.resources.kind import AGE, LegacyAPI
+from common.sdk import Column, CustomResource, Refused
 from etcd_operator.api.v1_security import TLS
 
 

@@ -6,12 +6,10 @@ from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
-from common.control.plan import Refused
 from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.resource import Resource
-from common.resources.fields import SCHEMALESS, Embedded, EmbeddedList, Image, ObjectName, Resources, Text, doc
-from common.resources.kind import CustomResource, Kind
-from common.snapshot.api import Destination, Retention
+from common.resources.fields import SCHEMALESS, EmbeddedList, Image, ObjectName, Resources, Text
+from common.sdk import CustomResource, Destination, Embedded, Kind, Refused, Resource, doc
+from common.snapshot.api import Retention
 from common.snapshot.job_settings import JobSettings
 from etcd_operator.api.coreos import (
     CLUSTER_API,

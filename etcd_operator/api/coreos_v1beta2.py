@@ -7,19 +7,8 @@ from typing import Annotated
 from msgspec import Meta, Struct, field
 
 from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.resource import Resource
-from common.resources.fields import (
-    Embedded,
-    EmbeddedList,
-    Image,
-    ObjectName,
-    Resources,
-    Text,
-    check_pvc_spec,
-    doc,
-    matching,
-)
-from common.resources.kind import CustomResource, Kind
+from common.resources.fields import EmbeddedList, Image, ObjectName, Resources, Text, check_pvc_spec
+from common.sdk import CustomResource, Embedded, Kind, Resource, doc, matching
 from etcd_operator.api.coreos import (
     CLUSTER_API,
     CLUSTER_COLUMNS,

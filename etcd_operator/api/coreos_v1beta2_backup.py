@@ -8,9 +8,9 @@ from typing import Annotated
 from msgspec import Meta, Struct, field
 
 from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.resource import Resource
-from common.resources.fields import Embedded, ObjectName, Text, doc
-from common.resources.kind import AGE, Column, Kind, LegacyAPI, OneShot, Readiness
+from common.resources.fields import ObjectName, Text
+from common.resources.kind import AGE, LegacyAPI
+from common.sdk import Column, Embedded, Kind, OneShot, Readiness, Resource, doc
 
 MIN_TIMEOUT_SECONDS = 30.0
 """Lower bound for the timeout in the spec, because starting the pod counts against it."""

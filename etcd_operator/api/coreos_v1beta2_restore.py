@@ -6,9 +6,9 @@ from typing import Annotated
 
 from msgspec import Struct, field
 
-from common.kube.resource import Resource
-from common.resources.fields import Embedded, ObjectName, doc
-from common.resources.kind import AGE, Column, Kind, LegacyAPI, OneShot, Readiness
+from common.resources.fields import ObjectName
+from common.resources.kind import AGE, LegacyAPI
+from common.sdk import Column, Embedded, Kind, OneShot, Readiness, Resource, doc
 from etcd_operator.api.coreos_v1beta2_backup import S3Source, unsupported_sources
 
 

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.control.plan import Refused
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Refused
 from etcd_operator.api.v1 import EtcdClusterSpec
 
 

@@ -10,29 +10,34 @@ from msgspec import Meta, Struct, field
 from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.json_types import JsonDict
 from common.kube.quantity import to_bytes
-from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
 from common.resources.fields import (
     SUBDOMAIN_PATTERN,
     CertificatesExpire,
-    Conditions,
-    Embedded,
     GoDuration,
     Image,
     ObjectName,
-    ObservedGeneration,
-    Quantity,
     Resources,
     Timestamp,
     check_pvc_spec,
-    doc,
     keyed,
+)
+from common.resources.kind import AGE
+from common.sdk import (
+    Column,
+    Conditions,
+    Destination,
+    Embedded,
+    Kind,
+    ObservedGeneration,
+    Quantity,
+    Resource,
+    Scale,
+    doc,
     matching,
 )
-from common.resources.kind import AGE, Column, Kind, Scale
 from common.snapshot.api import (
     CronSchedule,
-    Destination,
     DrillStatus,
     LastSnapshotTime,
     OptionalRestore,

@@ -6,9 +6,9 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.kube.resource import Resource
-from common.resources.fields import CompletionTime, Conditions, Label, ObservedGeneration, StartTime, doc
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
+from common.resources.fields import CompletionTime, StartTime
+from common.resources.kind import AGE
+from common.sdk import Column, Conditions, Kind, Label, ObservedGeneration, OneShot, Readiness, Resource, doc
 from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 

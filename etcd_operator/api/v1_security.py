@@ -7,7 +7,8 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import force_setattr
 
-from common.resources.fields import Label, ObjectName, PasswordSource, Period, Text, doc, go_duration, keyed
+from common.resources.fields import ObjectName, PasswordSource, Period, Text, go_duration, keyed
+from common.sdk import Label, doc
 
 
 class IssuerReference(Struct, rename="camel", frozen=True, kw_only=True):

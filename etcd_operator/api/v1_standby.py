@@ -6,8 +6,7 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.resources.fields import doc
-from common.snapshot.api import Destination
+from common.sdk import Destination, doc
 
 
 class Standby(Struct, rename="camel", frozen=True, kw_only=True):

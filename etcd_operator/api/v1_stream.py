@@ -7,7 +7,7 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.resources.fields import doc
+from common.sdk import doc
 from common.snapshot.api import ScheduleWithDrill
 
 

@@ -10,8 +10,7 @@ from common.cli.connection.endpoint import Endpoint
 from common.cli.errors import CommandError
 from common.cli.status.probe import scrape
 from common.resources.decode import decode_spec
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import CustomResource, Destination
 from common.snapshot.arguments import default_destination, key_prefix
 from common.snapshot.job_pods import with_container_user
 from common.snapshot.job_settings import JobSettings

@@ -10,9 +10,8 @@ from common.cli.doctor.profile import Profile
 from common.cli.doctor.survey import Namespace
 from common.cli.reasons import explain
 from common.cli.status.state import conditions
-from common.control.key import Key
-from common.kube.resource import CRON_JOB, JOB, POD, PVC
-from common.resources.kind import CustomResource
+from common.kube.resource import CRON_JOB
+from common.sdk import JOB, POD, PVC, CustomResource, Key
 from etcd_operator.api.hub import hub_of
 from etcd_operator.observation.stream import STREAM_CONDITION
 from etcd_operator.watches import secret_references

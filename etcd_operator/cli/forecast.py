@@ -10,11 +10,8 @@ from msgspec.structs import replace
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart
 from common.cli.preview.retention import newly_expired, retention_losses
 from common.control import accepted_spec
-from common.control.operator import World
-from common.control.plan import Reason
 from common.control.verdict import HIBERNATION_REFUSED
-from common.kube.resource import POD
-from common.resources.kind import CustomResource
+from common.sdk import POD, CustomResource, Reason, World
 from common.snapshot.api import Retention
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from etcd_operator.api import coreos_v1beta2_backup

@@ -9,7 +9,7 @@ from common.cli.applications import ClusterKind
 from common.cli.clusters import Cluster
 from common.cli.status.facts import Facts, Summary, known
 from common.cli.status.values import mappings, value
-from common.kube.resource import Resource
+from common.sdk import Resource
 from etcd_operator.cli import APPLICATION
 
 if TYPE_CHECKING:

@@ -4,10 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Apply, Condition, Delete, Event, Plan, Reason, Refused, Step
-from common.resources.kind import CustomResource
+from common.sdk import Apply, Condition, CustomResource, Delete, Event, Key, Plan, Reason, Refused, Step, World
 from common.snapshot.api import Retention
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name

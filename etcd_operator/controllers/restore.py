@@ -7,16 +7,26 @@ from collections.abc import Mapping, Sequence
 from msgspec.structs import replace
 
 from common.control import accepted_spec, failures
-from common.control.condition import timestamp
-from common.control.key import Key
 from common.control.one_shot import block
-from common.control.operator import World
-from common.control.plan import Call, Condition, Plan, Reason, Step
-from common.kube.client import Client
-from common.kube.objects import RawObject, StatefulSet
 from common.kube.quantity import to_bytes
-from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
-from common.resources.kind import CustomResource
+from common.sdk import (
+    CONFIG_MAP,
+    POD,
+    PVC,
+    STATEFUL_SET,
+    Call,
+    Client,
+    Condition,
+    CustomResource,
+    Key,
+    Plan,
+    RawObject,
+    Reason,
+    StatefulSet,
+    Step,
+    World,
+    timestamp,
+)
 from common.snapshot.act import create_restored_cluster
 from common.snapshot.observation import OnDemandObservation
 from common.snapshot.observe import find_missing_secrets, job_image, observe_volumes

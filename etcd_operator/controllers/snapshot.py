@@ -4,12 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Plan
-from common.kube.resource import STATEFUL_SET
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import STATEFUL_SET, CustomResource, Destination, Key, Plan, World
 from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import JobTemplate
 from common.snapshot.observation import OnDemandSnapshot, SnapshotOutcome

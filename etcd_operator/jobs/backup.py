@@ -14,7 +14,7 @@ import msgspec
 from aetcd import rpc
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
+from common.sdk import Failure, timestamp
 from common.snapshot import failure
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import (
@@ -35,7 +35,7 @@ from common.snapshot.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
-from common.snapshot.failure import PERMANENT_REASONS, Failure
+from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.storage import PART_BYTES, Storage, StoredObject
 from common.snapshot.termination import defer_sigterm

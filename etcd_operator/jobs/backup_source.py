@@ -12,7 +12,7 @@ from aetcd import rpc
 from msgspec import Struct
 
 from common.certificates.handshake_error import HandshakeError, describe_handshake_errors
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, is_denial
 from etcd_operator.client.handshake import diagnose
 from etcd_operator.jobs.login import ETCD_REFUSED, BlockingLoginChannel, Login

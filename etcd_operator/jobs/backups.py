@@ -8,9 +8,9 @@ from functools import partial
 import msgspec
 from msgspec.structs import replace
 
+from common.sdk import Failure
 from common.snapshot.backups_program import BackupFormat, backups_parser, run_backups_program
 from common.snapshot.copying import Copier
-from common.snapshot.failure import Failure
 from common.snapshot.list_program import ListRequest
 from common.snapshot.listing import StoredSnapshot
 from common.snapshot.report import Check

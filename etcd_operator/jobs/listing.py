@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
+from common.sdk import timestamp
 from common.snapshot.catalog import HOLD_SUFFIX, index_objects
 from common.snapshot.entrypoint import request_from
 from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program

@@ -11,7 +11,7 @@ from pathlib import Path
 import grpc  # type: ignore[import-untyped]
 from aetcd import rpc
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from etcd_operator.client.channel import AUTH_DISABLED_ERROR, WRONG_PASSWORD_ERROR, is_denial, token_metadata
 from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.login import password_text

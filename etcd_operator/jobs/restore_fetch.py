@@ -17,8 +17,8 @@ from pathlib import Path
 
 from msgspec import Struct
 
+from common.sdk import Failure
 from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
 from common.snapshot.storage import BucketConfig
 from common.snapshot.volume_errors import translate_volume_errors
 from etcd_operator.jobs.restore_volume import MemberDataDir, download_verified, remove

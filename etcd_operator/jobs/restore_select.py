@@ -9,9 +9,9 @@ from pathlib import Path
 import msgspec
 from msgspec import Struct
 
+from common.sdk import Failure
 from common.snapshot import failure
 from common.snapshot.catalog import Catalog, read_manifest_at
-from common.snapshot.failure import Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import translate_volume_errors

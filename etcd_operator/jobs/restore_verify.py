@@ -12,7 +12,7 @@ import grpc  # type: ignore[import-untyped]
 from aetcd import rpc
 from msgspec import Struct
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
 from etcd_operator.observation.restore_result import DRILL_DIFFERS, ETCD_UNREACHABLE, RestoreResult, SelectedSnapshot

@@ -18,8 +18,8 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
+from common.sdk import Failure
 from common.snapshot import failure
-from common.snapshot.failure import Failure
 from common.snapshot.storage import HashingStream, Storage
 
 DATA_FOLDER, STANDBY_FOLDER = "data", "standby"

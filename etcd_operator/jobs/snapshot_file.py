@@ -12,7 +12,8 @@ import struct
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
-from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
+from common.sdk import Failure
+from common.snapshot.failure import CHECKSUM_MISMATCH
 
 DIGEST_BYTES = 32
 STREAM_CUT = "StreamCut"

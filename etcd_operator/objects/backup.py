@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.key import Key
 from common.resources.fields import PasswordSource
-from common.snapshot.api import Destination, Retention, SnapshotSchedule
+from common.sdk import Destination, Key
+from common.snapshot.api import Retention, SnapshotSchedule
 from common.snapshot.arguments import (
     connection_options,
     default_destination,

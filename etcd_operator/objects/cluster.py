@@ -7,10 +7,10 @@ from collections.abc import Iterator, Mapping
 import msgspec
 from msgspec.structs import replace
 
-from common.control.key import Key
 from common.control.pvc_protection import template_annotations
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import QuantityError, parse, to_bytes
+from common.sdk import Key
 from common.snapshot.job_pods import container_user, with_job_access
 from common.workload.manifests import container_security, disruption_budget, pod_security
 from common.workload.pod_template import merge_pod_template

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.snapshot.api import Destination
+from common.sdk import Destination
 from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import build_job
 from etcd_operator.api.v1 import EtcdClusterSpec

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.control.key import Key
 from common.kube.json_types import JsonDict
+from common.sdk import Key
 from common.workload.names import labels, selector
 from common.workload.templates import Templates
 from etcd_operator.api.ports import PEER_PORT

@@ -8,10 +8,10 @@ from typing import Any
 import msgspec
 from msgspec import Struct, field
 
-from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.json_types import JsonMapping
-from common.snapshot.api import Destination, StorageLocation
+from common.sdk import Apply, Delete, Destination, Step
+from common.snapshot.api import StorageLocation
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
 from common.snapshot.job_pods import fit_job_pod, with_container_user
 from common.snapshot.job_settings import JobSettings

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.kube.objects import Pod
+from common.sdk import Pod
 from common.workload.manifests import container_security
 from etcd_operator.api.versions import Version
 from etcd_operator.objects.names import TEMPLATES, Manifest

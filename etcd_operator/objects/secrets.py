@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from common.control.key import Key
 from common.kube.json_types import JsonMapping
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key
 from common.workload.manifests import owner_reference
 from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.hub import hub_of

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.key import Key
 from common.kube.quantity import to_bytes
 from common.kube.resource import DEPLOYMENT
+from common.sdk import Key
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import build_job_pod, stream_name
 from common.snapshot.observation import SCHEDULE_LABEL

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from common.certificates import secret_keys
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
 from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, is_ip_address
-from common.control.key import Key
+from common.sdk import Key
 from common.snapshot.arguments import without_empty
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec

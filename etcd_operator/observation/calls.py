@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.control.plan import Call
+from common.sdk import Call
 from etcd_operator.observation.auth import Grant
 from etcd_operator.observation.members import Alarm
 

@@ -9,12 +9,10 @@ from msgspec import Struct
 from common.certificates.handshake_error import HandshakeError
 from common.control import inventory
 from common.control.condition import epoch
-from common.control.key import Key
-from common.kube.objects import ObjectMeta
-from common.kube.resource import Resource
 from common.operations.balance import Imbalance
 from common.operations.settings import Operations
 from common.resources.renamed import RenamedFields
+from common.sdk import Key, ObjectMeta, Resource
 from common.snapshot.search import BackupSearch
 from common.workload.manifests import owner_reference
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage

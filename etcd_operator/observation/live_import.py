@@ -11,7 +11,7 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
-from common.kube.objects import ObjectMeta
+from common.sdk import ObjectMeta
 from etcd_operator.observation.tls import Credentials
 
 IMPORT_ANNOTATION = "triad.dev/etcd-import"

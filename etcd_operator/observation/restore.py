@@ -9,8 +9,7 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
-from common.control.plan import Reason
-from common.snapshot.api import Destination
+from common.sdk import Destination, Reason
 from common.snapshot.arguments import default_destination
 from common.snapshot.backup_volumes import ClaimState, volume_problem
 from common.snapshot.manifest import Owner

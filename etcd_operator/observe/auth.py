@@ -6,12 +6,9 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import ObjectMeta, RawObject
-from common.kube.resource import CONFIG_MAP, SECRET
 from common.kube.secrets import secret_version
 from common.resources.fields import PasswordSource
+from common.sdk import CONFIG_MAP, SECRET, Key, ObjectMeta, RawObject, World
 from common.workload.manifests import json_digest
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.client.auth import read_auth_state, read_auth_status

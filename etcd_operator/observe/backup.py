@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.key import Key
-from common.control.operator import World
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, World
 from common.snapshot.job_pods import with_container_user
 from common.snapshot.observation import SnapshotOutcome
 from common.snapshot.observe import SnapshotJobFormat, snapshot_outcome

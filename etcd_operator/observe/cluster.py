@@ -11,17 +11,29 @@ from msgspec.structs import replace
 
 from common.control import accepted_spec
 from common.control.condition import epoch
-from common.control.key import Key
-from common.control.operator import World
 from common.control.ownership import find_unmanaged
 from common.kube.address import pod_address
-from common.kube.client import Client
 from common.kube.lookup import Lookup
-from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, RawObject, StatefulSet
-from common.kube.resource import CONFIG_MAP, CRD, POD, POD_MONITOR, PVC, SECRET, SERVICE, STATEFUL_SET
+from common.kube.resource import CRD, POD_MONITOR
 from common.operations.observe import observe_imbalance, observe_operations
-from common.resources.kind import CustomResource
 from common.resources.renamed import RenamedFields
+from common.sdk import (
+    CONFIG_MAP,
+    POD,
+    PVC,
+    SECRET,
+    SERVICE,
+    STATEFUL_SET,
+    Client,
+    CustomResource,
+    Key,
+    ObjectMeta,
+    PersistentVolumeClaim,
+    Pod,
+    RawObject,
+    StatefulSet,
+    World,
+)
 from common.snapshot.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector

@@ -9,10 +9,9 @@ import msgspec
 from msgspec import Struct, UnsetType
 from msgspec.structs import replace
 
-from common.control.operator import World
 from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.objects import Object, RawObject
-from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, POD, PVC, SERVICE, STATEFUL_SET
+from common.kube.resource import DISRUPTION_BUDGET
+from common.sdk import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET, Object, RawObject, World
 from common.snapshot.observe import find_missing_secrets
 from common.workload.names import MANAGED_BY
 from etcd_operator.api.v1_import import ImportFrom

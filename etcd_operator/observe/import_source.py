@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from common.certificates.handshake_error import describe_handshake_errors
 from common.certificates.spec import is_ip_address
-from common.control.outcome import format_names
+from common.sdk import format_names
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus, fetch_statuses, session
 from etcd_operator.client.login import token_of

@@ -7,9 +7,8 @@ from collections.abc import Callable, Mapping
 
 from msgspec.structs import replace
 
-from common.control.operator import World
 from common.kube.lookup import Lookup
-from common.kube.objects import ObjectMeta
+from common.sdk import ObjectMeta, World
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_import import ImportFrom

@@ -13,7 +13,8 @@ import msgspec
 from msgspec import Struct
 
 from common.control.condition import epoch
-from common.kube.objects import ContainerState, ContainerStatus, Pod
+from common.kube.objects import ContainerState, ContainerStatus
+from common.sdk import Pod
 from common.workload.full_volumes import OUT_OF_SPACE
 from etcd_operator.api.versions import MinorVersion
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS, DataFault

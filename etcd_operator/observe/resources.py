@@ -7,11 +7,20 @@ from collections.abc import Iterator
 import msgspec
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World, oldest_resource, resource_keys
-from common.kube.objects import Object, RawObject
-from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET, Resource
-from common.resources.kind import CustomResource
+from common.control.operator import oldest_resource, resource_keys
+from common.sdk import (
+    CONFIG_MAP,
+    POD,
+    PVC,
+    SECRET,
+    STATEFUL_SET,
+    CustomResource,
+    Key,
+    Object,
+    RawObject,
+    Resource,
+    World,
+)
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, v1
 from etcd_operator.api.v1 import EtcdClusterSpec

@@ -7,14 +7,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 import msgspec
 
 from common.control.condition import epoch
-from common.control.key import Key
 from common.control.one_shot import RUN, is_tool_managed, may_run
-from common.control.operator import World
 from common.kube.compare import APPLIED_HASH
-from common.kube.objects import Job, Pod, RawObject, StatefulSet
-from common.kube.resource import CONFIG_MAP
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
 from common.snapshot.arguments import default_destination
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
 from common.snapshot.observe import (

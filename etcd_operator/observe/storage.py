@@ -10,10 +10,10 @@ from collections.abc import Iterable, Sequence
 
 from common.control.condition import epoch
 from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.quantity import QuantityError, to_bytes
 from common.kube.resource import NODE, PERSISTENT_VOLUME
 from common.operations.placement import PersistentVolume
+from common.sdk import PersistentVolumeClaim, Pod
 from common.workload.pvc_expansion import can_expand_to
 from etcd_operator.api.v1 import Storage, pvc_spec
 from etcd_operator.objects.cluster import pvc_size

@@ -8,11 +8,10 @@ from collections.abc import Mapping
 import msgspec
 
 from common.control.condition import epoch
-from common.control.key import Key
-from common.control.operator import World
 from common.kube.json_types import JsonMapping
-from common.kube.objects import Deployment, Pod
-from common.kube.resource import DEPLOYMENT, POD
+from common.kube.objects import Deployment
+from common.kube.resource import DEPLOYMENT
+from common.sdk import POD, Key, Pod, World
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.snapshot.observe import pod_start_error
 from common.workload.names import APPLICATION

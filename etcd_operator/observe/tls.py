@@ -13,11 +13,9 @@ from common.certificates.observe import observe_managed, observe_provided
 from common.certificates.parse import InvalidCertificate
 from common.certificates.secret_keys import SecretKeys
 from common.certificates.spec import matches_hostname
-from common.control.key import Key
-from common.control.operator import World
 from common.kube.objects import Secret
 from common.kube.resource import CRD
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, World
 from common.workload.names import labels
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.v1 import KIND, EtcdClusterSpec

@@ -10,7 +10,8 @@ from msgspec import UnsetType
 
 from common.control.pvc_protection import template_annotations
 from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.objects import HIBERNATED_REPLICAS, PersistentVolumeClaim, Pod, StatefulSet
+from common.kube.objects import HIBERNATED_REPLICAS
+from common.sdk import PersistentVolumeClaim, Pod, StatefulSet
 from common.workload.full_volumes import exited_on_full_volume
 from common.workload.pvc import observe_pvc as volume_claim
 from etcd_operator.api.versions import parse_version

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.outcome import join_names, wait
-from common.control.plan import Plan
+from common.control.outcome import join_names
+from common.sdk import Plan, wait
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import unverified_voters

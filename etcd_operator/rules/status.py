@@ -7,12 +7,11 @@ from functools import partial
 import msgspec
 
 from common.certificates.handshake_error import HANDSHAKE_FAILED
-from common.control.condition import timestamp
-from common.control.plan import Condition, Plan, SpecFinding
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.kube.quantity import QuantityError
 from common.operations.growth import growth_condition
 from common.operations.moves import DATA_DOES_NOT_FIT, VolumeSpec, needs_new_volumes
+from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.snapshot.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
 from common.snapshot.search import SEARCH_FAILED
 from etcd_operator.api import coreos_v1beta1

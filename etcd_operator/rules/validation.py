@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.plan import Refused
 from common.kube.quantity import QuantityError
 from common.resources.kind import InvalidResource
+from common.sdk import Refused
 from common.workload.names import check_name
 from common.workload.schedule import schedule_error
 from etcd_operator.api.v1 import pvc_spec

@@ -6,9 +6,7 @@ from typing import Annotated
 
 from msgspec.structs import fields
 
-from common.kube.resource import Resource
-from common.resources.fields import doc
-from common.resources.kind import Column, Kind, Scale
+from common.sdk import Column, Kind, Resource, Scale, doc
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import CONTAINER_RESOURCES
 from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, CommonSpec, PrometheusSpec, PrometheusStatus

@@ -6,9 +6,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, field
 
-from common.kube.resource import Resource
-from common.resources.fields import Conditions, Duration, Embedded, ObservedGeneration, doc
-from common.resources.kind import Column, Kind, Scale
+from common.resources.fields import Duration
+from common.sdk import Column, Conditions, Embedded, Kind, ObservedGeneration, Resource, Scale, doc
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.notifiers import HttpConfig, SecretUrl
 from prom_operator.api.pods import PodSettings

@@ -10,9 +10,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.kube.resource import Resource
-from common.resources.fields import EmbeddedList, doc
-from common.resources.kind import Kind
+from common.resources.fields import EmbeddedList
+from common.sdk import Kind, Resource, doc
 from prom_operator.api import notifiers
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import SpecStruct

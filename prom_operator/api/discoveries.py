@@ -9,7 +9,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import SCHEMALESS, Duration, doc
+from common.resources.fields import SCHEMALESS, Duration
+from common.sdk import doc
 from prom_operator.api.shared import (
     AttachMetadata,
     BasicAuth,

@@ -6,9 +6,9 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.kube.resource import POD_MONITOR, SERVICE_MONITOR, Resource
-from common.resources.fields import Duration, IntOrString, Quantity, doc
-from common.resources.kind import Kind
+from common.kube.resource import POD_MONITOR, SERVICE_MONITOR
+from common.resources.fields import Duration, IntOrString
+from common.sdk import Kind, Quantity, Resource, doc
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import (
     AttachMetadata,

@@ -10,7 +10,8 @@ from typing import Annotated, Literal
 
 from msgspec import field
 
-from common.resources.fields import SCHEMALESS, Duration, doc
+from common.resources.fields import SCHEMALESS, Duration
+from common.sdk import doc
 from prom_operator.api.shared import BasicAuth, OAuth2, SafeAuthorization, SafeTlsConfig, SecretKey, SpecStruct
 
 

@@ -6,9 +6,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.kube.resource import Resource
-from common.resources.fields import Duration, IntOrText, doc
-from common.resources.kind import Kind
+from common.resources.fields import Duration, IntOrText
+from common.sdk import Kind, Resource, doc
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.shared import SpecStruct
 

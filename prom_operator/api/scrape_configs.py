@@ -6,9 +6,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.kube.resource import Resource
-from common.resources.fields import Duration, doc
-from common.resources.kind import Kind
+from common.resources.fields import Duration
+from common.sdk import Kind, Resource, doc
 from prom_operator.api import discoveries as sd
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.monitors import ScrapeSpec

@@ -6,7 +6,8 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import Duration, IntOrString, Quantity, doc
+from common.resources.fields import Duration, IntOrString
+from common.sdk import Quantity, doc
 from prom_operator.api.shared import (
     AttachMetadata,
     Authorization,

@@ -9,7 +9,8 @@ from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
-from common.resources.fields import SCHEMALESS, doc
+from common.resources.fields import SCHEMALESS
+from common.sdk import doc
 
 CONTAINER_RESOURCES = (
     "spec.resources, in spec.containers for config-reloader, in spec.initContainers for init-config-reloader"

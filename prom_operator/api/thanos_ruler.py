@@ -6,9 +6,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, field
 
-from common.kube.resource import Resource
-from common.resources.fields import Duration, doc
-from common.resources.kind import Column, Kind
+from common.resources.fields import Duration
+from common.sdk import Column, Kind, Resource, doc
 from prom_operator.api.alertmanager import AlertmanagerStatus
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.pods import PodSettings

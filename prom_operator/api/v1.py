@@ -6,19 +6,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, field
 
-from common.kube.resource import Resource
-from common.resources.fields import (
-    Conditions,
-    Duration,
-    Embedded,
-    EmbeddedList,
-    IntOrText,
-    ObservedGeneration,
-    Quantity,
-    check_pvc,
-    doc,
-)
-from common.resources.kind import Column, Kind, Scale
+from common.resources.fields import Duration, EmbeddedList, IntOrText, check_pvc
+from common.sdk import Column, Conditions, Embedded, Kind, ObservedGeneration, Quantity, Resource, Scale, doc
 from prom_operator.api.descriptions import DESCRIPTIONS
 from prom_operator.api.scraping import (
     AlertingSpec,

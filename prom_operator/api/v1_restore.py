@@ -6,21 +6,21 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.kube.resource import Resource
-from common.resources.fields import (
-    CompletionTime,
+from common.resources.fields import CompletionTime, ObjectName, StartTime, StatusMessage, Timestamp
+from common.resources.kind import AGE
+from common.sdk import (
+    Column,
     Conditions,
+    Destination,
     Embedded,
+    Kind,
     Label,
-    ObjectName,
     ObservedGeneration,
-    StartTime,
-    StatusMessage,
-    Timestamp,
+    OneShot,
+    Readiness,
+    Resource,
     doc,
 )
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
-from common.snapshot.api import Destination
 from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 
 

@@ -9,26 +9,10 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.kube.resource import Resource
-from common.resources.fields import (
-    CompletionTime,
-    Conditions,
-    ObjectName,
-    ObservedGeneration,
-    StartTime,
-    StatusMessage,
-    doc,
-)
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness
-from common.snapshot.api import (
-    CronSchedule,
-    Destination,
-    LastSnapshotTime,
-    Retention,
-    SnapshotTime,
-    StatusBucket,
-    TimeZone,
-)
+from common.resources.fields import CompletionTime, ObjectName, StartTime, StatusMessage
+from common.resources.kind import AGE
+from common.sdk import Column, Conditions, Destination, Kind, ObservedGeneration, OneShot, Readiness, Resource, doc
+from common.snapshot.api import CronSchedule, LastSnapshotTime, Retention, SnapshotTime, StatusBucket, TimeZone
 from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 
 

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import doc
+from common.sdk import doc
 from prom_operator.api.shared import SecretKey, SecretOrConfigMap, SpecStruct
 
 

@@ -1,7 +1,7 @@
 """What the `triad` command knows about Prometheus. Each command imports only the module that it needs."""
 
 from common.cli.applications import Application, ClusterKind
-from common.kube.resource import Resource
+from common.sdk import Resource
 
 APPLICATION = Application(
     title="Prometheus",

@@ -8,11 +8,8 @@ from common.cli.api import Api, Object
 from common.cli.backup.model import JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.backup.places import destination_fields
 from common.cli.errors import CommandError
-from common.control.key import Key
-from common.kube.objects import ObjectMeta
 from common.resources.decode import decode_spec
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import CustomResource, Destination, Key, ObjectMeta
 from common.snapshot.arguments import key_prefix, without_empty
 from common.workload import names as common_names
 from common.workload.assigned_uids import without_fixed_ids

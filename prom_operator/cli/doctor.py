@@ -18,8 +18,7 @@ from common.cli.doctor.profile import Profile
 from common.cli.doctor.secrets import selected_keys
 from common.cli.doctor.survey import Namespace, Unreadable, fields, inflate, owns
 from common.kube import resource as kinds
-from common.kube.resource import Resource
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Resource
 from common.workload.pod_template import as_mapping, as_mappings
 from prom_operator.server.names import BY_KIND
 

@@ -9,14 +9,11 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit, Forecast
 from common.control import accepted_spec
-from common.control.key import Key
-from common.control.operator import Operator, World
-from common.control.plan import Reason, Refused
 from common.control.storage import GrowClaim
 from common.control.verdict import MAINTENANCE_PENDING
 from common.kube.lookup import LookupForbidden
-from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, STATEFUL_SET
-from common.resources.kind import CustomResource
+from common.kube.resource import NAMESPACE
+from common.sdk import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET, CustomResource, Key, Operator, Reason, Refused, World
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired
 from prom_operator.cli.forecast_messages import (

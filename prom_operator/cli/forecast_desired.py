@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.plan import Manifest, Plan, Refused, SpecFinding
+from common.sdk import Manifest, Plan, Refused, SpecFinding
 from prom_operator.config.errors import Skipped
 from prom_operator.controllers.alertmanager.objects import files as alertmanager_files
 from prom_operator.controllers.alertmanager.objects import pod as alertmanager

@@ -14,11 +14,9 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
-from common.control.plan import Manifest, Plan, Reason
 from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
-from common.kube.resource import POD, PVC
 from common.operations import balance
+from common.sdk import POD, PVC, Manifest, PersistentVolumeClaim, Plan, Pod, Reason, StatefulSet
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names

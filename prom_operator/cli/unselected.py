@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from common.control import verdict
 from common.control.offline import build_world
-from common.control.plan import SpecFinding
 from common.control.planner import compute_plan
 from common.manifests.document import Document, Position
+from common.sdk import SpecFinding
 from common.workload.pod_template import as_mapping
 from prom_operator.config.alertmanager.compat import NEWEST_KNOWN as NEWEST_ALERTMANAGER
 from prom_operator.config.prometheus.compat import NEWEST_KNOWN

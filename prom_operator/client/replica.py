@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 import msgspec
 
 from common.certificates.handshake_error import Cause, find_handshake_error
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 
 UNREACHABLE, ADMIN_API_OFF, REFUSED = "PrometheusUnreachable", "AdminAPIOff", "SnapshotRefused"
 TIMEOUT_SECONDS = 10.0

@@ -9,7 +9,7 @@ from typing import NamedTuple, Protocol
 
 from msgspec import Struct
 
-from common.control.plan import SpecFinding
+from common.sdk import SpecFinding
 
 _LEADING_PATH = re.compile(r"(?:spec\.)?([a-z][\w.\[\]]*): ")
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import gzip
 from collections.abc import Iterable
 
-from common.control.plan import SpecFinding
+from common.sdk import SpecFinding
 
 MAX_SECRET_BYTES = 1024 * 1024 - 64 * 1024  # the API server's 1 MiB limit, less room for metadata
 NEARLY_TOO_LARGE = "ConfigurationNearlyTooLarge"

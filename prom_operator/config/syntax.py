@@ -9,7 +9,7 @@ from urllib.parse import SplitResult
 
 from common.resources.corrections import did_you_mean
 from common.resources.fields import PROMETHEUS_DURATION_PATTERN
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.config.regexp.parser import RegexError, matches_empty
 
 _GO_SINCE = (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from common.workload.version import Version
+from common.sdk import Version
 
 _SYNTAX = re.compile(r"v?(\d{1,5})\.(\d{1,5})(?:\.(\d{1,5}))?(-[0-9A-Za-z.-]+)?(?:\+[0-9A-Za-z.-]+)?")
 

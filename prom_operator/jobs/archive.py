@@ -12,7 +12,7 @@ from pathlib import Path
 import msgspec
 from msgspec import Struct
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 
 CHUNK_BYTES = 1 << 20
 _TAR_BLOCK_BYTES = 512  # tar pads every entry to a multiple of this

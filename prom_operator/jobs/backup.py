@@ -14,7 +14,7 @@ from pathlib import Path
 
 import msgspec
 
-from common.control.condition import timestamp
+from common.sdk import Failure, timestamp
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import Catalog, claim_prefix, prune_and_list, prune_if_full, verify_size, write_manifest
 from common.snapshot.encryption import encrypt, key_suffix
@@ -26,7 +26,7 @@ from common.snapshot.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
-from common.snapshot.failure import PERMANENT_REASONS, Failure
+from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.manifest import Manifest
 from common.snapshot.result import encode_with_newest
 from common.snapshot.storage import HashingStream, Storage, part_bytes_for

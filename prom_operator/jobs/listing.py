@@ -9,8 +9,8 @@ from collections.abc import Sequence
 import msgspec
 
 from common.control.condition import epoch
+from common.sdk import Failure
 from common.snapshot.catalog import index_objects
-from common.snapshot.failure import Failure
 from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, StoredSnapshot, newest_first, select
 from common.snapshot.storage import Storage

@@ -12,11 +12,12 @@ from pathlib import Path
 import msgspec
 from msgspec import Struct
 
+from common.sdk import Failure
 from common.snapshot import failure
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import Catalog
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
-from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL, Failure
+from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL
 from common.snapshot.manifest import Manifest
 from common.snapshot.storage import BucketConfig, HashingStream, Storage
 from common.snapshot.volume_errors import translate_volume_errors

@@ -16,7 +16,7 @@ from pathlib import Path
 import msgspec
 from msgspec import Struct
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 
 log = logging.getLogger(__name__)
 

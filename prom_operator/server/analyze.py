@@ -9,9 +9,8 @@ from typing import Any
 from msgspec.structs import replace
 
 from common.control.outcome import join_names
-from common.control.plan import Apply, Condition, Delete, Plan, Refused, Step
-from common.kube.resource import STATEFUL_SET
 from common.operations.moves import moves_annotation
+from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Plan, Refused, Step
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Observed, Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.kube.resource import Resource
-from common.resources.kind import Kind
+from common.sdk import Kind, Resource
 from common.workload.names import labels
 from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from common.cli.preview.diff import changes
 from common.cli.preview.forecast import Forecast
-from common.control.outcome import format_names
+from common.sdk import format_names
 from es_operator.observation.config import ConfigObservation, Item
 from es_operator.observe.config import CLUSTER_UNREACHABLE
 from es_operator.rules import config as rules

@@ -6,10 +6,8 @@ from collections.abc import Iterator
 
 from common.certificates.calls import Certify, RotateAuthority
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
-from common.control.outcome import format_names
-from common.control.plan import Call, Reason
 from common.control.storage import GrowClaim
-from common.kube.resource import POD, PVC
+from common.sdk import POD, PVC, Call, Reason, format_names
 from es_operator.cli.forecast.start import Start
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation

@@ -10,8 +10,8 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Forecast, unknown_effect
 from common.cli.revisions import Template, is_equivalent
-from common.control.plan import Apply, Delete, Manifest, Plan, Reason, Step
-from common.kube.objects import Deployment, StatefulSet
+from common.kube.objects import Deployment
+from common.sdk import Apply, Delete, Manifest, Plan, Reason, StatefulSet, Step
 from es_operator.analyze import analyze
 from es_operator.cli.forecast import model
 from es_operator.cli.forecast.calls import KnownCall

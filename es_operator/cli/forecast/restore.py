@@ -5,10 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from common.cli.preview.forecast import DataLoss, Forecast
-from common.control.key import Key
-from common.control.operator import World
-from common.control.outcome import format_names
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, World, format_names
 from es_operator.api import v1
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec

@@ -11,10 +11,8 @@ from msgspec.structs import replace
 from common.cli.preview.forecast import Edit
 from common.cli.revisions import read_revisions
 from common.control import accepted_spec
-from common.control.operator import World
-from common.control.outcome import format_names
-from common.kube.resource import DEPLOYMENT, PVC, STATEFUL_SET
-from common.resources.kind import CustomResource
+from common.kube.resource import DEPLOYMENT
+from common.sdk import PVC, STATEFUL_SET, CustomResource, World, format_names
 from es_operator.act.keystore import stored_entries
 from es_operator.act.keystore_file import SEED_ENTRY
 from es_operator.api.snapshots import IndexSchedule

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.cli.preview.forecast import Forecast, Restart
-from common.control.outcome import format_names
-from common.control.plan import Plan
+from common.sdk import Plan, format_names
 from es_operator.observation.cluster import Observation
 from es_operator.rules.rollout_predicates import restart_rank
 from es_operator.rules.takeover import TAKING_OVER

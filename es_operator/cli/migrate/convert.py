@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from common.certificates.parse import InvalidCertificate, parse_certificate
 from common.cli.api import Api, Object
 from common.cli.migration import Migration
-from common.control.condition import timestamp
-from common.kube.resource import DISRUPTION_BUDGET, SECRET, SERVICE, STATEFUL_SET
+from common.kube.resource import DISRUPTION_BUDGET
+from common.sdk import SECRET, SERVICE, STATEFUL_SET, timestamp
 from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import RESOURCE

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from common.cli.api import Object
 from common.kube.quantity import to_bytes
-from common.kube.resource import PVC
+from common.sdk import PVC
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version, parse_version
 from es_operator.cli.migrate.source import Context, SourceNodes, is_settings_file, is_true

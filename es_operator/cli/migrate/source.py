@@ -10,7 +10,7 @@ import yaml
 
 from common.cli.api import Api, Object
 from common.cli.migration import Migration
-from common.kube.resource import CONFIG_MAP, SECRET
+from common.sdk import CONFIG_MAP, SECRET
 from es_operator.observation.settings import flatten_settings
 from es_operator.observation.takeover import Origin
 

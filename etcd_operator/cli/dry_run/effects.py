@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from common.certificates.calls import Certify, RotateAuthority
 from common.cli.preview.forecast import DataLoss, Forecast, Restart
-from common.control.plan import Apply, Delete, Step
 from common.control.storage import GrowClaim
-from common.kube.resource import POD, PVC, STATEFUL_SET
+from common.sdk import POD, PVC, STATEFUL_SET, Apply, Delete, Step
 from etcd_operator.cli.dry_run.known_calls import CertificateCall, InertCall, KnownCall, MembershipCall
 from etcd_operator.cli.dry_run.model import Model
 from etcd_operator.observation import calls

@@ -8,8 +8,7 @@ import msgspec
 from msgspec import Struct
 
 from common.cli.revisions import Template, is_equivalent, is_stored_as, read_revisions
-from common.control.operator import World
-from common.kube.resource import POD, STATEFUL_SET
+from common.sdk import POD, STATEFUL_SET, World
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.objects.tls import TRUST_ANNOTATION
 from etcd_operator.observation.cluster import Observation

@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Failure
+from common.sdk import Failure
+from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING
 from common.snapshot.listing import RecoveryPoint
 from common.snapshot.manifest import Manifest
 from common.snapshot.result import shorten

@@ -16,7 +16,8 @@ from pathlib import Path
 from aetcd import rpc
 from msgspec import Struct
 
-from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.sdk import Failure
+from common.snapshot.failure import OBJECT_MISSING
 from common.snapshot.storage import Storage
 from etcd_operator.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.jobs.restore_volume import fsync_path

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import msgspec
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import translate_volume_errors
 from etcd_operator.jobs.replay.choose import ContinuousBackup

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from msgspec import Struct
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from etcd_operator.observation.restore_result import TARGET_NOT_RECOVERABLE
 
 

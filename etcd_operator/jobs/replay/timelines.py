@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from common.control.condition import epoch
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from common.snapshot.listing import RecoverableWindow
 from etcd_operator.jobs.replay.target import Target, format_time
 from etcd_operator.jobs.stream.store import (

@@ -10,8 +10,8 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from common.sdk import Failure
 from common.snapshot.backends import open_storage
-from common.snapshot.failure import Failure
 from common.snapshot.result import shorten
 from common.snapshot.storage import BucketConfig
 from common.snapshot.volume_errors import translate_volume_errors

@@ -12,7 +12,8 @@ import zlib
 from collections.abc import Callable
 from itertools import takewhile
 
-from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.sdk import Failure
+from common.snapshot.failure import OBJECT_MISSING
 from common.snapshot.storage import Storage
 from etcd_operator.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.jobs.replay.database import lease_bucket, main_revision, revision_key

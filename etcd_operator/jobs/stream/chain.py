@@ -7,8 +7,9 @@ from collections.abc import Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import NamedTuple
 
+from common.sdk import Failure
 from common.snapshot.catalog import MAX_CONCURRENT_READS
-from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.snapshot.failure import OBJECT_MISSING
 from common.snapshot.storage import Storage
 from etcd_operator.jobs.stream.segment import CorruptSegment, Event, Revision, decode_chunks, next_digest
 from etcd_operator.jobs.stream.store import Base, Segment, StreamStore, authenticated

@@ -13,10 +13,10 @@ from typing import TypeVar
 import msgspec
 from msgspec import Struct
 
-from common.control.condition import timestamp
+from common.sdk import Failure, timestamp
 from common.snapshot.catalog import MAX_CONCURRENT_READS
 from common.snapshot.encryption import encrypt, key_suffix
-from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_LOCKED, OBJECT_MISSING, Failure
+from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_LOCKED, OBJECT_MISSING
 from common.snapshot.listing import RecoverableWindow
 from common.snapshot.manifest import Manifest
 from common.snapshot.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject

@@ -5,7 +5,8 @@ from __future__ import annotations
 import logging
 from collections.abc import Iterator
 
-from common.snapshot.failure import KEY_MISSING, Failure
+from common.sdk import Failure
+from common.snapshot.failure import KEY_MISSING
 from etcd_operator.jobs.stream.retention import delete_segments
 from etcd_operator.jobs.stream.segment import CorruptSegment, verified_blocks
 from etcd_operator.jobs.stream.store import Segment, StreamStore

@@ -11,9 +11,9 @@ from typing import Literal
 from msgspec.structs import replace
 from prometheus_client import CollectorRegistry, Counter, Gauge, ProcessCollector
 
-from common.control.condition import epoch, timestamp
+from common.control.condition import epoch
+from common.sdk import Failure, timestamp
 from common.snapshot.entrypoint import MAX_MESSAGE_LENGTH
-from common.snapshot.failure import Failure
 from common.snapshot.listing import RecoverableWindow
 from common.snapshot.result import shorten
 from etcd_operator.jobs.stream.store import Segment, Timeline

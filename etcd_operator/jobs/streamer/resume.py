@@ -10,8 +10,8 @@ from collections import deque
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from common.control.condition import timestamp
-from common.snapshot.failure import KEY_MISSING, OBJECT_MISSING, Failure
+from common.sdk import Failure, timestamp
+from common.snapshot.failure import KEY_MISSING, OBJECT_MISSING
 from etcd_operator.jobs.stream.segment import CorruptSegment, Event, decode_parts, next_digest
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline, sequence_number
 from etcd_operator.jobs.streamer.backlog import Backlog

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 import grpc  # type: ignore[import-untyped]
 from aetcd import rpc
 
-from common.snapshot.failure import Failure
+from common.sdk import Failure
 from etcd_operator.client.channel import is_denial
 from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe_that_excludes_3_4
 from etcd_operator.jobs.backup_source import READ_TIMEOUT_SECONDS, UNREACHABLE, Candidate

@@ -14,8 +14,8 @@ from dataclasses import dataclass
 import grpc  # type: ignore[import-untyped]
 from msgspec.structs import replace
 
+from common.sdk import Failure
 from common.snapshot.catalog import claim_prefix
-from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
 from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client
 from etcd_operator.jobs.backup_source import select_member

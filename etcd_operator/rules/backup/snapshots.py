@@ -7,8 +7,8 @@ from itertools import count
 
 from msgspec.structs import replace
 
-from common.control.plan import Apply, Plan, Reason, Step
-from common.snapshot.api import Destination, SnapshotSchedule
+from common.sdk import Apply, Destination, Plan, Reason, Step
+from common.snapshot.api import SnapshotSchedule
 from common.snapshot.arguments import default_destination, key_prefix
 from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.jobs import build_job, cron_job_name, job_name

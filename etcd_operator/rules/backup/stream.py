@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.plan import Apply, Delete, Refused, Step
 from common.kube.resource import DEPLOYMENT
+from common.sdk import Apply, Delete, Refused, Step
 from common.snapshot.arguments import key_prefix
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import Version, parse_version

@@ -9,7 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.control.plan import Condition, Event, Plan
+from common.sdk import Condition, Event, Plan
 from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.jobs import stream_name
 from common.snapshot.rules import STUCK_SECONDS

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.control.outcome import join_names
-from common.control.plan import Refused
+from common.sdk import Refused
 from etcd_operator.api.versions import LEARNERS_SINCE, parse_version, safe_release
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.live_import import snapshot_destination

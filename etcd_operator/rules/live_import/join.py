@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
-from common.control.plan import Plan
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.sdk import Plan, proceed, timestamp, wait
 from etcd_operator.observation.calls import AddLearner, MoveLeader, RemoveMember, RestartMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import ImportState

@@ -14,8 +14,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
-from common.control.plan import Apply, Delete, Plan, Step, apply_all, merge_plans, remediation_steps
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.control.plan import merge_plans, remediation_steps
+from common.sdk import Apply, Delete, Plan, Step, apply_all, proceed, wait
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.cluster import ClusterObjects

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
-from common.control.plan import Apply, Plan, Step
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
+from common.sdk import Apply, Plan, Step, proceed, wait
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.live_import import source_snapshot_job

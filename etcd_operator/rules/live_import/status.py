@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Plan, Reason
+from common.sdk import Plan, Reason
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import IMPORT_ANNOTATION, annotation_prefix, encode_import_state
 

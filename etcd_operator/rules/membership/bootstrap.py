@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
-from common.control.plan import Delete, Plan, Step
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.sdk import Delete, Plan, Step, proceed, wait
 from etcd_operator.observation.calls import ConfirmClaimsStay
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data

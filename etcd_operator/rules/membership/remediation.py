@@ -6,9 +6,7 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
-from common.control.outcome import proceed, wait
-from common.control.plan import Plan, Reason
+from common.sdk import Plan, Reason, proceed, timestamp, wait
 from etcd_operator.observation.calls import Disarm, MoveLeader, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NO_MEMBER_ID, DataFault, Member, VolumeState

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from common.control.condition import timestamp
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
-from common.control.plan import Action, Delete, Plan
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.control.plan import Action
 from common.operations.moves import MOVING_VOLUMES
+from common.sdk import Delete, Plan, proceed, timestamp, wait
 from etcd_operator.api.versions import LEARNERS_SINCE, can_add_member_while_degraded
 from etcd_operator.objects.names import peer_url
 from etcd_operator.observation.calls import AddLearner, MoveLeader, PromoteMember, RemoveMember

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.plan import Event, Plan
+from common.sdk import Event, Plan
 from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_data
 from etcd_operator.rules.backup.snapshots import undo_advice

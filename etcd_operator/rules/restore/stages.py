@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, wait
-from common.control.plan import Action, Apply, Plan, Reason, Step
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
+from common.control.plan import Action
+from common.sdk import Apply, Plan, Reason, Step, timestamp, wait
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
 from common.snapshot.backup_volumes import volume_problem

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.plan import Reason
 from common.operations.hibernation import stop_blocker
+from common.sdk import Reason
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules.security.tls import certificate_steps
 

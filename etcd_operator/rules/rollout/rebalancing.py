@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, proceed
-from common.control.plan import Plan
+from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.operations.balance import REBALANCING, attempt_annotation, pod_to_move
-from common.operations.window import defer
+from common.sdk import Plan, defer, proceed
 from etcd_operator.observation.calls import RestartMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules.membership.scaling import transfer_leadership

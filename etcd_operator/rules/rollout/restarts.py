@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
-from common.control.plan import Action, Plan
-from common.operations.window import defer
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.control.plan import Action
+from common.sdk import Plan, defer, proceed, wait
 from etcd_operator.objects import quota
 from etcd_operator.observation.calls import RemoveMember, RestartMember
 from etcd_operator.observation.cluster import Observation

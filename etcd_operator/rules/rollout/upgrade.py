@@ -5,9 +5,8 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
-from common.control.plan import Apply, Plan, Reason
-from common.operations.window import defer
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
+from common.sdk import Apply, Plan, Reason, defer, proceed, wait
 from etcd_operator.api.versions import MinorVersion, Version, known_release, parse_version, version_change_blocker
 from etcd_operator.objects.names import RELEASE_ANNOTATION, image_for_version
 from etcd_operator.observation.calls import CancelDowngrade, EnableDowngrade, TurnLog

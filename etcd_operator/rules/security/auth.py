@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
-from common.control.plan import Plan, Reason, Refused
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.sdk import Plan, Reason, Refused, proceed, wait
 from etcd_operator.api.v1_security import Auth
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.observation import calls

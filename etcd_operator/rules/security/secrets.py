@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.plan import Plan, Step
 from common.kube.compare import PREEXISTING
+from common.sdk import Plan, Step
 from etcd_operator.objects.secrets import credential_secrets
 from etcd_operator.observation.calls import SetSecretOwner
 from etcd_operator.observation.cluster import Observation

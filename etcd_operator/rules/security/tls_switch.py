@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import proceed, wait
-from common.control.plan import Apply, Plan, Step
-from common.operations.window import defer
+from common.sdk import Apply, Plan, Step, defer, proceed, wait
 from etcd_operator.api import v1
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
-from common.control.plan import Plan, Refused, Step
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.sdk import Plan, Refused, Step, proceed, wait
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
 from etcd_operator.api.versions import parse_version

@@ -5,8 +5,8 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Plan
 from common.control.verdict import STANDBY
+from common.sdk import Condition, Plan
 from etcd_operator.api.v1_standby import StandbyStatus
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.standby import STANDBY_FIELD

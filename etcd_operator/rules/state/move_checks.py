@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.plan import Reason
 from common.operations.moves import fit_problem
+from common.sdk import Reason
 from etcd_operator.objects import quota
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedPvc

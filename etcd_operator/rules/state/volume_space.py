@@ -7,8 +7,8 @@ until there is space. The data is intact, so no rule deletes such a volume.
 from __future__ import annotations
 
 from common.control.outcome import join_names
-from common.control.plan import Reason
 from common.kube.quantity import QuantityError, to_bytes
+from common.sdk import Reason
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from etcd_operator.api import v1
 from etcd_operator.api.v1 import pvc_spec

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.plan import Plan
 from common.operations.growth import VolumeUsage, grow_volumes
+from common.sdk import Plan
 from etcd_operator.objects import quota
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedPvc

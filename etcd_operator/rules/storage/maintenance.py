@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.condition import timestamp
-from common.control.outcome import join_names, proceed
-from common.control.plan import Plan, Reason
+from common.control.outcome import join_names
 from common.kube.quantity import to_bytes
-from common.operations.window import defer
+from common.sdk import Plan, Reason, defer, proceed, timestamp
 from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MEBIBYTE

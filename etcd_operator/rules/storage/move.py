@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
-from common.control.plan import Plan
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.operations.moves import MOVING_VOLUMES
-from common.operations.window import defer
+from common.sdk import Plan, defer, proceed, wait
 from etcd_operator.observation.calls import RemoveMember, VerifyCopies
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member

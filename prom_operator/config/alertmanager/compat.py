@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 from msgspec import Struct
 from msgspec.structs import FieldInfo, fields, replace
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api import alertmanager, notifiers
 from prom_operator.api.alertmanager_config import Route
 from prom_operator.api.shared import OAuth2, SafeTlsConfig

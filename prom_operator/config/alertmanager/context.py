@@ -6,7 +6,7 @@ from functools import cached_property
 
 from msgspec import Raw, Struct
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.config.alertmanager.file_access import FileReference, loaded_references
 
 UTF8_NAMES_SINCE = (0, 27)

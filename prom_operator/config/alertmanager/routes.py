@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 import msgspec
 
 from common.resources.decode import format_validation_error
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.alertmanager_config import InhibitRule, Matcher, Route
 from prom_operator.api.notifiers import KeyValue
 from prom_operator.config.alertmanager.compat import supported, unsupported_fields

@@ -6,7 +6,7 @@ notification, so an error affects no other receiver.
 
 from __future__ import annotations
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.config.alertmanager.compat import NEWEST_KNOWN, requirement
 from prom_operator.config.gotemplate.parser import NEWEST_GO, template_error
 

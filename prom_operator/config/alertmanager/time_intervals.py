@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 
 from common.kube.json_types import JsonMapping
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.alertmanager_config import DayOfMonthRange, TimeInterval, TimePeriod, TimeRange
 from prom_operator.config.errors import ConfigError
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 
 from common.kube.json_types import JsonMapping
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.config.alertmanager.integrations import check_integration
 from prom_operator.config.errors import ConfigError
 

@@ -10,8 +10,8 @@ from functools import lru_cache
 
 import yaml
 
-from common.control.plan import SpecFinding
 from common.kube.json_types import JsonDict, JsonMapping
+from common.sdk import SpecFinding
 from common.workload.yaml_loader import Loader
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import raw_jobs, sharding

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.kube.json_types import JsonDict
-from common.workload.version import Version
+from common.sdk import Version
 
 MinVersions = Mapping[str, tuple[int, ...]]
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.scraping import ScrapeClass
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.api.v1 import ScrapingSpec

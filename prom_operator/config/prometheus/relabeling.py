@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.syntax import prometheus_go, regex_error

@@ -11,7 +11,7 @@ from collections.abc import Collection
 
 from common.kube.json_types import JsonDict
 from common.kube.quantity import parse
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.v1 import PrometheusSpec
 
 RETENTION_IN_FILE_SINCE = Version(3, 11, 0)

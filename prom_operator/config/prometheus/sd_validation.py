@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 from msgspec import Struct
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api import discoveries as sd
 from prom_operator.api.shared import SafeTlsConfig
 from prom_operator.config.errors import ConfigError, crd_name

@@ -10,8 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.plan import Refused, SpecFinding
-from common.workload.version import Version
+from common.sdk import Refused, SpecFinding, Version
 from prom_operator.config.packing import MAX_SECRET_BYTES, compress, size_warning
 from prom_operator.config.prometheus.fragment import ScrapeFragment
 from prom_operator.config.yaml_text import dump_yaml

@@ -7,7 +7,7 @@ from functools import cache
 
 from msgspec import Struct
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api import discoveries, monitors, scraping, shared, v1
 from prom_operator.config.prometheus import compat
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.v1 import CommonSpec
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus.context import PrometheusContext

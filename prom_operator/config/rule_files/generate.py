@@ -16,7 +16,7 @@ from msgspec.structs import replace
 
 from common.kube.json_types import JsonMapping
 from common.resources.shapes import MAX_PATHS
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.rules import PrometheusRuleSpec, Rule, RuleGroup
 from prom_operator.config.errors import ConfigError, ResourceRef, Skipped, as_config_error
 from prom_operator.config.packing import CHUNK_BYTES, pack_files

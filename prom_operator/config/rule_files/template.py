@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from functools import lru_cache
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.config.gotemplate import parser
 from prom_operator.config.syntax import prometheus_go
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Plan
+from common.sdk import Plan
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.controllers.alertmanager.rules.apply import apply, with_unapplied_config
 from prom_operator.controllers.alertmanager.rules.validation import refuse_invalid

@@ -6,9 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, World
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.compat import unsupported_fields

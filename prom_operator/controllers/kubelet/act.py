@@ -12,14 +12,12 @@ import msgspec
 from prometheus_client import Counter
 
 from common.control.metrics import REGISTRY
-from common.control.operator import World
-from common.control.plan import Manifest
-from common.kube.client import Client
 from common.kube.codec import Codec
 from common.kube.errors import ApiError, Forbidden, NameTaken
-from common.kube.informer import MAX_BACKOFF_SECONDS, Backoff, Informer, Watch
+from common.kube.informer import MAX_BACKOFF_SECONDS, Backoff, Informer
 from common.kube.ownership import create_only
-from common.kube.resource import ENDPOINT_SLICE, ENDPOINTS, NODE, SERVICE, Resource
+from common.kube.resource import ENDPOINT_SLICE, ENDPOINTS, NODE
+from common.sdk import SERVICE, Client, Manifest, Resource, Watch, World
 from prom_operator.controllers.kubelet import objects
 from prom_operator.controllers.kubelet.analyze import Write, update, update_slices
 from prom_operator.controllers.kubelet.observation import Address, Node, decode_node, kubelet_addresses

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from common.control.plan import Manifest
 from common.kube.compare import covers
+from common.sdk import Manifest
 from prom_operator.controllers.kubelet import objects
 from prom_operator.controllers.kubelet.objects import SKIP_MIRROR
 from prom_operator.controllers.kubelet.observation import Address

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from common.control.plan import Manifest
+from common.sdk import Manifest
 from common.workload.names import APPLICATION, MANAGED_BY
 from prom_operator.controllers.kubelet.observation import Address
 from prom_operator.server.names import OPERATOR

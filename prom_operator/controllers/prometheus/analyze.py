@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Plan
+from common.sdk import Plan
 from common.snapshot.search import with_search
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.apply import apply, prometheus_status, refuse_invalid

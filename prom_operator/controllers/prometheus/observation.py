@@ -9,8 +9,8 @@ from msgspec import Raw, Struct
 
 from common.kube.json_types import JsonDict
 from common.resources.renamed import RenamedFields
+from common.sdk import Version
 from common.snapshot.search import BackupSearch
-from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import ZONE_VARIABLES, PrometheusContext

@@ -6,11 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import Object, ObjectMeta
-from common.kube.resource import PVC, SECRET, Resource
-from common.resources.kind import CustomResource
+from common.sdk import PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
 from common.snapshot.arguments import key_prefix
 from common.snapshot.restore import CREATED_BY_RESTORE, initial_restore_name
 from common.snapshot.search import BackupSearch, Location

@@ -4,11 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Call
-from common.kube.client import Client
-from common.kube.errors import Conflict
+from common.sdk import Call, Client, Conflict, Key, World
 from common.snapshot.act import create_restored_cluster
 from common.snapshot.restore import CreateCluster
 from prom_operator.api.v1 import PROMETHEUS

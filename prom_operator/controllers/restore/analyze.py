@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.plan import Apply, Condition, Plan, Reason, Step
 from common.kube.json_types import JsonDict
+from common.sdk import Apply, Condition, Plan, Reason, Step
 from common.snapshot.jobs import build_job, on_demand_job_name
 from common.snapshot.on_demand import (
     FINAL_PHASES,

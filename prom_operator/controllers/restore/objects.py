@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Manifest
-from common.kube.objects import ObjectMeta
+from common.sdk import Manifest, ObjectMeta
 from common.snapshot.arguments import bucket_options, format_args, s3_mounts
 from common.snapshot.jobs import JobTemplate
 from common.snapshot.restore import CREATED_BY_RESTORE

@@ -6,8 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.control.plan import Call, Manifest
-from common.snapshot.api import Destination
+from common.sdk import Call, Destination, Manifest
 from common.snapshot.observation import ObservedJob, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec

@@ -2,12 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import ObjectMeta
-from common.kube.resource import PVC
 from common.resources.decode import decode
-from common.resources.kind import CustomResource
+from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
 from common.snapshot.arguments import key_prefix
 from common.snapshot.observe import job_image, jobs_with_pods, observe_job
 from common.snapshot.restore import CREATED_BY_RESTORE

@@ -6,10 +6,9 @@ from collections.abc import Sequence
 
 import msgspec
 
-from common.control.condition import timestamp
-from common.control.plan import Apply, Condition, Event, Plan, Reason, SpecFinding, Step
 from common.control.verdict import failing
 from common.kube.json_types import JsonDict
+from common.sdk import Apply, Condition, Event, Plan, Reason, SpecFinding, Step, timestamp
 from common.snapshot.api import SnapshotSchedule
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.kube.objects import ObjectMeta
+from common.sdk import ObjectMeta
 from common.snapshot.arguments import bucket_options, format_args, key_prefix, s3_mounts
 from common.snapshot.jobs import JobTemplate
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.kube.objects import ObjectMeta
+from common.sdk import ObjectMeta
 from common.snapshot.observation import ObservedRun, ObservedSnapshots, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo

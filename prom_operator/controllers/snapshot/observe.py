@@ -5,14 +5,8 @@ from __future__ import annotations
 import msgspec
 from msgspec import Raw
 
-from common.control.condition import timestamp
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import Pod, StatefulSet
-from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.operations.observe import observe_operations
-from common.resources.kind import CustomResource
-from common.snapshot.api import Destination
+from common.sdk import POD, PVC, STATEFUL_SET, CustomResource, Destination, Key, Pod, StatefulSet, World, timestamp
 from common.snapshot.observation import SnapshotOutcome
 from common.snapshot.observe import (
     SnapshotJobFormat,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Plan
+from common.sdk import Plan
 from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.controllers.thanos_ruler.rules import apply, refuse_invalid
 from prom_operator.server.analyze import analyze_workload

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from functools import cached_property
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.thanos import DEFAULT_VERSION
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.api.v1 import PrometheusSpec

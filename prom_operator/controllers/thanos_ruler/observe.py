@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.key import Key
-from common.control.operator import World
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, World
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import references_in
 from prom_operator.controllers.thanos_ruler.objects.arguments import secret_files

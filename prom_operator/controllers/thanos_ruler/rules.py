@@ -6,8 +6,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Manifest, Plan, Refused
-from common.workload.version import Version
+from common.sdk import Condition, Manifest, Plan, Refused, Version
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
 from prom_operator.controllers.thanos_ruler.objects.files import RulerFiles, build_files, file_objects
 from prom_operator.controllers.thanos_ruler.objects.pod import CONTAINER, local_probe, stateful_set

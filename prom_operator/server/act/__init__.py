@@ -10,16 +10,26 @@ from contextlib import suppress
 import msgspec
 from msgspec import field
 
-from common.control.condition import timestamp
 from common.control.events import event_manifest
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Call, Tolerated
+from common.control.plan import Tolerated
 from common.control.storage import GrowClaim
-from common.kube.client import Client, annotate_pod
-from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
-from common.kube.objects import HIBERNATED_REPLICAS, Object
-from common.kube.resource import CONFIG_MAP, PVC, SECRET, STATEFUL_SET, Resource
+from common.kube.client import annotate_pod
+from common.kube.errors import ApiError, Forbidden, Invalid, NotFound
+from common.kube.objects import HIBERNATED_REPLICAS
+from common.sdk import (
+    CONFIG_MAP,
+    PVC,
+    SECRET,
+    STATEFUL_SET,
+    Call,
+    Client,
+    Conflict,
+    Key,
+    Object,
+    Resource,
+    World,
+    timestamp,
+)
 from common.workload.pvc_expansion import expand_pvc
 from prom_operator.api import v1_restore
 from prom_operator.config.errors import ResourceRef

@@ -4,12 +4,8 @@ from __future__ import annotations
 
 from msgspec import Struct, field
 
-from common.control.operator import World
-from common.kube.client import Client
-from common.kube.errors import Conflict
-from common.kube.objects import Object
-from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.operations.placement import PodConstraints
+from common.sdk import POD, PVC, STATEFUL_SET, Client, Conflict, Object, World
 from common.workload.names import APPLICATION, MANAGED_BY
 from prom_operator.server import names
 from prom_operator.server.observation import calls, moves

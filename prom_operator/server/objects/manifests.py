@@ -7,9 +7,8 @@ import hashlib
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
 
-from common.control.plan import Manifest
 from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.resource import Resource
+from common.sdk import Manifest, Resource
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import json_digest, owner_reference
 from common.workload.pod_template import merge_pod_template

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Literal
 
-from common.control.plan import Manifest
+from common.sdk import Manifest
 from common.snapshot.arguments import format_args
 from common.snapshot.jobs import JobTemplate, build_job, job_name
 from common.workload.manifests import json_digest, owner_reference

@@ -5,10 +5,9 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from common.control.plan import Refused
 from common.kube.json_types import JsonDict
+from common.sdk import Refused, Version
 from common.workload.manifests import container_security, json_digest, pod_security
-from common.workload.version import Version
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.shared import Argument
 from prom_operator.api.thanos import ThanosSidecar

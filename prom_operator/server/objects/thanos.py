@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Refused
-from common.workload.version import Version
+from common.sdk import Refused, Version
 from prom_operator.api.thanos import GrpcServerTls
 from prom_operator.config.syntax import duration_ms
 from prom_operator.server.objects.pod import Arguments

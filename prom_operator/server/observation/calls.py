@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Call, Manifest
+from common.sdk import Call, Manifest
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference

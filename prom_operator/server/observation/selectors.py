@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.kube.resource import Resource
+from common.sdk import Resource
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MONITOR_KIND
 from prom_operator.api.rules import PROMETHEUS_RULE, PROMETHEUS_RULE_KIND

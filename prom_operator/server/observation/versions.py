@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.config.version import image_tag, parse
 
 VERSIONS_ANNOTATION = "triad.dev/running-versions"

@@ -8,18 +8,15 @@ from typing import Any, ClassVar, TypeVar
 
 from msgspec import Struct
 
-from common.control.key import Key
-from common.control.plan import Condition, Manifest, Reason
 from common.kube.json_types import JsonMapping
-from common.kube.objects import ObjectMeta
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.balance import Imbalance
 from common.operations.hibernation import stop_blocker
 from common.operations.settings import Operations
+from common.sdk import Condition, Key, Manifest, ObjectMeta, Reason, Version
 from common.workload.names import KIND
 from common.workload.pvc import ObservedPVC
 from common.workload.registry import Registry
-from common.workload.version import Version
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.api.alertmanager import AlertmanagerSpec, AlertmanagerWeb
 from prom_operator.api.thanos_ruler import RulerWeb, ThanosRulerSpec

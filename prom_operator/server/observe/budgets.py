@@ -8,10 +8,9 @@ import msgspec
 from msgspec import Raw, Struct
 
 from common.control.key import owner_key
-from common.control.operator import World
-from common.kube.objects import RawObject
 from common.kube.ownership import may_delete
-from common.kube.resource import DISRUPTION_BUDGET, POD
+from common.kube.resource import DISRUPTION_BUDGET
+from common.sdk import POD, RawObject, World
 from prom_operator.api.shared import LabelSelector
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION, Budgets
 from prom_operator.server.observation.selectors import selects

@@ -8,11 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import PersistentVolumeClaim, Pod
-from common.kube.resource import JOB, POD, PVC
-from common.resources.kind import CustomResource
+from common.sdk import JOB, POD, PVC, CustomResource, Key, PersistentVolumeClaim, Pod, World
 from common.snapshot.observe import JOB_NAME, job_image, observe_job
 from common.snapshot.result import BaseResult
 from common.workload import names

@@ -7,13 +7,9 @@ from collections import defaultdict
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import Pod
-from common.kube.resource import POD, STATEFUL_SET
 from common.operations.observe import observe_imbalance, observe_operations
 from common.operations.window import Window
-from common.resources.kind import CustomResource
+from common.sdk import POD, STATEFUL_SET, CustomResource, Key, Pod, World
 from common.workload.pvc_expansion import allows_expansion
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.moves import observe_moves

@@ -9,9 +9,8 @@ from typing import NamedTuple
 
 from msgspec import Raw, field
 
-from common.control.key import Key
-from common.kube.objects import Object, RawObject
 from common.kube.store import parse_resource_version
+from common.sdk import Key, Object, RawObject
 from common.workload.manifests import decode_or
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import NOT_READ, Reference, ReferenceKind, Value

@@ -13,7 +13,7 @@ import aiohttp
 import msgspec
 from msgspec import Raw
 
-from common.kube.objects import StatefulSet
+from common.sdk import StatefulSet
 from common.workload.pod_template import find_container
 from prom_operator.server.observation.reloads import Reading
 

@@ -10,10 +10,7 @@ import asyncio
 import logging
 from collections.abc import Callable, Collection
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import Pod
-from common.kube.resource import STATEFUL_SET
+from common.sdk import STATEFUL_SET, Key, Pod, World
 from prom_operator.server.observation.reloads import Outcome, PodReload, ReloadHistory
 from prom_operator.server.observe.reloader import Unreachable, find_listener, read_reloader
 from prom_operator.server.observe.workload import running_pods

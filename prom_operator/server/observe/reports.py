@@ -8,10 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.resource import POD
-from common.resources.kind import CustomResource, Kind
+from common.sdk import POD, CustomResource, Key, Kind, World
 from common.workload.full_volumes import exited_on_full_volume
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.observation.workload import Workload

@@ -11,9 +11,7 @@ from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from common.control.key import Key
-from common.control.operator import World
-from common.resources.kind import CustomResource
+from common.sdk import CustomResource, Key, World
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.rule_files.generate import SelectedRule, pending_rules, rule_files
 from prom_operator.server.observe.workload import Observe

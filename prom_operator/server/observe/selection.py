@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from common.control.key import Key
-from common.control.operator import World
 from common.kube.resource import NAMESPACE
-from common.resources.kind import Kind
+from common.sdk import Key, Kind, World
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.server.observation.bindings import BindingState, binding_state

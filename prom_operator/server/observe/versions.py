@@ -9,11 +9,8 @@ from msgspec import Raw, Struct
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import PodSpec, StatefulSet
-from common.kube.resource import POD, STATEFUL_SET
-from common.resources.kind import CustomResource
+from common.kube.objects import PodSpec
+from common.sdk import POD, STATEFUL_SET, CustomResource, Key, StatefulSet, World
 from common.workload.names import KIND
 from prom_operator.api import alertmanager, thanos, v1
 from prom_operator.api.thanos import ThanosSidecar

@@ -9,11 +9,8 @@ from typing import ClassVar, Generic, TypeVar
 import msgspec
 from msgspec import Raw
 
-from common.control.operator import World
-from common.kube.objects import Object
-from common.kube.resource import CONFIG_MAP, SECRET, Resource
 from common.resources.decode import decode
-from common.resources.kind import CustomResource, Kind
+from common.sdk import CONFIG_MAP, SECRET, CustomResource, Kind, Object, Resource, World
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MONITOR_KIND

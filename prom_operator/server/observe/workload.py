@@ -11,12 +11,23 @@ from msgspec import Raw
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.control.key import Key
-from common.control.operator import World
-from common.control.plan import Condition
-from common.kube.objects import HIBERNATED_REPLICAS, Pod, RawObject, StatefulSet
-from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, SERVICE, STATEFUL_SET
-from common.resources.kind import CustomResource
+from common.kube.objects import HIBERNATED_REPLICAS
+from common.kube.resource import NAMESPACE
+from common.sdk import (
+    CONFIG_MAP,
+    POD,
+    PVC,
+    SECRET,
+    SERVICE,
+    STATEFUL_SET,
+    Condition,
+    CustomResource,
+    Key,
+    Pod,
+    RawObject,
+    StatefulSet,
+    World,
+)
 from common.snapshot.observe import pod_start_error
 from common.workload import volume_refresh
 from common.workload.assigned_uids import uses_assigned_uids

@@ -7,10 +7,7 @@ import math
 import re
 from urllib.parse import quote, urlencode
 
-from common.control.key import Key
-from common.control.operator import World
-from common.kube.objects import Pod
-from common.kube.resource import POD
+from common.sdk import POD, Key, Pod, World
 from prom_operator.server.objects.pod import route_prefix
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import DATA_METRICS, WAL_SIZE, PodWrites, WalCounters

@@ -7,9 +7,8 @@ from contextlib import suppress
 
 from msgspec import Struct
 
-from common.control.operator import World
 from common.kube.lookup import LookupForbidden
-from common.kube.resource import Resource
+from common.sdk import Resource, World
 from prom_operator.api.v1 import PrometheusSpec
 
 POD_ZONES_SINCE = (1, 35)

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from msgspec import Struct
 
-from common.control.plan import Manifest, Plan, Reason, Refused, Step
+from common.sdk import Manifest, Plan, Reason, Refused, Step
 from common.workload.manifests import DIGEST_LENGTH, json_digest
 from common.workload.pod_template import as_mapping
 from prom_operator.server.observation.calls import DropKeys, KeepPods, RemoveFinalizer

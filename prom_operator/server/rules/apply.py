@@ -6,8 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.plan import Delete, Manifest, Plan, Step, apply_all
-from common.kube.resource import SECRET, STATEFUL_SET
+from common.sdk import SECRET, STATEFUL_SET, Delete, Manifest, Plan, Step, apply_all
 from common.workload.volume_refresh import schedule_refreshes
 from prom_operator.server.objects.manifests import governing_service, requeue_for_ownership
 from prom_operator.server.observation.calls import RefreshPods

@@ -5,10 +5,9 @@ The API server refuses to evict a pod that two budgets select, so the operator's
 
 from __future__ import annotations
 
-from common.control.outcome import format_names
-from common.control.plan import Apply, Condition, Delete, Manifest, Plan, SpecFinding, Step
 from common.control.verdict import failing
 from common.kube.resource import DISRUPTION_BUDGET
+from common.sdk import Apply, Condition, Delete, Manifest, Plan, SpecFinding, Step, format_names
 from common.workload.manifests import disruption_budget, owner_reference
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.workload import Workload

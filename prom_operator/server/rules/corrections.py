@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Manifest
+from common.sdk import Condition, Manifest
 from common.workload.pod_template import find_container
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.server.names import CORRECTED_ANNOTATION

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.outcome import format_names
-from common.control.plan import Condition, Delete, Plan, Step
-from common.kube.resource import POD
+from common.sdk import POD, Condition, Delete, Plan, Step, format_names
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from prom_operator.server.observation.workload import Shard, Workload
 

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.outcome import format_names
-from common.control.plan import Condition, Plan
 from common.operations.api import MAX_SIZE_ANNOTATION
 from common.operations.growth import VolumeUsage, grow_volumes, growth_condition, usage_metrics
+from common.sdk import Condition, Plan, format_names
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.observation.workload import Workload
 

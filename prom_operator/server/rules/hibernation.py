@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.plan import Plan, Step
 from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
+from common.sdk import Plan, Step
 from prom_operator.server.observation.calls import ScaleShard
 from prom_operator.server.observation.workload import Workload
 

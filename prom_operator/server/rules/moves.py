@@ -10,11 +10,11 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_WAIT_SECONDS, proceed, wait
-from common.control.plan import Action, Apply, Delete, Plan, Refused, Step
+from common.control.outcome import REQUEUE_WAIT_SECONDS
+from common.control.plan import Action
 from common.control.storage import delete_unbound_pvc, orphan_stateful_set
-from common.kube.resource import JOB, POD, PVC
 from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
+from common.sdk import JOB, POD, PVC, Apply, Delete, Plan, Refused, Step, proceed, wait
 from common.snapshot.failure import VOLUME_TOO_SMALL
 from common.workload.pvc import ObservedPVC
 from prom_operator.server.objects import moves as objects

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Plan
 from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING
 from common.operations.moves import DATA_DOES_NOT_FIT
 from common.operations.settings import with_operations
+from common.sdk import Condition, Plan
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
 from prom_operator.server.rules.growth import ROOM, room_conditions, volume_metrics

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping
 
-from common.control.plan import Refused
+from common.sdk import Refused
 from prom_operator.config.syntax import duration_ms, not_a_duration, parse_url
 from prom_operator.server.observation.workload import Workload
 

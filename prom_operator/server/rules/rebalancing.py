@@ -5,10 +5,9 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.control.plan import Delete, Plan, Reason, Step
-from common.kube.resource import POD
 from common.operations.api import REBALANCING_ANNOTATION
 from common.operations.balance import REBALANCING, attempt_annotation, pod_to_move, with_balance
+from common.sdk import POD, Delete, Plan, Reason, Step
 from prom_operator.server.observation.calls import ConfirmClaims
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.status import PODS_KEPT, combine_plans

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from common.control.plan import Condition
+from common.sdk import Condition
 from prom_operator.server.observation.reloads import Outcome, PodReload
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.disks import disk_condition

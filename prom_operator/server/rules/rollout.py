@@ -6,11 +6,11 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, proceed, wait
-from common.control.plan import Manifest, Plan, Reason, Refused
+from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.control.storage import orphan_stateful_set
 from common.kube.compare import covers
 from common.kube.json_types import JsonMapping
+from common.sdk import Manifest, Plan, Reason, Refused, proceed, wait
 from common.workload.manifests import json_digest
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.workload import Shard, Workload

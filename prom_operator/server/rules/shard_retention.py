@@ -6,8 +6,7 @@ The period starts again after a gap in the generations, because the shard may ha
 
 from __future__ import annotations
 
-from common.control.plan import Delete, Plan, Refused, Step
-from common.kube.resource import STATEFUL_SET
+from common.sdk import STATEFUL_SET, Delete, Plan, Refused, Step
 from common.workload.pod_template import as_mapping
 from prom_operator.config.syntax import duration_ms, not_a_duration
 from prom_operator.server.observation.calls import RetainShard

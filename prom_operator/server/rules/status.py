@@ -8,10 +8,9 @@ from itertools import islice
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Plan, SpecFinding, Step
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.control.verdict import failing
-from common.resources.kind import CustomResource, Kind
+from common.sdk import Condition, CustomResource, Kind, Plan, SpecFinding, Step
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.config.packing import NEARLY_TOO_LARGE
 from prom_operator.config.strict.decode import NOT_CHECKED

@@ -9,10 +9,9 @@ from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace
 
-from common.control.plan import Apply, Delete, Manifest, Plan, Reason, Refused, Step
 from common.control.storage import await_expansion, expansion_unsupported, start_expansion
-from common.kube.resource import POD, STATEFUL_SET
 from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves
+from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused, Step
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Shard, Workload, requested_bytes

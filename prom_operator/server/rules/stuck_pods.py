@@ -6,8 +6,7 @@ so with Parallel, if the feature MaxUnavailableStatefulSet is on. Source: kubern
 
 from __future__ import annotations
 
-from common.control.plan import Delete, Plan, Reason, Step
-from common.kube.resource import POD
+from common.sdk import POD, Delete, Plan, Reason, Step
 from prom_operator.server.observation.calls import ResumeRollout
 from prom_operator.server.observation.workload import Shard, ShardPod, Workload
 from prom_operator.server.rules.rollout import is_on_delete

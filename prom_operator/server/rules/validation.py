@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import re
 
-from common.control.plan import Condition, Plan, Reason, Refused, Step
+from common.sdk import Condition, Plan, Reason, Refused, Step, Version
 from common.workload.names import MAX_NAME_LENGTH
-from common.workload.version import Version
 from prom_operator.server.observation.calls import ReadReferences
 from prom_operator.server.observation.workload import WebSpec, Workload
 

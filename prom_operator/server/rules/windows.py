@@ -10,9 +10,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.plan import Apply, Delete, Manifest, Plan, Reason, Refused
 from common.control.verdict import MAINTENANCE_PENDING
-from common.kube.resource import STATEFUL_SET
+from common.sdk import STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused
 from prom_operator.server.names import CORRECTED_ANNOTATION, TEMPLATE_ANNOTATION
 from prom_operator.server.observation.workload import Shard, Workload, mounted_objects
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.plan import Refused
 from common.resources.fields import duration_seconds, go_duration
-from common.workload.version import Version
+from common.sdk import Refused, Version
 from prom_operator.api.alertmanager import AlertmanagerSpec, Silences
 from prom_operator.config.alertmanager.compat import supported
 from prom_operator.config.syntax import size_bytes

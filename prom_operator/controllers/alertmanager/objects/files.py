@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.plan import Manifest, Refused, SpecFinding
+from common.sdk import Manifest, Refused, SpecFinding
 from prom_operator.config.alertmanager.base import base_config
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY

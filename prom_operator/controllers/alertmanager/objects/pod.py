@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from common.control.plan import Manifest
 from common.kube.json_types import JsonDict
+from common.sdk import Manifest, Version
 from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
-from common.workload.version import Version
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.config.alertmanager.base import TEMPLATES_DIR
 from prom_operator.config.alertmanager.writer import CERTS_DIR

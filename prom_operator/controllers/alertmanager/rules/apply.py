@@ -7,7 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Manifest, Plan, Refused, SpecFinding
+from common.sdk import Condition, Manifest, Plan, Refused, SpecFinding
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY
 from prom_operator.config.references import NOT_READ

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import ipaddress
 
-from common.control.plan import Refused
 from common.resources.fields import duration_seconds, go_duration
-from common.workload.version import Version
+from common.sdk import Refused, Version
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.config.alertmanager.compat import NEWEST_KNOWN, requirement, supported
 from prom_operator.config.errors import crd_name

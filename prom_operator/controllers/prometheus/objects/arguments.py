@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.prometheus.remote import PROTOBUF_MESSAGES

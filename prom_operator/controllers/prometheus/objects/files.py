@@ -8,7 +8,7 @@ from functools import cache, partial
 
 from msgspec import Struct
 
-from common.control.plan import Refused, SpecFinding
+from common.sdk import Refused, SpecFinding
 from prom_operator.config.errors import ConfigError, Skipped, field_of
 from prom_operator.config.packing import pack_files
 from prom_operator.config.prometheus.additional import Review

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.plan import Manifest
+from common.sdk import Manifest
 from prom_operator.controllers.prometheus.objects import pod
 from prom_operator.controllers.prometheus.objects.files import CONFIG_KEY, PrometheusFiles
 from prom_operator.controllers.prometheus.observation import Observation

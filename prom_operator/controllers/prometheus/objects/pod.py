@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from common.kube.json_types import JsonDict, JsonMapping
+from common.sdk import Version
 from common.workload.pod_template import merge_pod_template
-from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.prometheus.generate import RUNTIME_SINCE
 from prom_operator.config.prometheus.http_client import CERTS_DIR

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.plan import Refused
-from common.workload.version import Version
+from common.sdk import Refused, Version
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.arguments import WEB_DIR
 from prom_operator.server.objects.pod import container_patch, is_distroless, route_prefix, wget_probe

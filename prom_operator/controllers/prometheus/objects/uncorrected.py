@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.prometheus.retention import DEFAULT_RETENTION
 from prom_operator.controllers.prometheus.objects import arguments, probes

@@ -8,11 +8,10 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.plan import Condition, Manifest, Plan, Refused, Step
 from common.kube.quantity import QuantityError
 from common.kube.quantity import parse as parse_quantity
 from common.resources.fields import TIME_PATTERN
-from common.workload.version import Version
+from common.sdk import Condition, Manifest, Plan, Refused, Step, Version
 from prom_operator.api.v1 import Query
 from prom_operator.config.packing import compress
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE

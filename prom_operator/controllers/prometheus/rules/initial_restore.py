@@ -7,8 +7,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import wait
-from common.control.plan import Condition, Plan, Refused, Step
+from common.sdk import Condition, Plan, Refused, Step, wait
 from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.snapshot.search import Application, Origin, await_search
 from common.workload.manifests import to_unstructured

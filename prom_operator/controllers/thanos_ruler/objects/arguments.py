@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from common.workload.version import Version
+from common.sdk import Version
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.server.objects.pod import Arguments, command_line

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
 
-from common.control.plan import Manifest, Refused
+from common.sdk import Manifest, Refused
 from prom_operator.config.errors import ConfigError, Skipped
 from prom_operator.config.packing import pack_files
 from prom_operator.config.prometheus import remote

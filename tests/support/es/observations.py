@@ -108,8 +108,7 @@ def running(spec: dict[str, Any] | None = None, kind: str = "v1", **more: Any) -
 
 def replaced(observed: Observation, **changes: Any) -> Observation:
     """Return a copy with some fields changed and the cached properties reset."""
-    fields = {name: getattr(observed, name) for name in Observation.__struct_fields__}
-    return Observation(**{**fields, **changes})
+    return Observation(**msgspec.structs.asdict(observed) | changes)
 
 
 def asks_for(observed: Observation, spec: dict[str, Any], kind: str = "v1") -> Observation:

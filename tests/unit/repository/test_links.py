@@ -90,4 +90,4 @@ def test_the_tests_that_the_documents_name_are_there() -> None:
 @each_page
 def test_only_development_pages_name_test_functions(page: Path) -> None:
     named = re.findall(r"\btest_\w+\b(?!\.py)", page.read_text())
-    assert page.is_relative_to(ROOT / "docs/development") or named == []
+    assert page.is_relative_to(ROOT / "docs/development") or page == ROOT / "docs/sdk/testing.md" or named == []

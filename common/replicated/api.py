@@ -17,6 +17,7 @@ from common.snapshot import api as snapshot
 from common.snapshot.api import Destination, SnapshotSchedule
 from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES, JOB_RESOURCES, JobSettings
 
+MAX_SIZE = 9
 _STALLED = frozenset({"LeaderMustChange", "RestoreFailed", "VolumesCannotGrow"})
 
 
@@ -44,7 +45,7 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
 class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     """The fields that every replicated application has. Subclass it to add your own."""
 
-    size: Annotated[int, Meta(ge=1, le=9), doc("Number of members.", defaulted=True)] = 1
+    size: Annotated[int, Meta(ge=1, le=MAX_SIZE), doc("Number of members.", defaulted=True)] = 1
     version: Annotated[str, fields.matching(r"\w[\w.-]{0,63}", "an image tag such as 1.2"), doc("Version to run.")]
     image: Annotated[Image | None, doc("Image without a tag. Defaults to the application's.")] = None
     storage: Storage = Storage()

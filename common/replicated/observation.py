@@ -25,8 +25,9 @@ SpecT = TypeVar("SpecT", bound=ClusterSpec, covariant=True, default=ClusterSpec)
 AppSpecT = TypeVar("AppSpecT", bound=ClusterSpec, default=Any)
 FactsT = TypeVar("FactsT", default=Any)
 
-BOOTSTRAP, RESTORED = "BOOTSTRAP", "RESTORED"
-"""The core's keys in the state: the pod that may create empty data, and the snapshot that filled the first volume."""
+BOOTSTRAP, RESTORED, REMOVED_PVC = "BOOTSTRAP", "RESTORED", "REMOVED_PVC"
+"""The core's keys in the state: the pod that may create empty data, the snapshot that filled the first volume, and
+the UID of the last removed member's PVC."""
 
 
 class Member(Struct, Generic[FactsT], frozen=True, kw_only=True):

@@ -8,6 +8,7 @@ from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -18,11 +19,11 @@ from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Refused
-from common.kube.objects import Pod, StatefulSet
-from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
+from common.kube.objects import Pod, RawObject, StatefulSet
+from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, Resource
 from common.operations.observe import observe_operations
 from common.replicated import objects
-from common.replicated.api import ClusterSpec, SnapshotInfo
+from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
 from common.replicated.application import Connection, ReplicatedApplication
 from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
 from common.resources.kind import CustomResource
@@ -50,13 +51,20 @@ def observe_objects(
 ) -> ClusterObservation:
     """Return what the caches know about a cluster."""
 
-    def is_current(found: StatefulSet) -> bool:
-        return not has_previous_owner(found.metadata, resource.metadata) and not found.metadata.deletion_timestamp
+    def find(kind: Resource, name: str) -> Any:
+        metas = ((found, found.metadata) for found in world.owned(key, kind) if found.metadata.name == name)
+        return next(
+            (f for f, m in metas if not (has_previous_owner(m, resource.metadata) or m.deletion_timestamp)), None
+        )
 
-    live: StatefulSet | None = next(filter(is_current, world.owned(key, STATEFUL_SET)), None)
-    state = next(filter(is_current, world.owned(key, CONFIG_MAP)), None)
+    live: StatefulSet | None = find(STATEFUL_SET, key.name)
+    state: RawObject | None = find(CONFIG_MAP, f"{key.name}-state")
     members = _members(key, world)
-    count = max(resource.spec.size, max(members, default=0) + 1) if live is None else max(live.resumed_replicas, 1)
+    count = (
+        max(resource.spec.size, max(members, default=0) + 1)
+        if live is None
+        else min(max(live.resumed_replicas, 1), MAX_SIZE)
+    )
     managed = observe_managed(key, resource, objects.desired_certificates(key), objects.labels(app, key), world)
     if managed.taken:
         message = f"Secret {managed.taken[0]} belongs to something else. Delete it, or give the cluster another name."
@@ -91,20 +99,16 @@ def observe_objects(
 def _members(key: Key, world: World) -> dict[int, Member]:
     """Return the ordinals that have a pod or a PVC."""
     pods: dict[str, Pod] = {pod.metadata.name: pod for pod in world.owned(key, POD)}
-    pvcs = {pvc.metadata.name.removeprefix("data-"): observe_pvc(pvc) for pvc in world.owned(key, PVC)}
+    pvcs = {pvc.metadata.name: observe_pvc(pvc) for pvc in world.owned(key, PVC)}
     members = {}
-    for name in pods.keys() | pvcs.keys():
-        if (ordinal := name.removeprefix(f"{key.name}-")).isdecimal() and ordinal != name:
-            pod = pods.get(name)
-            ready = pod is not None and pod.ready
-            problem = "has no pod" if pod is None else f"is not ready. {snapshots.pod_start_error([pod])}".rstrip(". ")
-            members[int(ordinal)] = Member(
-                name=name,
-                pod=pod.metadata if pod else None,
-                ready=ready,
-                pvc=pvcs.get(name),
-                problem="" if ready else problem,
-            )
+    for ordinal in range(MAX_SIZE):
+        name = f"{key.name}-{ordinal}"
+        pod, pvc = pods.get(name), pvcs.get(f"data-{name}")
+        if pod is not None:
+            problem = "" if pod.ready else f"is not ready. {snapshots.pod_start_error([pod])}".rstrip(". ")
+            members[ordinal] = Member(name=name, pod=pod.metadata, ready=pod.ready, pvc=pvc, problem=problem)
+        elif pvc is not None:
+            members[ordinal] = Member(name=name, pvc=pvc, problem="has no pod")
     return members
 
 

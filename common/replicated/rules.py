@@ -10,7 +10,16 @@ from common.control.plan import Apply, Plan, Reason
 from common.operations.window import defer
 from common.replicated import objects
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservation, Member, delete_pod, record, restart
+from common.replicated.observation import (
+    BOOTSTRAP,
+    REMOVED_PVC,
+    RESTORED,
+    ClusterObservation,
+    Member,
+    delete_pod,
+    record,
+    restart,
+)
 from common.snapshot.jobs import build_job, job_name
 
 MISSING_PVC_SECONDS = 10.0  # a pod can reach the cache before its PVC
@@ -79,6 +88,8 @@ def scale_down(app: ReplicatedApplication, observed: ClusterObservation) -> Plan
         return Plan(reasons=(leader_must_change(last.name),))
     if blocker := replace(observed, members=tuple(kept)).blocker:
         return wait("ScalingDown", f"Waiting to remove {last.name}: {blocker}")
+    if last.pvc is not None and observed.state.get(REMOVED_PVC) != last.pvc.uid:
+        return record(observed, "ScalingDown", f"Removing {last.name}", REMOVED_PVC=last.pvc.uid)
     scaled = Apply(objects.stateful_set(app, observed, len(kept)), replicas_seen=len(kept) + 1)
     return proceed("ScalingDown", f"Removing {last.name}", scaled)
 

@@ -13,7 +13,7 @@ from common.operations.growth import VolumeUsage
 from common.operations.window import defer
 from common.replicated import objects
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import ClusterObservation, Member, delete_pod
+from common.replicated.observation import REMOVED_PVC, ClusterObservation, Member, delete_pod
 from common.replicated.rules import leader_must_change
 from common.workload.pvc import ObservedPVC
 
@@ -53,11 +53,11 @@ def _delete_pvc(observed: ClusterObservation, pvc: ObservedPVC) -> Delete:
 
 
 def delete_removed_volume(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
-    """Delete the PVC of a removed member, whose data would be too old if the ordinal were used again."""
-    member = next(iter(observed.removed), None)
-    if member is None:
+    """Delete the PVC that `scale_down` has recorded. Its data would be too old if the ordinal were used again."""
+    member = next((m for m in observed.removed if m.pvc and m.pvc.uid == observed.state.get(REMOVED_PVC)), None)
+    if member is None or member.pvc is None:
         return None
-    if member.pod is not None or member.pvc is None or member.losing_volume:
+    if member.pod is not None or member.losing_volume:
         return wait("ScalingDown", f"Waiting for {member.name} and its PVC to be deleted")
     if blocker := observed.blocker or f"{member.name} is the leader" * app.is_leader(observed, member):
         return wait("ScalingDown", f"Keeping PVC {member.pvc.name}: {blocker}")

@@ -104,8 +104,9 @@ def promote(observed: Observation) -> Plan | None:
 
 def redirect(observed: Observation) -> Plan | None:
     """Open connections do not follow the Service, so replicas and clients would stay with the previous primary."""
+    names = {member.name for member in observed.members}
     for member in observed.members:
-        if member.facts and member.facts.in_recovery and member.facts.replicas:
+        if member.facts and member.facts.in_recovery and member.facts.replicas & names:
             return proceed("SwitchingOver", f"Disconnecting the sessions of {member.name}", Disconnect(member.name))
     return None
 

@@ -3,7 +3,7 @@ from msgspec.structs import replace
 
 from common.operations.api import MaintenanceWindow
 from common.replicated.api import RestoreSource, SnapshotInfo
-from common.replicated.observation import BOOTSTRAP, RESTORED, JobResult, RecordState
+from common.replicated.observation import BOOTSTRAP, REMOVED_PVC, RESTORED, JobResult, RecordState
 from common.sdk import Apply, ClusterSpec, Delete, Storage, observe_example, plan_example
 from common.snapshot.api import Destination
 from common.snapshot.observation import ObservedJob
@@ -25,6 +25,10 @@ def with_member(observed, name, **changes):
 
 def losing_volume(observed, name):
     return with_member(observed, name, pvc=replace(observed.member(name).pvc, terminating=True))
+
+
+def recorded(observed, uid):
+    return replace(observed, state={**observed.state, REMOVED_PVC: uid})
 
 
 def steps(observed):
@@ -90,7 +94,8 @@ def test_a_rollout_waits_for_the_window_unless_the_pod_is_down():
 
 def test_scaling_down_keeps_the_leader_and_waits_for_the_others():
     assert steps(cluster(size=5)) == ["apply StatefulSet 5"]
-    assert steps(cluster(size=1)) == steps(cluster([0, 0, None], size=1)) == ["apply StatefulSet 2"]
+    assert steps(cluster(size=1)) == steps(cluster([0, 0, None], size=1)) == [RecordState({REMOVED_PVC: "db-2"}, "1")]
+    assert steps(recorded(cluster(size=1), "db-2")) == ["apply StatefulSet 2"]
     assert steps(cluster([0, None, 0], size=2)) == []
     assert (steps(cluster(size=2, leader="db-2")), reason(cluster(size=2, leader="db-2"))) == ([], "LeaderMustChange")
 
@@ -107,7 +112,8 @@ def test_scaling_down_keeps_the_leader_and_waits_for_the_others():
 def test_a_removed_volume_is_deleted_only_if_the_others_have_the_data(facts, leader, has_pod, expected):
     removed = cluster().members[1]
     observed = replace(cluster(facts, leader), removed=(removed if has_pod else replace(removed, pod=None),))
-    assert steps(observed) == expected
+    assert steps(recorded(observed, "db-1")) == expected
+    assert steps(recorded(observed, "another")) == []
 
 
 def test_a_move_recreates_the_stateful_set_and_spares_the_leader():

@@ -36,14 +36,14 @@ def _blocks(text: str) -> Iterator[tuple[str, bool]]:
     line before a list or table, and one after an item that has several blocks.
     """
     margins: list[int] = []  # where the text of each open list item starts
-    fence, previous, has_blocks = "", "", False
+    fence, fence_indent, previous, has_blocks = "", 0, "", False
     for line in text.splitlines():
         content = line.lstrip()
         indent = len(line) - len(content)
         if not content:
             yield "", bool(fence)
         elif fence:
-            yield "    " * len(margins) + line[min(indent, margins[-1]) if margins else 0 :], True
+            yield "    " * len(margins) + line[min(indent, fence_indent) :], True
             fence = "" if content.startswith(fence) and not content.strip("` ") else fence
         else:
             item, opening, depth = ITEM.match(content), FENCE.match(content), len(margins)
@@ -57,5 +57,5 @@ def _blocks(text: str) -> Iterator[tuple[str, bool]]:
             yield "    " * len(margins) + content, bool(opening)
             has_blocks = not item and (has_blocks or bool(opening) or starts_table or not previous)
             margins += [indent + item.end()] if item else []
-            fence = opening[0] if opening else ""
+            fence, fence_indent = opening[0] if opening else "", indent
         previous = content

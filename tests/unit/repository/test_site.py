@@ -19,6 +19,7 @@ from tests.site.github import convert
             "1. Run:\n   ```sh\n   a\n     b\n   ```\n2. Wait",
             "1. Run:\n\n    ```sh\n    a\n      b\n    ```\n\n2. Wait",
         ),
+        ("1. Run:\n\n    ```sh\n    a\n    ```", "1. Run:\n\n    ```sh\n    a\n    ```"),
         ("10. One\n\n    More\n\nAfter", "10. One\n\n    More\n\nAfter"),
         ("It listens on port\n8080. Open it.", "It listens on port\n8080. Open it."),
         ("Values:\n| A |\n|---|\n| `a\\|b` or c\\|d |", "Values:\n\n| A |\n|---|\n| `a|b` or c\\|d |"),

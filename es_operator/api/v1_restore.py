@@ -7,9 +7,8 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from common.resources.fields import CompletionTime, StartTime, StatusMessage
-from common.resources.kind import AGE
-from common.sdk import Column, Conditions, Kind, Label, ObservedGeneration, OneShot, Readiness, Resource, doc
-from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
+from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
+from common.snapshot.kinds import KEY, MESSAGE, PHASE, run_kind
 from es_operator.api.snapshots import FeatureStates, IncludeGlobalState, Indices, RestoreSource
 from es_operator.api.v1 import ElasticsearchClusterSpec
 
@@ -56,26 +55,19 @@ class ElasticsearchRestoreStatus(Struct, rename="camel", frozen=True, kw_only=Tr
     skipped: Annotated[list[str], doc("Indices and data streams that were not restored, each with the reason.")] = []
 
 
-KIND = Kind(
-    resource=Resource("data.triad.dev", "v1", "ElasticsearchRestore", "elasticsearchrestores"),
-    spec=ElasticsearchRestoreSpec,
-    status=ElasticsearchRestoreStatus,
-    singular="elasticsearchrestore",
-    short_names=("esrestore",),
-    categories=("triad",),
+KIND = run_kind(
+    "restore",
+    Resource("data.triad.dev", "v1", "ElasticsearchRestore", "elasticsearchrestores"),
+    ElasticsearchRestoreSpec,
+    ElasticsearchRestoreStatus,
     columns=(
-        Column("Cluster", ".spec.clusterName"),
-        Column("Phase", ".status.phase"),
+        PHASE,
         Column("Progress", ".status.progress"),
         Column("Indices", ".status.indices", "integer"),
-        Column("Key", ".status.key", priority=1),
-        Column("Message", ".status.message", priority=1),
-        AGE,
+        KEY,
+        MESSAGE,
     ),
-    family="restore",
-    revision=9,
-    container_resources=CLUSTER_JOB_RESOURCES,
-    one_shot=OneShot(overwrites=lambda resource: resource.spec.cluster_name),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",
-    readiness=Readiness(),
+    revision=9,
+    short_names=("esrestore",),
 )

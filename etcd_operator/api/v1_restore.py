@@ -7,9 +7,8 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.resources.fields import CompletionTime, StartTime
-from common.resources.kind import AGE
-from common.sdk import Column, Conditions, Kind, Label, ObservedGeneration, OneShot, Readiness, Resource, doc
-from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
+from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
+from common.snapshot.kinds import KEY, MESSAGE, PHASE, run_kind
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 
 
@@ -50,24 +49,12 @@ class EtcdRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
     )
 
 
-KIND = Kind(
-    resource=Resource("data.triad.dev", "v1", "EtcdRestore", "etcdrestores"),
-    spec=EtcdRestoreSpec,
-    status=EtcdRestoreStatus,
-    singular="etcdrestore",
-    categories=("triad",),
-    columns=(
-        Column("Cluster", ".spec.clusterName"),
-        Column("Phase", ".status.phase"),
-        Column("Revision", ".status.revision", "integer"),
-        Column("Key", ".status.key", priority=1),
-        Column("Message", ".status.message", priority=1),
-        AGE,
-    ),
-    family="restore",
-    revision=8,
-    container_resources=CLUSTER_JOB_RESOURCES,
-    one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
+KIND = run_kind(
+    "restore",
+    Resource("data.triad.dev", "v1", "EtcdRestore", "etcdrestores"),
+    EtcdRestoreSpec,
+    EtcdRestoreStatus,
+    columns=(PHASE, Column("Revision", ".status.revision", "integer"), KEY, MESSAGE),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
-    readiness=Readiness(),
+    revision=8,
 )

@@ -6,34 +6,25 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.resources.fields import CompletionTime, StartTime, StatusMessage
-from common.resources.kind import AGE
+from common.resources.fields import StatusMessage
 from common.sdk import (
     Column,
-    Conditions,
-    Destination,
-    Kind,
     Label,
-    ObservedGeneration,
-    OneShot,
-    Readiness,
     Resource,
     doc,
 )
 from common.snapshot.api import SnapshotPhase, StatusBucket
-from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES
+from common.snapshot.kinds import KEY, PHASE, SIZE, BaseRunStatus, SnapshotDestination, run_kind
 
 
 class EtcdSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
     """The snapshot to take. It is taken once; later edits have no effect."""
 
     cluster_name: Annotated[Label, doc("Name of the etcd cluster in the same namespace.")]
-    destination: Annotated[
-        Destination | None, doc("Where to store it. Defaults to the destination of the cluster's first schedule.")
-    ] = None
+    destination: SnapshotDestination = None
 
 
-class EtcdSnapshotStatus(Struct, rename="camel", frozen=True, kw_only=True):
+class EtcdSnapshotStatus(BaseRunStatus, rename="camel", frozen=True):
     """Observed state of the snapshot."""
 
     phase: SnapshotPhase = ""
@@ -44,30 +35,14 @@ class EtcdSnapshotStatus(Struct, rename="camel", frozen=True, kw_only=True):
     size: Annotated[int, doc("Size of the snapshot in bytes.")] = 0
     version: Annotated[str, doc("etcd version that the snapshot was taken from.")] = ""
     hash: Annotated[str, doc("SHA-256 checksum of the object.")] = ""
-    start_time: StartTime = ""
-    completion_time: CompletionTime = ""
-    conditions: Conditions = []
-    observed_generation: ObservedGeneration = 0
 
 
-KIND = Kind(
-    resource=Resource("data.triad.dev", "v1", "EtcdSnapshot", "etcdsnapshots"),
-    spec=EtcdSnapshotSpec,
-    status=EtcdSnapshotStatus,
-    singular="etcdsnapshot",
-    categories=("triad",),
-    columns=(
-        Column("Cluster", ".spec.clusterName"),
-        Column("Phase", ".status.phase"),
-        Column("Revision", ".status.revision", "integer"),
-        Column("Size", ".status.size", "integer", "Size in bytes."),
-        Column("Key", ".status.key", priority=1),
-        AGE,
-    ),
-    family="snapshot",
-    container_resources=CLUSTER_JOB_RESOURCES,
-    one_shot=OneShot(),
+KIND = run_kind(
+    "snapshot",
+    Resource("data.triad.dev", "v1", "EtcdSnapshot", "etcdsnapshots"),
+    EtcdSnapshotSpec,
+    EtcdSnapshotStatus,
+    columns=(PHASE, Column("Revision", ".status.revision", "integer"), SIZE, KEY),
     doc="An on-demand snapshot of an etcd cluster.",
     revision=5,
-    readiness=Readiness(),
 )

@@ -6,26 +6,20 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from common.resources.fields import CompletionTime, ObjectName, StartTime, StatusMessage, Timestamp
-from common.resources.kind import AGE
+from common.resources.fields import ObjectName, StatusMessage, Timestamp
 from common.sdk import (
-    Column,
-    Conditions,
     Destination,
     Embedded,
-    Kind,
     Label,
-    ObservedGeneration,
-    OneShot,
-    Readiness,
     Resource,
     doc,
 )
-from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
+from common.snapshot.job_settings import JobSettings
+from common.snapshot.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
-    """Selects the snapshot to restore, by resource or by S3 location."""
+    """Selects the snapshot to restore, by resource or by location."""
 
     snapshot_name: Annotated[
         ObjectName | None,
@@ -33,7 +27,7 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
     ] = None
     destination: Annotated[
         Destination | None,
-        doc("S3 location to search, with the prefix of the source Prometheus, which need not exist."),
+        doc("Location to search, with the prefix of the source Prometheus, which need not exist."),
     ] = None
     before: Annotated[
         Timestamp | None,
@@ -61,35 +55,22 @@ class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     jobs: JobSettings = JobSettings()
 
 
-class PrometheusRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
+class PrometheusRestoreStatus(BaseRunStatus, rename="camel", frozen=True):
     """Observed state of the restore."""
 
     phase: Annotated[str, doc("Current phase: Pending, Restoring, Succeeded or Failed.")] = ""
     message: StatusMessage = ""
-    keys: Annotated[list[str], doc("Object keys of the restored snapshots, one per shard.")] = []
-    start_time: StartTime = ""
-    completion_time: CompletionTime = ""
-    conditions: Conditions = []
-    observed_generation: ObservedGeneration = 0
+    keys: Annotated[list[str], doc("Object keys of the restored snapshots, one per shard.")] = []  # noqa: RUF012
 
 
-KIND = Kind(
-    resource=Resource("data.triad.dev", "v1", "PrometheusRestore", "prometheusrestores"),
-    spec=PrometheusRestoreSpec,
-    status=PrometheusRestoreStatus,
-    singular="prometheusrestore",
-    short_names=("promrestore",),
-    categories=("triad",),
-    columns=(
-        Column("Prometheus", ".spec.prometheusName"),
-        Column("Phase", ".status.phase"),
-        Column("Message", ".status.message", priority=1),
-        AGE,
-    ),
-    family="restore",
-    container_resources=JOB_RESOURCES,
-    one_shot=OneShot(overwrites=lambda restore: str(restore.spec.prometheus_name)),
-    doc="A one-time restore of a snapshot in S3 into a new Prometheus.",
+KIND = run_kind(
+    "restore",
+    Resource("data.triad.dev", "v1", "PrometheusRestore", "prometheusrestores"),
+    PrometheusRestoreSpec,
+    PrometheusRestoreStatus,
+    columns=(PHASE, MESSAGE),
+    doc="A one-time restore of a snapshot into a new Prometheus.",
     revision=6,
-    readiness=Readiness(),
+    short_names=("promrestore",),
+    target="prometheus",
 )

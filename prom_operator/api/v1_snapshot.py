@@ -9,11 +9,11 @@ from typing import Annotated
 
 from msgspec import Struct
 
-from common.resources.fields import CompletionTime, ObjectName, StartTime, StatusMessage
-from common.resources.kind import AGE
-from common.sdk import Column, Conditions, Destination, Kind, ObservedGeneration, OneShot, Readiness, Resource, doc
+from common.resources.fields import ObjectName, StatusMessage
+from common.sdk import Column, Destination, Readiness, Resource, doc
 from common.snapshot.api import CronSchedule, LastSnapshotTime, Retention, SnapshotTime, StatusBucket, TimeZone
-from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
+from common.snapshot.job_settings import JobSettings
+from common.snapshot.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 
 class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -50,40 +50,26 @@ def shard_name(shard: int) -> str:
     return f"shard-{shard}"
 
 
-class PrometheusSnapshotStatus(Struct, rename="camel", frozen=True, kw_only=True):
+class PrometheusSnapshotStatus(BaseRunStatus, rename="camel", frozen=True):
     """Observed state of the snapshots."""
 
     phase: Annotated[str, doc("Current phase: Pending, Scheduled, Running, Succeeded or Failed.")] = ""
     message: StatusMessage = ""
     bucket: StatusBucket = ""
-    snapshots: Annotated[list[SnapshotInfo], doc("Stored snapshots, newest first.")] = []
+    snapshots: Annotated[list[SnapshotInfo], doc("Stored snapshots, newest first.")] = []  # noqa: RUF012
     last_snapshot_time: LastSnapshotTime = ""
-    start_time: StartTime = ""
-    completion_time: CompletionTime = ""
-    conditions: Conditions = []
-    observed_generation: ObservedGeneration = 0
 
 
-KIND = Kind(
-    resource=Resource("data.triad.dev", "v1", "PrometheusSnapshot", "prometheussnapshots"),
-    spec=PrometheusSnapshotSpec,
-    status=PrometheusSnapshotStatus,
-    singular="prometheussnapshot",
-    short_names=("promsnap",),
-    categories=("triad",),
-    columns=(
-        Column("Prometheus", ".spec.prometheusName"),
-        Column("Schedule", ".spec.schedule"),
-        Column("Phase", ".status.phase"),
-        Column("Last", ".status.lastSnapshotTime"),
-        Column("Message", ".status.message", priority=1),
-        AGE,
-    ),
-    family="snapshot",
-    container_resources=JOB_RESOURCES,
-    one_shot=OneShot(),
-    doc="On-demand or scheduled snapshots of a Prometheus to S3.",
+KIND = run_kind(
+    "snapshot",
+    Resource("data.triad.dev", "v1", "PrometheusSnapshot", "prometheussnapshots"),
+    PrometheusSnapshotSpec,
+    PrometheusSnapshotStatus,
+    columns=(Column("Schedule", ".spec.schedule"), PHASE, Column("Last", ".status.lastSnapshotTime"), MESSAGE),
+    doc="On-demand or scheduled snapshots of a Prometheus.",
     revision=5,
+    short_names=("promsnap",),
+    target="prometheus",
     readiness=Readiness(
         stalled=frozenset({"NameTooLong", "InvalidSchedule"}),
         conditions=("Possible",),

@@ -18,6 +18,9 @@ if TYPE_CHECKING:
 PACKAGES = ("etcd_operator", "es_operator", "prom_operator")
 """Imported by name and on demand, because the core does not depend on them and a whole operator is slow to import."""
 ENTRY_POINT_GROUP = "triad.applications"
+RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
+"""The pod annotation that `kubectl rollout restart` sets."""
+IN_POD_TEMPLATE = ("podTemplate", "metadata", "annotations", RESTARTED_AT)
 
 
 @dataclass(frozen=True)
@@ -27,6 +30,8 @@ class ClusterKind:
     resource: Resource
     names: tuple[str, ...]
     """What a user may write before `/NAME`, besides the kind and its plural. The first is used in output."""
+    restart_field: tuple[str, ...] = ()
+    """The path in the spec of a time that changes all pod templates, and that a later apply leaves in place."""
     pausable: bool = True
 
     @property
@@ -50,6 +55,8 @@ class Application:
     """False if the two kinds above are not served."""
     registered: Mapping[str, Any] | None = field(default=None, compare=False)
     """For an entry point: its `operator`, and what stands in for each module of a `cli` package."""
+    cluster_field: str = "clusterName"
+    """The field of the snapshot and restore resources that names the cluster."""
 
     def feature(self, name: str) -> Any:
         """Import the module of its `cli` package that a command needs, such as `connect`. Raises CommandError."""

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING
 
 from common.cli.clusters import Cluster, is_ready, member_pods
 from common.cli.errors import CommandError
@@ -20,18 +20,19 @@ from common.operations.api import HIBERNATED_ANNOTATION, WINDOWS_ANNOTATION
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
 
-RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-"""The pod annotation that `kubectl rollout restart` sets."""
 POLL_SECONDS = 1.0
 MAX_CONFLICTS = 10
 _APPLYING_MANAGERS = ("kubectl-client-side-apply", "argocd", "helm")
 
 
-class Restart(Protocol):
-    """The module `cli.restart` of an application."""
-
-    def restart_patch(self, cluster: Cluster, time: str) -> Object:
-        """Return a merge patch of the spec that changes all pod templates, and that a later apply leaves in place."""
+def restart_patch(cluster: Cluster, time: str) -> Object:
+    """Return the merge patch that restarts the pods. Raises CommandError."""
+    if not (path := cluster.kind.restart_field):
+        raise CommandError(f"triad restart does not support {cluster.application.title}.")
+    patch: object = time.replace(":", "") if "labels" in path else time  # a label value cannot contain a colon
+    for name in reversed(path):
+        patch = {name: patch}
+    return {"spec": patch}
 
 
 def edit(api: Api, cluster: Cluster, changes: Object, *, dry_run: bool = False) -> Cluster:

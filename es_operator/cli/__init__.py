@@ -1,6 +1,6 @@
 """What the `triad` command knows about Elasticsearch. Each command imports only the module that it needs."""
 
-from common.cli.applications import Application, ClusterKind
+from common.cli.applications import RESTARTED_AT, Application, ClusterKind
 from common.sdk import Resource
 
 APPLICATION = Application(
@@ -9,11 +9,14 @@ APPLICATION = Application(
     operator_name="es-operator",
     clusters=(
         ClusterKind(
-            Resource("data.triad.dev", "v1", "ElasticsearchCluster", "elasticsearchclusters"), ("es", "elasticsearch")
+            Resource("data.triad.dev", "v1", "ElasticsearchCluster", "elasticsearchclusters"),
+            ("es", "elasticsearch"),
+            ("restartedAt",),  # not in the node sets: the next apply would replace their list, and restart them again
         ),
         ClusterKind(
             Resource("enterprises.upmc.com", "v1", "ElasticsearchCluster", "elasticsearchclusters"),
             ("es-legacy", "es", "elasticsearch"),
+            ("annotations", RESTARTED_AT),
             pausable=False,
         ),
     ),

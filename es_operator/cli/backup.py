@@ -5,8 +5,7 @@ from __future__ import annotations
 import msgspec
 
 from common.cli.api import Api, Object
-from common.cli.backup.model import JobPod, Place, RestoreRequest, Row, Subject
-from common.cli.backup.places import destination_fields, schedule_places
+from common.cli.backup.model import Backup, JobPod, Place, RestoreRequest, Row, Subject
 from common.cli.connection.endpoint import choose_pod, read_endpoint
 from common.cli.errors import CommandError
 from common.cli.status.probe import get
@@ -23,91 +22,85 @@ from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_pod_template, r
 from es_operator.observation.restore import Inventory, SnapshotContents
 from es_operator.rules.restore_selection import INTERNAL_PREFIXES, data_stream_of, select
 
-CLUSTER_KINDS = (v1.KIND, enterprises_v1.KIND)
-SNAPSHOT_KIND = v1_snapshot.KIND
-CLUSTER_FIELD = "clusterName"
-APPLICATION = es_names.APPLICATION
-IN_PLACE = True
-NOT_COPIED = ("snapshots", "service", "kibana")
 FIRST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
 
 
-def hub_spec(resource: CustomResource) -> v1.ElasticsearchClusterSpec:
-    """Return the v1 spec."""
-    hub: v1.ElasticsearchClusterSpec = resource.hub
-    return hub
+class ElasticsearchBackups(Backup):
+    """Snapshots in repositories, which are restored index by index."""
 
+    CLUSTER_KINDS = (v1.KIND, enterprises_v1.KIND)
+    SNAPSHOT_KIND = v1_snapshot.KIND
+    APPLICATION = es_names.APPLICATION
+    IN_PLACE = True
+    NOT_COPIED = ("snapshots", "service", "kibana")
 
-def own_places(api: Api, subject: Subject) -> list[Place]:
-    """Return the schedules."""
-    return schedule_places(hub_spec(subject.resource).snapshots if subject.resource else ())
+    def hub_spec(self, resource: CustomResource) -> v1.ElasticsearchClusterSpec:
+        """Return the v1 spec."""
+        hub: v1.ElasticsearchClusterSpec = resource.hub
+        return hub
 
+    def prefix(self, subject: Subject, destination: Destination) -> str:
+        """Return the repository's path without the UID, which covers earlier clusters of the same name."""
+        return repository_for(Key(subject.kind.key, subject.namespace, subject.name), "", destination).base_path
 
-def prefix(subject: Subject, destination: Destination) -> str:
-    """Return the repository's path without the UID, which covers earlier clusters of the same name."""
-    return repository_for(Key(subject.kind.key, subject.namespace, subject.name), "", destination).base_path
-
-
-def job_pod(subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
-    """Return what a snapshot Job inherits from the nodes."""
-    hub = hub_spec(subject.resource) if subject.resource else None
-    template = job_pod_template(hub) if hub else {}
-    template = without_fixed_ids(template) if assigned_uids else template
-    return JobPod(
-        names.labels(es_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
-        with_node_user(template, place.destination),
-        hub.jobs if hub else JobSettings(),
-    )
-
-
-def snapshot_fields(subject: Subject, place: Place) -> Object:
-    """Return no fields: a snapshot has all indices unless --indices is given."""
-    return {}
-
-
-def restore_fields(request: RestoreRequest) -> Object:
-    """Select the snapshot by the exact path of its repository and its name."""
-    subject, (snapshot,) = request.subject, request.snapshots
-    if snapshot.prefix:
-        destination = destination_fields(request.place.destination, prefix=snapshot.prefix)
-        return {"source": {"destination": destination, "key": snapshot.key}}
-    if subject.live is None or not request.place.schedule:
-        raise CommandError(
-            f"The repository is at the root of the bucket, where only the schedule of {subject} can select it. "
-            "Apply the cluster's manifest, and then restore without --destination."
+    def job_pod(self, subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
+        """Return what a snapshot Job inherits from the nodes."""
+        hub = self.hub_spec(subject.resource) if subject.resource else None
+        template = job_pod_template(hub) if hub else {}
+        template = without_fixed_ids(template) if assigned_uids else template
+        return JobPod(
+            names.labels(es_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
+            with_node_user(template, place.destination),
+            hub.jobs if hub else JobSettings(),
         )
-    return {"source": {"clusterName": subject.name, "key": snapshot.key}}
+
+    def restore_fields(self, request: RestoreRequest) -> Object:
+        """Select the snapshot by the exact path of its repository and its name."""
+        subject, (snapshot,) = request.subject, request.snapshots
+        if snapshot.prefix:
+            return super().restore_fields(request)
+        if subject.live is None or not request.place.schedule:
+            raise CommandError(
+                f"The repository is at the root of the bucket, where only the schedule of {subject} can select it. "
+                "Apply the cluster's manifest, and then restore without --destination."
+            )
+        return {"source": {"clusterName": subject.name, "key": snapshot.key}}
+
+    def restore_effects(self, api: Api, request: RestoreRequest) -> list[Row]:
+        """Describe which indices are restored, and what that overwrites."""
+        options, (snapshot,) = request.options, request.snapshots
+        rows = [
+            (
+                "Contains",
+                format_names(sorted(snapshot.indices, key=lambda name: name.startswith(".")), 10) or "no indices",
+            )
+        ]
+        restores = f"indices that match {','.join(options['indices'])}" if "indices" in options else "all indices"
+        if rename := options.get("rename"):
+            restores += f", renamed from {rename['pattern']} to {rename['replacement']}"
+        rows.append(("Restores", restores))
+        if request.template is not None or request.subject.resource is None:
+            return rows
+        replaced = [_replaced_indices(api, request)]
+        if options.get("includeGlobalState"):
+            replaced.append("templates, pipelines and persistent settings")
+        if features := [name for name in options.get("featureStates", ()) if name.lower() != NO_FEATURE_STATES]:
+            replaced.append(f"the system indices of {', '.join(features)}")
+        if options.get("skipSafetySnapshot"):
+            safety = "NONE, because of --skip-safety-snapshot"
+        elif schedules := self.hub_spec(request.subject.resource).snapshots:
+            safety = f"of what is replaced, in the repository of schedule {schedules[0].name}"
+        else:
+            safety = "NONE, because the cluster has no schedule"
+        return [
+            *rows,
+            ("Replaces", "; ".join(replaced)),
+            ("Downtime", "none, but a restored index is unavailable until its primary shards have recovered"),
+            ("Safety snapshot", safety),
+        ]
 
 
-def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:
-    """Describe which indices are restored, and what that overwrites."""
-    options, (snapshot,) = request.options, request.snapshots
-    rows = [
-        ("Contains", format_names(sorted(snapshot.indices, key=lambda name: name.startswith(".")), 10) or "no indices")
-    ]
-    restores = f"indices that match {','.join(options['indices'])}" if "indices" in options else "all indices"
-    if rename := options.get("rename"):
-        restores += f", renamed from {rename['pattern']} to {rename['replacement']}"
-    rows.append(("Restores", restores))
-    if request.template is not None or request.subject.resource is None:
-        return rows
-    replaced = [_replaced_indices(api, request)]
-    if options.get("includeGlobalState"):
-        replaced.append("templates, pipelines and persistent settings")
-    if features := [name for name in options.get("featureStates", ()) if name.lower() != NO_FEATURE_STATES]:
-        replaced.append(f"the system indices of {', '.join(features)}")
-    if options.get("skipSafetySnapshot"):
-        safety = "NONE, because of --skip-safety-snapshot"
-    elif schedules := hub_spec(request.subject.resource).snapshots:
-        safety = f"of what is replaced, in the repository of schedule {schedules[0].name}"
-    else:
-        safety = "NONE, because the cluster has no schedule"
-    return [
-        *rows,
-        ("Replaces", "; ".join(replaced)),
-        ("Downtime", "none, but a restored index is unavailable until its primary shards have recovered"),
-        ("Safety snapshot", safety),
-    ]
+BACKUP = ElasticsearchBackups()
 
 
 def _replaced_indices(api: Api, request: RestoreRequest) -> str:

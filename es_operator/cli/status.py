@@ -21,7 +21,6 @@ ADVISORY_REASONS = frozenset(
     {"NoMemoryLimit", "NotActedOn", "OlderThanTested", "TooFewMasters", "TurnedOff", "VersionWithout"}
 )
 BACKUP_KINDS = frozenset({"ElasticsearchCluster"})
-CLUSTER_FIELD = "clusterName"
 RUN_KINDS = (
     ClusterKind(APPLICATION.snapshot, ("essnap", "elasticsearchsnapshot", "snapshot")),
     ClusterKind(APPLICATION.restore, ("esrestore", "elasticsearchrestore", "restore")),

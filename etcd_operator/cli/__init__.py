@@ -1,6 +1,6 @@
 """What the `triad` command knows about etcd. Each command imports only the module that it needs."""
 
-from common.cli.applications import Application, ClusterKind
+from common.cli.applications import IN_POD_TEMPLATE, RESTARTED_AT, Application, ClusterKind
 from common.sdk import Resource
 
 APPLICATION = Application(
@@ -8,11 +8,17 @@ APPLICATION = Application(
     package="etcd_operator",
     operator_name="etcd-operator",
     clusters=(
-        ClusterKind(Resource("data.triad.dev", "v1", "EtcdCluster", "etcdclusters"), ("etcd",)),
+        ClusterKind(Resource("data.triad.dev", "v1", "EtcdCluster", "etcdclusters"), ("etcd",), IN_POD_TEMPLATE),
         ClusterKind(
-            Resource("etcd.database.coreos.com", "v1beta2", "EtcdCluster", "etcdclusters"), ("etcd-v1beta2", "etcd")
+            Resource("etcd.database.coreos.com", "v1beta2", "EtcdCluster", "etcdclusters"),
+            ("etcd-v1beta2", "etcd"),
+            ("pod", "annotations", RESTARTED_AT),
         ),
-        ClusterKind(Resource("etcd.coreos.com", "v1beta1", "Cluster", "clusters"), ("etcd-v1beta1", "etcd")),
+        ClusterKind(
+            Resource("etcd.coreos.com", "v1beta1", "Cluster", "clusters"),
+            ("etcd-v1beta1", "etcd"),
+            ("pod", "labels", "triad.dev/restarted-at"),  # this kind cannot annotate its pods
+        ),
     ),
     snapshot=Resource("data.triad.dev", "v1", "EtcdSnapshot", "etcdsnapshots"),
     restore=Resource("data.triad.dev", "v1", "EtcdRestore", "etcdrestores"),

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from common.cli.api import Api, Object
-from common.cli.backup.model import JobPod, Place, RestoreRequest, Row, Subject
-from common.cli.backup.places import destination_fields, live_and_manifests, schedule_places
+from common.cli.backup.model import Backup, JobPod, Place, RestoreRequest, Row, Subject
+from common.cli.backup.places import live_and_manifests
 from common.cli.clusters import Cluster, is_ready, member_pods
 from common.cli.connection.endpoint import Endpoint
 from common.cli.errors import CommandError
 from common.cli.status.probe import scrape
 from common.resources.decode import decode_spec
-from common.sdk import CustomResource, Destination
-from common.snapshot.arguments import default_destination, key_prefix
+from common.sdk import CustomResource
+from common.snapshot.arguments import default_destination
 from common.snapshot.job_pods import with_container_user
 from common.snapshot.job_settings import JobSettings
 from common.workload import names
@@ -28,97 +28,88 @@ from etcd_operator.objects.backup import SNAPSHOT_APPLICATION
 from etcd_operator.observation.restore import s3_destination
 from etcd_operator.observe import resources
 
-CLUSTER_KINDS = resources.CLUSTER_KINDS
-SNAPSHOT_KIND = v1_snapshot.KIND
-CLUSTER_FIELD = "clusterName"
-APPLICATION = etcd_names.APPLICATION
-IN_PLACE = True
-NOT_COPIED = ("snapshots", "service")
+
+class EtcdBackups(Backup):
+    """Snapshots and continuous backups, whose restore replaces all data."""
+
+    CLUSTER_KINDS = resources.CLUSTER_KINDS
+    SNAPSHOT_KIND = v1_snapshot.KIND
+    APPLICATION = etcd_names.APPLICATION
+    IN_PLACE = True
+    NOT_COPIED = ("snapshots", "service")
+
+    def hub_spec(self, resource: CustomResource) -> EtcdClusterSpec:
+        """Return the v1 spec."""
+        return hub_of(resource).spec
+
+    def own_places(self, api: Api, subject: Subject) -> list[Place]:
+        """Return the schedules, and the paths of the legacy EtcdBackups of the cluster."""
+        places = super().own_places(api, subject)
+        kind = coreos_v1beta2_backup.KIND
+        for backup in live_and_manifests(api, subject, kind.resource):
+            spec, name = decode_spec(kind, backup["spec"])[0], backup["metadata"]["name"]
+            if spec is None or spec.s3 is None or local_cluster_name(spec, subject.namespace) != subject.name:
+                continue
+            bucket, _, path = spec.s3.path.partition("/")
+            periodic = spec.backup_policy is not None and spec.backup_policy.interval
+            worked = "uid" not in backup["metadata"] or as_mapping(backup.get("status")).get("succeeded")
+            if bucket and path and (periodic or worked):
+                to = s3_destination(spec.s3, bucket, path)
+                created = str(backup["metadata"].get("creationTimestamp") or "")
+                places.append(
+                    Place(to, f"EtcdBackup {name}", name if periodic else "", name, writable=False, created=created)
+                )
+        return places
+
+    def job_pod(self, subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
+        """Return what a snapshot Job inherits from the members."""
+        spec = self.hub_spec(subject.resource) if subject.resource else None
+        template = spec.pod_template if spec else {}
+        return JobPod(
+            names.labels(etcd_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
+            with_container_user(without_fixed_ids(template) if assigned_uids else template, etcd_names.CONTAINER),
+            spec.jobs if spec else JobSettings(),
+        )
+
+    def restore_fields(self, request: RestoreRequest) -> Object:
+        """Select the snapshot and revision that were shown, unless the cluster's version cannot read them."""
+        (snapshot,) = request.snapshots
+        live = request.subject.live
+        if request.template is not None:
+            version = request.template["version"]
+        else:
+            assert live is not None and request.subject.resource is not None  # noqa: S101 - restored in place
+            version = live.status.get("currentVersion") or self.hub_spec(request.subject.resource).version
+        if conflict := version_conflict(snapshot.version, str(version).removeprefix("v")):
+            raise CommandError(f"{conflict[1]}.")
+        replay = {"toRevision": request.point.revision, "timeline": request.point.timeline} if request.point else {}
+        return {"source": super().restore_fields(request)["source"] | replay}
+
+    def restore_effects(self, api: Api, request: RestoreRequest) -> list[Row]:
+        """Describe the loss of data and the downtime of a restore in place."""
+        subject = request.subject
+        if request.template is not None or subject.live is None or subject.resource is None:
+            return []
+        spec = self.hub_spec(subject.resource)
+        safety = default_destination(spec.snapshots) or request.place.destination
+        if subject.live.condition("Available").get("status") == "False":
+            saved = "probably none, because the cluster has no quorum"
+        else:
+            saved = f"taken first, below {safety.url(self.prefix(subject, safety))}; if it fails, the restore continues"
+        revision = _revision(api, subject.live)
+        current = f" (now at revision {revision})" if revision else ""
+        replaced, lost, work = "including users and roles", "since the snapshot", "downloaded the snapshot"
+        if request.point is not None:
+            lost = f"after revision {request.point.revision}"
+            replaced, work = "and users and roles with those of the snapshot", "replayed the backup"
+        return [
+            ("Replaces", f"all data{current}, {replaced}; every write {lost} is lost"),
+            ("Downtime", f"all members stop until they have {work}, and later restart one at a time"),
+            ("Safety snapshot", saved),
+        ]
 
 
-def hub_spec(resource: CustomResource) -> EtcdClusterSpec:
-    """Return the v1 spec."""
-    return hub_of(resource).spec
-
-
-def own_places(api: Api, subject: Subject) -> list[Place]:
-    """Return the schedules, and the paths of the legacy EtcdBackups of the cluster."""
-    places = schedule_places(hub_spec(subject.resource).snapshots if subject.resource else ())
-    kind = coreos_v1beta2_backup.KIND
-    for backup in live_and_manifests(api, subject, kind.resource):
-        spec, name = decode_spec(kind, backup["spec"])[0], backup["metadata"]["name"]
-        if spec is None or spec.s3 is None or local_cluster_name(spec, subject.namespace) != subject.name:
-            continue
-        bucket, _, path = spec.s3.path.partition("/")
-        periodic = spec.backup_policy is not None and spec.backup_policy.interval
-        worked = "uid" not in backup["metadata"] or as_mapping(backup.get("status")).get("succeeded")
-        if bucket and path and (periodic or worked):
-            to, created = s3_destination(spec.s3, bucket, path), str(backup["metadata"].get("creationTimestamp") or "")
-            places.append(
-                Place(to, f"EtcdBackup {name}", name if periodic else "", name, writable=False, created=created)
-            )
-    return places
-
-
-def prefix(subject: Subject, destination: Destination) -> str:
-    """Return the key prefix of the cluster's snapshots."""
-    return key_prefix(destination, subject.namespace, subject.name)
-
-
-def job_pod(subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
-    """Return what a snapshot Job inherits from the members."""
-    spec = hub_spec(subject.resource) if subject.resource else None
-    template = spec.pod_template if spec else {}
-    return JobPod(
-        names.labels(etcd_names.OPERATOR, SNAPSHOT_APPLICATION, subject.kind.key, subject.name),
-        with_container_user(without_fixed_ids(template) if assigned_uids else template, etcd_names.CONTAINER),
-        spec.jobs if spec else JobSettings(),
-    )
-
-
-def snapshot_fields(subject: Subject, place: Place) -> Object:
-    """Return no fields: an EtcdSnapshot has only the common ones."""
-    return {}
-
-
-def restore_fields(request: RestoreRequest) -> Object:
-    """Select the snapshot and revision that were shown, unless the cluster's version cannot read them."""
-    (snapshot,) = request.snapshots
-    live = request.subject.live
-    if request.template is not None:
-        version = request.template["version"]
-    else:
-        assert live is not None and request.subject.resource is not None  # noqa: S101 - restored in place
-        version = live.status.get("currentVersion") or hub_spec(request.subject.resource).version
-    if conflict := version_conflict(snapshot.version, str(version).removeprefix("v")):
-        raise CommandError(f"{conflict[1]}.")
-    destination = destination_fields(request.place.destination, prefix=snapshot.prefix)
-    replay = {"toRevision": request.point.revision, "timeline": request.point.timeline} if request.point else {}
-    return {"source": {"destination": destination, "key": snapshot.key, **replay}}
-
-
-def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:
-    """Describe the loss of data and the downtime of a restore in place."""
-    subject = request.subject
-    if request.template is not None or subject.live is None or subject.resource is None:
-        return []
-    spec = hub_spec(subject.resource)
-    safety = default_destination(spec.snapshots) or request.place.destination
-    if subject.live.condition("Available").get("status") == "False":
-        saved = "probably none, because the cluster has no quorum"
-    else:
-        saved = f"taken first, below {safety.url(prefix(subject, safety))}; if it fails, the restore continues"
-    revision = _revision(api, subject.live)
-    current = f" (now at revision {revision})" if revision else ""
-    replaced, lost, work = "including users and roles", "since the snapshot", "downloaded the snapshot"
-    if request.point is not None:
-        lost = f"after revision {request.point.revision}"
-        replaced, work = "and users and roles with those of the snapshot", "replayed the backup"
-    return [
-        ("Replaces", f"all data{current}, {replaced}; every write {lost} is lost"),
-        ("Downtime", f"all members stop until they have {work}, and later restart one at a time"),
-        ("Safety snapshot", saved),
-    ]
+BACKUP = EtcdBackups()
 
 
 def _revision(api: Api, cluster: Cluster) -> int:

@@ -18,7 +18,6 @@ if TYPE_CHECKING:
 _LEGACY = ("etcd.database.coreos.com", "v1beta2")
 ADVISORY_REASONS = frozenset({"EphemeralStorage", "EvenSize", "NotSupportedYet", "UnknownVersion"})
 BACKUP_KINDS = frozenset({"EtcdCluster", "Cluster"})
-CLUSTER_FIELD = "clusterName"
 RUN_KINDS = (
     ClusterKind(APPLICATION.snapshot, ("etcdsnapshot", "snapshot")),
     ClusterKind(APPLICATION.restore, ("etcdrestore", "restore")),

@@ -1,21 +1,25 @@
 """What the `triad` command knows about Prometheus. Each command imports only the module that it needs."""
 
-from common.cli.applications import Application, ClusterKind
+from common.cli.applications import RESTARTED_AT, Application, ClusterKind
 from common.sdk import Resource
+
+
+def _server(version: str, kind: str, plural: str, short_name: str) -> ClusterKind:
+    resource = Resource("monitoring.coreos.com", version, kind, plural)
+    return ClusterKind(resource, (kind.lower(), short_name), ("podMetadata", "annotations", RESTARTED_AT))
+
 
 APPLICATION = Application(
     title="Prometheus",
     package="prom_operator",
     operator_name="prometheus-operator",
     clusters=(
-        ClusterKind(Resource("monitoring.coreos.com", "v1", "Prometheus", "prometheuses"), ("prometheus", "prom")),
-        ClusterKind(
-            Resource("monitoring.coreos.com", "v1alpha1", "PrometheusAgent", "prometheusagents"),
-            ("prometheusagent", "promagent"),
-        ),
-        ClusterKind(Resource("monitoring.coreos.com", "v1", "Alertmanager", "alertmanagers"), ("alertmanager", "am")),
-        ClusterKind(Resource("monitoring.coreos.com", "v1", "ThanosRuler", "thanosrulers"), ("thanosruler", "ruler")),
+        _server("v1", "Prometheus", "prometheuses", "prom"),
+        _server("v1alpha1", "PrometheusAgent", "prometheusagents", "promagent"),
+        _server("v1", "Alertmanager", "alertmanagers", "am"),
+        _server("v1", "ThanosRuler", "thanosrulers", "ruler"),
     ),
     snapshot=Resource("data.triad.dev", "v1", "PrometheusSnapshot", "prometheussnapshots"),
     restore=Resource("data.triad.dev", "v1", "PrometheusRestore", "prometheusrestores"),
+    cluster_field="prometheusName",
 )

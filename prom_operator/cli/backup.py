@@ -5,12 +5,11 @@ from __future__ import annotations
 import msgspec
 
 from common.cli.api import Api, Object
-from common.cli.backup.model import JobPod, Place, RestoreRequest, Row, Subject
-from common.cli.backup.places import destination_fields
+from common.cli.backup.model import Backup, JobPod, Place, RestoreRequest, Row, Subject, destination_fields
 from common.cli.errors import CommandError
 from common.resources.decode import decode_spec
-from common.sdk import CustomResource, Destination, Key, ObjectMeta
-from common.snapshot.arguments import key_prefix, without_empty
+from common.sdk import Key, ObjectMeta
+from common.snapshot.arguments import without_empty
 from common.workload import names as common_names
 from common.workload.assigned_uids import without_fixed_ids
 from prom_operator.api import v1, v1_snapshot
@@ -19,72 +18,63 @@ from prom_operator.controllers.snapshot.analyze import blocker
 from prom_operator.controllers.snapshot.observation import SnapshotObservation
 from prom_operator.server import names
 
-CLUSTER_KINDS = (v1.KIND,)
-SNAPSHOT_KIND = v1_snapshot.KIND
-CLUSTER_FIELD = "prometheusName"
-APPLICATION = "prometheus"
-IN_PLACE = False
-NOT_COPIED = ("remoteWrite", "alerting", "additionalAlertManagerConfigs", "thanos", "externalUrl")
+
+class PrometheusBackups(Backup):
+    """One snapshot for each shard, under a prefix that they share."""
+
+    CLUSTER_KINDS = (v1.KIND,)
+    SNAPSHOT_KIND = v1_snapshot.KIND
+    APPLICATION = "prometheus"
+    NOT_COPIED = ("remoteWrite", "alerting", "additionalAlertManagerConfigs", "thanos", "externalUrl")
+
+    def own_places(self, api: Api, subject: Subject) -> list[Place]:
+        """Return none: schedules are PrometheusSnapshots."""
+        return []
+
+    def job_pod(self, subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
+        """Return what a snapshot Job inherits from the first replica, without its volume."""
+        labels = common_names.labels(
+            names.OPERATOR, names.SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, place.resource_name[:63] or subject.name
+        )
+        if subject.resource is None:
+            return JobPod(labels, without_fixed_ids({}) if assigned_uids else {}, place.jobs)
+        replica = Replica(subject.name, subject.resource.spec, assigned_uids=assigned_uids)
+        return JobPod(labels, replica.pod_template, place.jobs)
+
+    def snapshot_fields(self, subject: Subject, place: Place) -> Object:
+        """Return the Job settings that go with the destination, unless the server does not allow snapshots."""
+        observed = SnapshotObservation(
+            key=Key(v1_snapshot.KIND.key, subject.namespace, ""),
+            meta=ObjectMeta(name=""),
+            status={},
+            spec=v1_snapshot.PrometheusSnapshotSpec(prometheus_name=subject.name, destination=place.destination),
+            prometheus=subject.resource.spec if subject.resource else None,
+        )
+        if (reason := blocker(observed)) is not None:
+            raise CommandError(f"{reason.message}.")
+        return _job_fields(place)
+
+    def restore_fields(self, request: RestoreRequest) -> Object:
+        """Select the snapshots that were shown. A restore always creates a Prometheus."""
+        spec = _template(request)
+        if (reason := volume_blocker(request.target, spec)) is not None:
+            raise CommandError(f"{reason.message}.")
+        if max(1, spec.shards) != len(request.snapshots):
+            raise CommandError(
+                f"The snapshot needs spec.shards: {len(request.snapshots)}. Give such a manifest with -f."
+            )
+        destination = destination_fields(request.place.destination, prefix=request.snapshots[0].prefix)
+        keys = [snapshot.key for snapshot in request.snapshots]
+        return {"source": {"destination": destination, "keys": keys}, **_job_fields(request.place)}
+
+    def restore_effects(self, api: Api, request: RestoreRequest) -> list[Row]:
+        """Say for how long the new server keeps the samples."""
+        spec = _template(request)
+        retention = " or ".join(filter(None, (spec.retention, spec.retention_size))) or "24h"
+        return [("Retention", f"{retention}; the new server deletes the restored samples that exceed it")]
 
 
-def hub_spec(resource: CustomResource) -> v1.PrometheusSpec:
-    """Return the spec."""
-    spec: v1.PrometheusSpec = resource.spec
-    return spec
-
-
-def own_places(api: Api, subject: Subject) -> list[Place]:
-    """Return none: schedules are PrometheusSnapshots."""
-    return []
-
-
-def prefix(subject: Subject, destination: Destination) -> str:
-    """Return the key prefix that all shards share."""
-    return key_prefix(destination, subject.namespace, subject.name)
-
-
-def job_pod(subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
-    """Return what a snapshot Job inherits from the first replica, without its volume."""
-    labels = common_names.labels(
-        names.OPERATOR, names.SNAPSHOT_APPLICATION, SNAPSHOT_KIND.key, place.resource_name[:63] or subject.name
-    )
-    if subject.resource is None:
-        return JobPod(labels, without_fixed_ids({}) if assigned_uids else {}, place.jobs)
-    replica = Replica(subject.name, subject.resource.spec, assigned_uids=assigned_uids)
-    return JobPod(labels, replica.pod_template, place.jobs)
-
-
-def snapshot_fields(subject: Subject, place: Place) -> Object:
-    """Return the Job settings that go with the destination, unless the server does not allow snapshots."""
-    observed = SnapshotObservation(
-        key=Key(SNAPSHOT_KIND.key, subject.namespace, ""),
-        meta=ObjectMeta(name=""),
-        status={},
-        spec=v1_snapshot.PrometheusSnapshotSpec(prometheus_name=subject.name, destination=place.destination),
-        prometheus=subject.resource.spec if subject.resource else None,
-    )
-    if (reason := blocker(observed)) is not None:
-        raise CommandError(f"{reason.message}.")
-    return _job_fields(place)
-
-
-def restore_fields(request: RestoreRequest) -> Object:
-    """Select the snapshots that were shown. A restore always creates a Prometheus."""
-    spec = _template(request)
-    if (reason := volume_blocker(request.target, spec)) is not None:
-        raise CommandError(f"{reason.message}.")
-    if max(1, spec.shards) != len(request.snapshots):
-        raise CommandError(f"The snapshot needs spec.shards: {len(request.snapshots)}. Give such a manifest with -f.")
-    destination = destination_fields(request.place.destination, prefix=request.snapshots[0].prefix)
-    keys = [snapshot.key for snapshot in request.snapshots]
-    return {"source": {"destination": destination, "keys": keys}, **_job_fields(request.place)}
-
-
-def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:
-    """Say for how long the new server keeps the samples."""
-    spec = _template(request)
-    retention = " or ".join(filter(None, (spec.retention, spec.retention_size))) or "24h"
-    return [("Retention", f"{retention}; the new server deletes the restored samples that exceed it")]
+BACKUP = PrometheusBackups()
 
 
 def _template(request: RestoreRequest) -> v1.PrometheusSpec:

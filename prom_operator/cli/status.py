@@ -16,7 +16,6 @@ if TYPE_CHECKING:
 
 ADVISORY_REASONS = frozenset({"NotActedOn"})
 BACKUP_KINDS = frozenset({"Prometheus"})
-CLUSTER_FIELD = "prometheusName"
 RUN_KINDS = (
     ClusterKind(APPLICATION.snapshot, ("promsnap", "prometheussnapshot", "snapshot")),
     ClusterKind(APPLICATION.restore, ("promrestore", "prometheusrestore", "restore")),

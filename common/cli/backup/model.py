@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Protocol
+from typing import Any
+
+import msgspec
 
 from common.cli.api import Api, Object
 from common.cli.applications import Application, ClusterKind
@@ -12,8 +15,10 @@ from common.cli.clusters import Cluster
 from common.manifests.document import Document
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import Destination
+from common.snapshot.arguments import key_prefix
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.listing import RecoveryPoint, StoredSnapshot
+from common.snapshot.restore import without_nulls
 
 Row = tuple[str, str]
 """A label and its text in the summary of a restore."""
@@ -36,7 +41,7 @@ class Subject:
     @property
     def feature(self) -> Backup:
         """The application's specifics."""
-        feature: Backup = self.application.feature("backup")
+        feature: Backup = self.application.feature("backup").BACKUP
         return feature
 
     @property
@@ -100,38 +105,54 @@ class RestoreRequest:
     """For a point-in-time restore, the revision that is reached from the snapshot."""
 
 
-class Backup(Protocol):
-    """The module `<operator>.cli.backup`."""
+def destination_fields(destination: Destination, **changes: str) -> Object:
+    """Return a destination as it is written in a manifest."""
+    fields: Object = without_nulls(msgspec.to_builtins(destination))
+    return fields | changes
+
+
+class Backup(ABC):
+    """`<operator>.cli.backup.BACKUP`. The defaults suit a cluster whose spec has its schedules in `snapshots`."""
 
     CLUSTER_KINDS: Sequence[Kind]
     """The kinds that have snapshots. A restore creates the first."""
     SNAPSHOT_KIND: Kind
-    CLUSTER_FIELD: str
-    """The field of the snapshot and restore resources that names the cluster."""
     APPLICATION: str
     """The application label of the cluster's pods and PVCs."""
-    IN_PLACE: bool
+    IN_PLACE = False
     """Whether a restore can write to an existing cluster."""
-    NOT_COPIED: Sequence[str]
+    NOT_COPIED: Sequence[str] = ("snapshots",)
     """Fields with which a copy would interfere with the original."""
 
     def hub_spec(self, resource: CustomResource) -> Any:
         """Return the spec as that of the first kind. Raises Refused."""
+        return resource.spec
 
     def own_places(self, api: Api, subject: Subject) -> list[Place]:
         """Return the destinations that are not in a resource of SNAPSHOT_KIND."""
+        return [
+            Place(one.destination, f"schedule {one.name}", one.name, continuous=getattr(one, "continuous", False))
+            for one in (self.hub_spec(subject.resource).snapshots if subject.resource else ())
+        ]
 
     def prefix(self, subject: Subject, destination: Destination) -> str:
         """Return the key prefix under which the cluster's snapshots are."""
+        return key_prefix(destination, subject.namespace, subject.name)
 
+    @abstractmethod
     def job_pod(self, subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
         """Return what the operator would give the pod of a snapshot Job."""
 
     def snapshot_fields(self, subject: Subject, place: Place) -> Object:
         """Return the application's own fields of a snapshot resource. Raises CommandError if it could not run."""
+        return {}
 
     def restore_fields(self, request: RestoreRequest) -> Object:
         """Return the fields of the restore resource that select the snapshot. Raises CommandError."""
+        (snapshot,) = request.snapshots
+        destination = destination_fields(request.place.destination, prefix=snapshot.prefix)
+        return {"source": {"destination": destination, "key": snapshot.key}}
 
     def restore_effects(self, api: Api, request: RestoreRequest) -> list[Row]:
         """Describe what the restore does."""
+        return []

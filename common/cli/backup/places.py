@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -10,14 +10,13 @@ import msgspec
 
 from common.cli.api import Api, Object
 from common.cli.backup.flags import FLAGS, DestinationFlags
-from common.cli.backup.model import Place, Subject
+from common.cli.backup.model import Place, Subject, destination_fields
 from common.cli.errors import USAGE, CommandError
 from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource
 from common.resources.decode import decode_spec, format_validation_error
-from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.api import Destination
 from common.snapshot.job_settings import JobSettings
-from common.snapshot.restore import without_nulls
 
 
 class MissingReference(CommandError):
@@ -40,14 +39,6 @@ def find_places(api: Api, subject: Subject) -> list[Place]:
     return [*(place for place in places if place.schedule), *single]
 
 
-def schedule_places(schedules: Iterable[SnapshotSchedule]) -> list[Place]:
-    """Return the destinations of the schedules in a cluster's spec."""
-    return [
-        Place(one.destination, f"schedule {one.name}", one.name, continuous=getattr(one, "continuous", False))
-        for one in schedules
-    ]
-
-
 def place_of(subject: Subject, resource: Object) -> Place | None:
     """Return the destination of a snapshot resource, unless it uses that of the cluster's first schedule."""
     kind, name = subject.feature.SNAPSHOT_KIND, resource["metadata"]["name"]
@@ -62,7 +53,7 @@ def place_of(subject: Subject, resource: Object) -> Place | None:
 def snapshot_resources(api: Api, subject: Subject) -> list[Object]:
     """Return the cluster's snapshot resources, newest first, followed by those in the manifests of -f."""
     found = live_and_manifests(api, subject, subject.application.snapshot)
-    return [resource for resource in found if resource["spec"].get(subject.feature.CLUSTER_FIELD) == subject.name]
+    return [resource for resource in found if resource["spec"].get(subject.application.cluster_field) == subject.name]
 
 
 def live_and_manifests(api: Api, subject: Subject, kind: Resource) -> list[Object]:
@@ -109,12 +100,6 @@ def parse_destination(fields: Object, url_flag: str = "--destination") -> Destin
         flag = (FLAGS | {"encryption": "--kms-key-id"}).get(path.lstrip("."), "")
         flag = flag.replace("--", "--to-") if url_flag == "--to" else flag
         raise CommandError(f"{flag or url_flag}: {problem or path}", USAGE) from None
-
-
-def destination_fields(destination: Destination, **changes: str) -> Object:
-    """Return a destination as it is written in a manifest."""
-    fields: Object = without_nulls(msgspec.to_builtins(destination))
-    return fields | changes
 
 
 def url_of(subject: Subject, place: Place) -> str:

@@ -50,7 +50,7 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     place, found = _resolve(api, subject, flags) if to is None else _resolve_point(api, subject, flags, to)
     point = found.target if found.target and found.target.timeline else None  # a snapshot may be newer than the stream
     request = RestoreRequest(subject, place, found.snapshots, target.name, target.template, own, api.now(), point)
-    spec = {subject.feature.CLUSTER_FIELD: target.name, **subject.feature.restore_fields(request), **own}
+    spec = {subject.application.cluster_field: target.name, **subject.feature.restore_fields(request), **own}
     if target.template is not None:
         spec["template"] = target.template
     kind = subject.application.restore

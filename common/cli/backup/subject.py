@@ -97,7 +97,7 @@ def _with_resource(subject: Subject, resource: CustomResource) -> Subject:
 def _kind(application: Application, kind: ClusterKind) -> Kind | None:
     if not application.has_backups:
         return None
-    feature: Backup = application.feature("backup")
+    feature: Backup = application.feature("backup").BACKUP
     return next((known for known in feature.CLUSTER_KINDS if known.key == kind.key), None)
 
 

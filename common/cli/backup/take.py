@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from common.cli import terminal, units
 from common.cli.api import Api, Object
 from common.cli.backup.flags import DestinationFlags
-from common.cli.backup.model import Place, Subject
-from common.cli.backup.places import choose_place, destination_fields, find_places, require_references
+from common.cli.backup.model import Place, Subject, destination_fields
+from common.cli.backup.places import choose_place, find_places, require_references
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import live_subject, require_elasticsearch
 from common.cli.editing import is_hibernated
@@ -26,7 +26,7 @@ def take_snapshot(
     own = require_elasticsearch(subject, without_empty({"indices": list(indices)}))
     places = [place for place in find_places(api, subject) if place.writable]
     place = choose_place(subject, places, flags)
-    spec = {subject.feature.CLUSTER_FIELD: subject.name, **subject.feature.snapshot_fields(subject, place), **own}
+    spec = {subject.application.cluster_field: subject.name, **subject.feature.snapshot_fields(subject, place), **own}
     if not _is_implicit(subject, place, places):
         spec["destination"] = destination_fields(place.destination)
     require_references(api, namespace, place.destination)

@@ -19,8 +19,8 @@ from common.cli import terminal, units
 from common.cli.api import Api
 from common.cli.backup.bucket import POLL_SECONDS, BucketJob, bucket_job
 from common.cli.backup.flags import DestinationFlags
-from common.cli.backup.model import Place, Subject
-from common.cli.backup.places import choose_place, destination_fields, find_places, parse_destination, url_of
+from common.cli.backup.model import Place, Subject, destination_fields
+from common.cli.backup.places import choose_place, find_places, parse_destination, url_of
 from common.cli.errors import FAILED, USAGE, CommandError
 from common.cli.terminal import Part, Styled
 from common.cli.tunnel import open_stream

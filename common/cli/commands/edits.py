@@ -46,8 +46,7 @@ def restart(
     api = session.api
     cluster = find_cluster(api, session.namespace, name)
     editing.require_active(cluster)
-    module: editing.Restart = cluster.application.feature("restart")
-    patch = {"spec": module.restart_patch(cluster, timestamp(api.now()))}
+    patch = editing.restart_patch(cluster, timestamp(api.now()))
     old_pods = {pod["metadata"]["uid"] for pod in member_pods(api, cluster)}
     edited = _preview_and_edit(session, cluster, patch, dry_run=dry_run, yes=yes)
     if wait and not dry_run:

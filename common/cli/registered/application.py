@@ -5,17 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from common.cli.api import Api, Object
-from common.cli.applications import Application, ClusterKind
+from common.cli.applications import IN_POD_TEMPLATE, Application, ClusterKind
+from common.cli.backup.model import Backup, JobPod, Place, Subject
 from common.cli.clusters import Cluster
 from common.cli.doctor.permissions import permissions
 from common.cli.doctor.profile import Profile
-from common.cli.editing import RESTARTED_AT
-from common.cli.registered.backup import ReplicatedBackup
 from common.cli.registered.forecast import Forecaster
 from common.cli.status.facts import Facts, Summary
 from common.cli.status.values import value
+from common.control.key import Key
 from common.control.operator import Operator
 from common.kube.resource import CRON_JOB, POD, PVC
+from common.replicated import objects
 from common.replicated.api import ClusterSpec
 from common.replicated.application import ReplicatedApplication
 from common.replicated.operator import build_operator
@@ -29,9 +30,10 @@ def adapt(name: str, module: str, target: object) -> Application:
     if not isinstance(operator, Operator):
         raise TypeError(f"expected an Operator or a ReplicatedApplication, but got {type(target).__name__}")
     kinds = [kind for kind in operator.kinds if kind.is_cluster]
+    names = [(name if len(kinds) == 1 else kind.singular, *kind.short_names) for kind in kinds]
     clusters = tuple(
-        ClusterKind(k.resource, (name if len(kinds) == 1 else k.singular, *k.short_names), hasattr(k.spec, "paused"))
-        for k in kinds
+        ClusterKind(kind.resource, own, IN_POD_TEMPLATE if app else (), hasattr(kind.spec, "paused"))
+        for kind, own in zip(kinds, names, strict=True)
     )
     features = _Features(operator, app)
     registered: dict[str, object] = {"operator": operator, "status": features, "doctor": features}
@@ -39,19 +41,19 @@ def adapt(name: str, module: str, target: object) -> Application:
     if app is None:
         package, unused = module.partition(".")[0], operator.kinds[0].resource
         return Application(name, package, operator.name, clusters, unused, unused, False, registered)
-    registered |= {"restart": features, "backup": ReplicatedBackup(app)}
+    registered["backup"] = features
     snapshot, restore = (kind.resource for kind in app.run_kinds)
     return Application(name, app.package, operator.name, clusters, snapshot, restore, bool(app.backups), registered)
 
 
 class _Features:
-    """Stands in for the modules `status`, `doctor` and `restart`."""
+    """Stands in for the modules `status`, `doctor` and `backup`."""
 
     ADVISORY_REASONS = frozenset[str]()
-    CLUSTER_FIELD = "clusterName"
 
     def __init__(self, operator: Operator, app: ReplicatedApplication | None) -> None:
         self.BACKUP_KINDS = frozenset([app.kind.resource.kind] if app and app.backups else ())
+        self.BACKUP = _ReplicatedBackups(app) if app else None
         runs = (kind for kind in operator.kinds if not kind.is_cluster)
         self.RUN_KINDS = tuple(ClusterKind(kind.resource, (kind.singular, kind.family)) for kind in runs)
         self.PROFILE = Profile(_secret_names, permissions("delete", POD, PVC, CRON_JOB) if app else ())
@@ -67,8 +69,16 @@ class _Features:
     def live_facts(self, api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:
         return Facts()
 
-    def restart_patch(self, cluster: Cluster, time: str) -> Object:
-        return {"podTemplate": {"metadata": {"annotations": {RESTARTED_AT: time}}}}
+
+class _ReplicatedBackups(Backup):
+    def __init__(self, app: ReplicatedApplication) -> None:
+        self._app = app
+        self.CLUSTER_KINDS, self.SNAPSHOT_KIND, self.APPLICATION = (app.kind,), app.run_kinds[0], app.kind.singular
+
+    def job_pod(self, subject: Subject, place: Place, assigned_uids: bool) -> JobPod:
+        spec = subject.resource.spec if subject.resource else ClusterSpec(version="")
+        labels = objects.labels(self._app, Key(subject.kind.key, subject.namespace, subject.name), "snapshot")
+        return JobPod(labels, objects.job_inheritance(self._app, spec.pod_template), spec.jobs)
 
 
 def _secret_names(resource: CustomResource[object]) -> Iterable[str]:

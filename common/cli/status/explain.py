@@ -120,7 +120,7 @@ def _notable_warnings(resource: Cluster, state: State) -> list[Finding]:
 
 def _targets(api: Api, run: Cluster) -> list[Cluster]:
     module = status_module(run)
-    name = value(run.object, str, "spec", module.CLUSTER_FIELD)
+    name = value(run.object, str, "spec", run.application.cluster_field)
     try:
         named = list_clusters(api, run.namespace, name).clusters if name else []
     except (Forbidden, CommandError):

@@ -37,8 +37,6 @@ class Status(Protocol):
     """Warnings about a choice in the spec, which the list of clusters omits."""
     BACKUP_KINDS: frozenset[str]
     """The kinds that snapshots and restores can refer to."""
-    CLUSTER_FIELD: str
-    """The field in which they do so."""
     RUN_KINDS: Sequence[ClusterKind]
     """The kinds of snapshots and restores."""
 

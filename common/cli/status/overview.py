@@ -69,7 +69,7 @@ def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
     workloads = _workloads_by_owner(stateful_sets.result() or ())
     by_cluster: dict[tuple[str, str, str], list[Object]] = defaultdict(list)
     for application in (a for a in applications() if a.has_backups):
-        field = application.feature("status").CLUSTER_FIELD
+        field = application.cluster_field
         for run in snapshots[application.package].result() or ():
             by_cluster[application.package, run["metadata"]["namespace"], value(run, str, "spec", field)].append(run)
     items = [

@@ -15,7 +15,7 @@ from common.snapshot.arguments import format_args
 from common.snapshot.failure import Failure
 from common.snapshot.listing import from_log
 from etcd_operator.api.v1 import RestoreFrom
-from etcd_operator.cli.backup import restore_fields
+from etcd_operator.cli.backup import BACKUP
 from etcd_operator.jobs import restore
 from etcd_operator.jobs.replay.target import format_time
 from etcd_operator.objects.restore_args import choose_args
@@ -62,7 +62,7 @@ def preview(rig, target):
     place, subject = Place(Destination(bucket=rig.s3.bucket), ""), Subject(None, None, "default", "db")
     point = shown.target if shown.target.timeline else None
     request = RestoreRequest(subject, place, shown.snapshots, "copy", {"version": "3.6.16"}, {}, 0.0, point)
-    return shown, restore_fields(request)["source"]
+    return shown, BACKUP.restore_fields(request)["source"]
 
 
 def choose(rig, **source):

@@ -13,7 +13,7 @@ from common.control.plan import Plan
 from common.snapshot.api import Destination
 from common.snapshot.listing import StoredSnapshot
 from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster
-from prom_operator.cli.backup import restore_fields
+from prom_operator.cli.backup import BACKUP
 from prom_operator.controllers.restore.observation import CreateClaim
 from prom_operator.server.observation.job_results import RestoreResult
 from tests.support.prom.observations import Cluster, Manifest, applied, prometheus, resource
@@ -148,7 +148,7 @@ def test_command_restores_the_snapshots_that_it_showed_although_an_earlier_uploa
     keys = [f"default/p/shard-{shard}/x.tar" for shard in (0, 1)]
     shown = [StoredSnapshot(name="x", prefix="default/p", key=k, time="2026-01-31T12:00:00Z", state="") for k in keys]
     place, template = Place(msgspec.convert(PLACE, Destination), ""), TEMPLATE | {"shards": 2}
-    source = restore_fields(RestoreRequest(None, place, shown, "q", template, {}, 0.0))["source"]
+    source = BACKUP.restore_fields(RestoreRequest(None, place, shown, "q", template, {}, 0.0))["source"]
     jobs = applied(reconcile(world(restore(source=source, shards=2, replicas=1))))
     selectors = [a for j in jobs for a in pod_of(j)["containers"][0]["args"] if a.startswith(("--key", "--before"))]
     assert selectors == [f"--key={key}" for key in keys]

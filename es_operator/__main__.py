@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.job_commands import JobCommand, run_job_command
+from common.control.job_commands import JobCommand, run_package
 
 PROGRAMS = (
     JobCommand("snapshot", "take one snapshot (run by Jobs)", "es_operator.jobs.backup"),
@@ -12,10 +12,4 @@ PROGRAMS = (
 )
 
 if __name__ == "__main__":
-    code = run_job_command(PROGRAMS)
-    if code is None:
-        from common.sdk import main
-        from es_operator.operator import OPERATOR
-
-        code = main(OPERATOR, programs=PROGRAMS)
-    raise SystemExit(code)
+    raise SystemExit(run_package("es_operator", PROGRAMS))

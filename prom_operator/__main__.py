@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.job_commands import JobCommand, run_job_command
+from common.control.job_commands import JobCommand, run_package
 
 PROGRAMS = (
     JobCommand(
@@ -16,10 +16,4 @@ PROGRAMS = (
 )
 
 if __name__ == "__main__":
-    code = run_job_command(PROGRAMS)
-    if code is None:
-        from common.sdk import main
-        from prom_operator.operator import OPERATOR
-
-        code = main(OPERATOR, programs=PROGRAMS)
-    raise SystemExit(code)
+    raise SystemExit(run_package("prom_operator", PROGRAMS))

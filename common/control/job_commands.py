@@ -25,3 +25,12 @@ def run_job_command(programs: Sequence[JobCommand], arguments: Sequence[str] | N
         return None
     code: int = import_module(module).main(argv[1:])
     return code
+
+
+def run_package(package: str, programs: Sequence[JobCommand]) -> int:
+    """Run the command line of an operator's package and return its exit code."""
+    code = run_job_command(programs)
+    if code is None:
+        operator = import_module(f"{package}.operator").OPERATOR
+        code = import_module("common.control.cli").main(operator, programs=programs)
+    return code

@@ -8,27 +8,22 @@ import shutil
 import socket
 import time
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import suppress
-from datetime import UTC, datetime
 from functools import partial
 from itertools import chain
 from pathlib import Path
 
 import msgspec
 
-from common.control.condition import timestamp
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import DATA_DIRECTORY, Backups, Connection, ReplicatedApplication
 from common.replicated.observation import JobResult
 from common.snapshot import backups_program, catalog, entrypoint, list_program, listing, report, verification
 from common.snapshot.backends import open_storage
-from common.snapshot.copying import Copier
-from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
 from common.snapshot.jobs import SECRETS_DIRECTORY
 from common.snapshot.manifest import Manifest
 from common.snapshot.result import encode_with_newest
-from common.snapshot.storage import HashingStream, Storage
+from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import translate_volume_errors
 
 STARTUP_TIMEOUT_SECONDS = 60.0
@@ -38,17 +33,12 @@ _RESTORED_FILE = "restored.json"
 
 def programs(app: ReplicatedApplication, backups: Backups) -> dict[str, Callable[[Sequence[str]], int]]:
     """Return the programs by their commands."""
-    stored = backups_program.BackupFormat(
-        _list, _verify, Copier.snapshots, lambda storage, snapshot: verification.checked_contents(storage, snapshot.key)
-    )
     name = app.operator_name
     return {
         "snapshot": partial(_snapshot_program, app, backups),
         "restore": partial(_restore_program, app, backups),
         listing.PROGRAM: lambda argv: list_program.run_list_program(list_program.list_parser(name), argv, _list),
-        report.PROGRAM: lambda argv: backups_program.run_backups_program(
-            backups_program.backups_parser(name), argv, stored
-        ),
+        report.PROGRAM: partial(backups_program.run_backups_program, name, backups_program.BackupFormat(_list)),
     }
 
 
@@ -74,32 +64,15 @@ def _snapshot_program(app: ReplicatedApplication, backups: Backups, arguments: S
         return chain([next(chunks, b"")], chunks)
 
     def work() -> bytes:
-        storage, owner = open_storage(entrypoint.bucket_config_from(options)), entrypoint.owner_from(options)
-        stored = partial(catalog.Catalog, storage, f"{options.prefix}/")
-        prune = partial(catalog.prune_and_list, stored, owner, options.schedule, options.count, options.max_age)
-        recipients, now = storage.keyring.recipients(), time.time()
-        # The pod's name keeps the keys of concurrent Jobs apart.
-        name = f"{datetime.fromtimestamp(now, UTC):%Y%m%dT%H%M%SZ}-{socket.gethostname()[-5:]}.{backups.extension}"
-        key = f"{options.prefix}/{name}{key_suffix(recipients)}"
-        with catalog.prune_if_full(lambda: prune(time.time())):
-            catalog.claim_prefix(storage, options.prefix, owner)
-            with suppress(Failure):  # not every server can list the uploads of killed Jobs
-                for unfinished in storage.unfinished(f"{options.prefix}/", now - options.longest):
-                    storage.abort(*unfinished)
-            stream = HashingStream(entrypoint.retry_failures(start, options.patience))
-            size = storage.upload(key, encrypt(stream, recipients))
-            catalog.verify_size(storage, key, size)
-            manifest = Manifest(
-                key=key,
-                time=timestamp(now),
-                size=size,
-                sha256=stream.sha256,
-                owner=owner,
-                schedule=options.schedule,
-                recipients=recipients or msgspec.UNSET,
-            )
-            catalog.write_manifest(storage, manifest)
-        _, newest, warning = prune(time.time())
+        request = entrypoint.request_from(entrypoint.UploadRequest, options, owner=entrypoint.owner_from(options))
+        storage, now = open_storage(request.place), time.time()
+        name = f"{socket.gethostname()[-5:]}.{backups.extension}"  # the pod's name keeps concurrent Jobs' keys apart
+
+        def upload() -> Manifest:
+            chunks = entrypoint.retry_failures(start, options.patience)
+            return catalog.upload_object(storage, request, name, chunks, now)
+
+        manifest, _, newest, warning = catalog.add_snapshot(storage, request, upload)
         result = JobResult(bucket=storage.name, taken=_summary(manifest), warning=warning)
         return encode_with_newest(result, list(map(_summary, newest)))
 
@@ -146,11 +119,3 @@ def _list(storage: Storage, request: list_program.ListRequest) -> list[listing.S
     index = catalog.index_objects(storage.list_(f"{request.prefix}/"))
     found = listing.newest_first(list_program.described_snapshots(storage, index, request.prefix))
     return list(filter(None, [listing.select(found, request.select)])) if request.select else found
-
-
-def _verify(
-    storage: Storage, request: list_program.ListRequest, snapshots: Sequence[listing.StoredSnapshot], whole: bool
-) -> Iterator[report.Check]:
-    yield from verification.check_snapshots(storage, snapshots)
-    if whole:
-        yield from verification.check_manifests(storage, storage.list_(f"{request.prefix}/"), snapshots)

@@ -23,6 +23,7 @@ from common.snapshot.listing import LATEST, StoredSnapshot, select, to_log
 from common.snapshot.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Check, Report
 from common.snapshot.result import BaseResult
 from common.snapshot.storage import BucketConfig, HashingStream, Storage
+from common.snapshot.verification import check_manifests, check_snapshots, checked_contents
 
 SNAPSHOT_MISSING, DOWNLOAD_INTERRUPTED = "SnapshotMissing", "DownloadInterrupted"
 CLIENT_SECONDS = 300.0
@@ -30,18 +31,27 @@ CLIENT_SECONDS = 300.0
 _TOKEN_BYTES = 32
 
 
+def verify_folder(
+    storage: Storage, request: ListRequest, snapshots: Sequence[StoredSnapshot], whole: bool, folder: str = ""
+) -> Iterator[Check]:
+    """Check each snapshot against its manifest. `folder` is how their keys start after the prefix."""
+    yield from check_snapshots(storage, snapshots)
+    if whole:
+        yield from check_manifests(storage, storage.list_(f"{request.prefix}/{folder}"), snapshots)
+
+
 class BackupFormat(NamedTuple):
-    """What an application knows about its backups."""
+    """What an application knows about its backups. The defaults suit snapshots that are one object each."""
 
     list_: Callable[[Storage, ListRequest], Sequence[StoredSnapshot]]
-    verify: Callable[[Storage, ListRequest, Sequence[StoredSnapshot], bool], Iterable[Check]]
+    verify: Callable[[Storage, ListRequest, Sequence[StoredSnapshot], bool], Iterable[Check]] = verify_folder
     """Checks these snapshots and what belongs to them. With the flag, they are all that the prefix has."""
-    copy: Callable[[Copier, Sequence[StoredSnapshot]], Iterable[Check]]
-    contents: Callable[[Storage, StoredSnapshot], Iterable[bytes]]
+    copy: Callable[[Copier, Sequence[StoredSnapshot]], Iterable[Check]] = Copier.snapshots
+    contents: Callable[[Storage, StoredSnapshot], Iterable[bytes]] = lambda at, one: checked_contents(at, one.key)
     """Yields the file that the application's own tool reads. Raises Failure unless it is intact."""
 
 
-def backups_parser(operator: str) -> argparse.ArgumentParser:
+def _parser(operator: str) -> argparse.ArgumentParser:
     """Return the parser for the options that common/cli/backup/transfers.py passes."""
     command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description="Verify, copy or download backups.")
     add = command.add_argument
@@ -58,9 +68,9 @@ def backups_parser(operator: str) -> argparse.ArgumentParser:
     return command
 
 
-def run_backups_program(parser: argparse.ArgumentParser, arguments: Sequence[str], backups: BackupFormat) -> int:
+def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequence[str]) -> int:
     """Write the report to stdout and a failure to the termination message, and return the exit code."""
-    options = parser.parse_args(arguments)
+    options = _parser(operator).parse_args(arguments)
 
     def work() -> BaseResult:
         request = request_from(ListRequest, options)

@@ -1,23 +1,29 @@
-"""The snapshots under a bucket prefix: ownership, listing, holds during a restore, and pruning."""
+"""The snapshots under a bucket prefix: ownership, uploads, listing, holds during a restore, and pruning."""
 
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Collection, Iterator, Sequence
+import time
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from datetime import UTC, datetime
+from functools import partial
 from itertools import islice
 
 import msgspec
 from msgspec import Struct
 
+from common.control.condition import timestamp
 from common.snapshot import failure
+from common.snapshot.encryption import encrypt, key_suffix
+from common.snapshot.entrypoint import UploadRequest
 from common.snapshot.failure import OBJECT_MISSING, Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.retention import after_retention, expired
-from common.snapshot.storage import Storage, StoredObject
+from common.snapshot.storage import HashingStream, Storage, StoredObject, part_bytes_for
 
 OWNER_MARKER = ".owner.json"
 """The object that records which cluster owns a prefix."""
@@ -221,6 +227,54 @@ def prune_if_full(apply_retention: Callable[[], tuple[int, list[Manifest], str]]
             raise
         deleted, _, warning = apply_retention()
         raise after_retention(failed, deleted, warning) from None
+
+
+def abort_uploads(bucket: Storage, prefix: str, before: float, ours: Callable[[str], bool] = lambda _: True) -> None:
+    """Abort the multipart uploads of killed Jobs, which are invisible but billed. Not every server lists them."""
+    with suppress(Failure):
+        for key, upload in bucket.unfinished(prefix, before):
+            if ours(key):
+                bucket.abort(key, upload)
+
+
+def add_snapshot(
+    bucket: Storage, request: UploadRequest, upload: Callable[[], Manifest], clock: Callable[[], float] = time.time
+) -> tuple[Manifest, int, list[Manifest], str]:
+    """Claim the prefix, call `upload`, and return the manifest that was written and the result of `prune_and_list`.
+
+    On Failure, no complete snapshot was written. Retention applies only to the snapshots of a schedule.
+    """
+    count, max_age = (request.count, request.max_age) if request.schedule else (None, None)
+    catalog = partial(Catalog, bucket, f"{request.prefix}/")
+    prune = partial(prune_and_list, catalog, request.owner, request.schedule, count, max_age)
+    with prune_if_full(lambda: prune(clock())):
+        bucket.keyring.recipients()  # first, so that a bad key or bucket costs the application no snapshot
+        claim_prefix(bucket, request.prefix, request.owner)
+        abort_uploads(bucket, f"{request.prefix}/", clock() - request.longest)
+        manifest = upload()
+        verify_size(bucket, manifest.key, manifest.size)
+        write_manifest(bucket, manifest)
+    log.info("Snapshot uploaded", extra={"key": manifest.key, "bytes": manifest.size})
+    return manifest, *prune(clock())
+
+
+def upload_object(
+    bucket: Storage, request: UploadRequest, name: str, chunks: Iterable[bytes], moment: float, expected_bytes: int = 0
+) -> Manifest:
+    """Hash, encrypt and upload a snapshot as `<time>-<name>`. Its manifest is returned, but not yet written."""
+    recipients, stream = bucket.keyring.recipients(), HashingStream(chunks)
+    key = f"{request.prefix}/{datetime.fromtimestamp(moment, UTC):%Y%m%dT%H%M%SZ}-{name}{key_suffix(recipients)}"
+    log.info("Uploading snapshot", extra={"key": key})
+    size = bucket.upload(key, encrypt(stream, recipients), part_bytes_for(expected_bytes))
+    return Manifest(
+        key=key,
+        time=timestamp(moment),
+        size=size,
+        sha256=stream.sha256,
+        owner=request.owner,
+        schedule=request.schedule,
+        recipients=recipients or msgspec.UNSET,
+    )
 
 
 def _belongs_to(manifest: Manifest, owner: Owner, schedule: str) -> bool:

@@ -107,6 +107,14 @@ class BaseSnapshotRequest(Struct, frozen=True, kw_only=True):
     """Seconds."""
 
 
+class UploadRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
+    """The inputs of a Job that uploads the snapshot itself."""
+
+    prefix: str
+    longest: float = 3600.0
+    """The timeout of a run in seconds. An upload older than this is abandoned."""
+
+
 def snapshot_parser(operator: str, startup_timeout: float) -> argparse.ArgumentParser:
     """Return a parser with the options that every snapshot Job has."""
     command = argparse.ArgumentParser(prog=f"{operator} snapshot", description="Take a snapshot and upload it.")

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from common.sdk import Failure
-from common.snapshot.backups_program import BackupFormat, backups_parser, run_backups_program
+from common.snapshot.backups_program import BackupFormat, run_backups_program
 from common.snapshot.copying import COPY_DIFFERS, Copier
 from common.snapshot.failure import CHECKSUM_MISMATCH
 from common.snapshot.list_program import ListRequest
@@ -75,9 +75,4 @@ def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
     yield bytes(2 * _TAR_BLOCK_BYTES)
 
 
-parser = partial(backups_parser, "es-operator")
-
-
-def main(arguments: Sequence[str]) -> int:
-    """Run the command and return its exit code."""
-    return run_backups_program(parser(), arguments, BackupFormat(read_snapshots, verify, copy, contents))
+main = partial(run_backups_program, "es-operator", BackupFormat(read_snapshots, verify, copy, contents))

@@ -8,7 +8,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from functools import partial
 
 import msgspec
 from msgspec import Raw, Struct
@@ -121,7 +120,4 @@ def _below(path: str) -> str:
 
 def main(arguments: Sequence[str]) -> int:
     """Run the command and return its exit code."""
-    return run_list_program(parser(), arguments, read_snapshots)
-
-
-parser = partial(list_parser, "es-operator")
+    return run_list_program(list_parser("es-operator"), arguments, read_snapshots)

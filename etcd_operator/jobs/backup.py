@@ -19,6 +19,7 @@ from common.snapshot import failure
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import (
     Catalog,
+    abort_uploads,
     claim_prefix,
     prune_and_list,
     prune_if_full,
@@ -28,7 +29,7 @@ from common.snapshot.catalog import (
 )
 from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.entrypoint import (
-    BaseSnapshotRequest,
+    UploadRequest,
     owner_from,
     request_from,
     retry_failures,
@@ -89,16 +90,13 @@ def parser() -> argparse.ArgumentParser:
     return command
 
 
-class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
+class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
     """The parameters of one snapshot run."""
 
     endpoints: tuple[str, ...]
     tls_folder: str = ""
     server_name: str = ""
-    prefix: str
     style: KeyStyle = "plain"
-    longest: float = 3600.0
-    """The timeout of a run in seconds. An upload older than this is abandoned."""
     user: str = ROOT
     password_file: str = ""
 
@@ -196,11 +194,9 @@ def store_snapshot(
 
 
 def abort_stale_uploads(bucket: Storage, request: SnapshotRequest, before: float) -> None:
-    """Abort the multipart uploads of killed runs, which are invisible but billed. Not every server lists them."""
-    with contextlib.suppress(Failure):
-        for key, number in bucket.unfinished(listing_prefix(request.style, request.prefix), before):
-            if belongs_to_series(request.style, request.prefix, key):  # other series may have a longer timeout
-                bucket.abort(key, number)
+    """Abort the uploads of killed runs of this series. Others may have a longer timeout."""
+    ours = partial(belongs_to_series, request.style, request.prefix)
+    abort_uploads(bucket, listing_prefix(request.style, request.prefix), before, ours)
 
 
 def delete_incomplete_snapshots(

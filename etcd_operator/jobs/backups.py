@@ -9,7 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.backups_program import BackupFormat, backups_parser, run_backups_program
+from common.snapshot.backups_program import BackupFormat, run_backups_program
 from common.snapshot.copying import Copier
 from common.snapshot.list_program import ListRequest
 from common.snapshot.listing import StoredSnapshot
@@ -94,9 +94,4 @@ def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
     return checked_contents(storage, snapshot.key, VerifiedStream)
 
 
-parser = partial(backups_parser, "etcd-operator")
-
-
-def main(arguments: Sequence[str]) -> int:
-    """Run the command and return its exit code."""
-    return run_backups_program(parser(), arguments, BackupFormat(read_snapshots, verify, copy, contents))
+main = partial(run_backups_program, "etcd-operator", BackupFormat(read_snapshots, verify, copy, contents))

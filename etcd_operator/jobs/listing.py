@@ -75,11 +75,6 @@ def _with_continuous_backup(bucket: Storage, options: argparse.Namespace, listin
 
 def main(arguments: Sequence[str]) -> int:
     """Run the command and return its exit code."""
-    return run_list_program(parser(), arguments, read_snapshots, _with_continuous_backup)
-
-
-def parser() -> argparse.ArgumentParser:
-    """Return the parser of the command."""
-    command = list_parser("etcd-operator")
-    add_target_options(command)
-    return command
+    parser = list_parser("etcd-operator")
+    add_target_options(parser)
+    return run_list_program(parser, arguments, read_snapshots, _with_continuous_backup)

@@ -169,7 +169,6 @@ def _fetch(options: argparse.Namespace) -> RestoreResult:
 
 
 def _swap(options: argparse.Namespace) -> RestoreResult:
-
     volume = MemberDataDir(options.folder, options.id)
     if volume.sealed.exists() and not volume.done:
         from etcd_operator.jobs.standby.promotion import join
@@ -189,13 +188,11 @@ def _notify(options: argparse.Namespace) -> RestoreResult:
 
 
 def _keep(options: argparse.Namespace) -> RestoreResult:
-
     kept = back_up_data(MemberDataDir(options.folder, options.id))
     return RestoreResult(message="" if kept else "Not enough free space to back up the data directory")
 
 
 def _tidy(options: argparse.Namespace) -> RestoreResult:
-
     return RestoreResult(message=", ".join(remove_old_data(options.folder)))
 
 

@@ -20,8 +20,8 @@ from msgspec import Struct
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
 from common.snapshot.storage import BucketConfig
-from common.snapshot.volume_errors import translate_volume_errors
-from etcd_operator.jobs.restore_volume import MemberDataDir, download_verified, remove
+from common.snapshot.volume_errors import remove, translate_volume_errors
+from etcd_operator.jobs.restore_volume import MemberDataDir, download_verified
 from etcd_operator.observation.restore_result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL, Replay
 
 log = logging.getLogger(__name__)

@@ -14,9 +14,9 @@ from common.snapshot import failure
 from common.snapshot.catalog import Catalog, read_manifest_at
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from common.snapshot.storage import Storage
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.volume_errors import remove, translate_volume_errors
 from etcd_operator.api.versions import parse_version
-from etcd_operator.jobs.restore_volume import remove, write_file
+from etcd_operator.jobs.restore_volume import write_file
 from etcd_operator.jobs.snapshot_file import VerifiedStream, read_revision
 from etcd_operator.observation.restore_result import (
     SNAPSHOT_MISSING,

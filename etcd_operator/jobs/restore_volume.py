@@ -21,6 +21,7 @@ from pathlib import Path
 from common.sdk import Failure
 from common.snapshot import failure
 from common.snapshot.storage import HashingStream, Storage
+from common.snapshot.volume_errors import fsync_path, remove
 
 DATA_FOLDER, STANDBY_FOLDER = "data", "standby"
 SPARE_BYTES = 192 << 20
@@ -152,14 +153,6 @@ def remove_old_data(folder: Path) -> list[str]:
     return sorted(p.name for p in left)
 
 
-def remove(path: Path) -> None:
-    """Remove a file or directory if it exists."""
-    if path.is_dir() and not path.is_symlink():
-        shutil.rmtree(path)
-    else:
-        path.unlink(missing_ok=True)
-
-
 def download_verified(
     bucket: Storage, key: str, expected: tuple[str, int], file: Path, on_chunk: Callable[[], None] = lambda: None
 ) -> None:
@@ -177,15 +170,6 @@ def download_verified(
         message = f"{bucket.name}/{key} has changed since it was selected"
         raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {stream.size} bytes, SHA-256 {stream.sha256}")
     part.rename(file)
-
-
-def fsync_path(path: Path) -> None:
-    """Flush a file, or the renames in a directory, to disk."""
-    opened = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(opened)
-    finally:
-        os.close(opened)
 
 
 def write_file(file: Path, chunks: Iterable[bytes]) -> None:

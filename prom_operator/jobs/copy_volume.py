@@ -15,7 +15,7 @@ from common.sdk import Failure
 from common.snapshot.entrypoint import add_termination_log_option, run_restore_job
 from common.snapshot.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
 from common.snapshot.result import BaseResult
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.volume_errors import fsync_path, remove, translate_volume_errors
 
 MARKER_FILE = ".triad-move"
 """Identifies the move that writes to a volume. A volume with other files and without it is never cleared."""
@@ -56,13 +56,10 @@ def prepare_target(target: Path, move: str) -> None:
     if paths and not (marker.exists() and marker.read_text() == move):
         raise Failure(NOT_EMPTY, f"The new volume already contains {paths[0].name}; provide an empty one")
     for path in paths:
-        if path.is_dir() and not path.is_symlink():
-            shutil.rmtree(path)
-        else:
-            path.unlink()
+        remove(path)
     marker.write_text(move)
-    _sync(marker)
-    _sync(target)
+    fsync_path(marker)
+    fsync_path(target)
 
 
 def check_fit(entries: Sequence[Entry], target: Path, capacity: int, share: float) -> None:
@@ -93,8 +90,8 @@ def copy_entries(entries: Sequence[Entry], source: Path, target: Path) -> None:
     for entry in reversed(entries):
         if stat.S_ISDIR(entry.mode):
             (target / entry.path).chmod(stat.S_IMODE(entry.mode) | stat.S_IRWXU)
-            _sync(target / entry.path)
-    _sync(target)
+            fsync_path(target / entry.path)
+    fsync_path(target)
     if list(list_entries(source)) != list(entries):
         raise Failure(SOURCE_CHANGED, "The files changed during the copy; stop whatever else writes to the volume")
 
@@ -108,21 +105,13 @@ def _copy_file(entry: Entry, old: Path, new: Path) -> None:
     # The Job's user becomes the owner, and may have had access only through the group.
     new.chmod(stat.S_IMODE(entry.mode) | stat.S_IRUSR)
     os.utime(new, ns=(entry.modified_ns, entry.modified_ns))
-    _sync(new)
+    fsync_path(new)
     with new.open("rb") as reader:
         os.posix_fadvise(reader.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)  # read from the disk, not from the page cache
         if hashlib.file_digest(reader, "sha256").digest() != digest.digest():
             raise Failure(
                 CHECKSUM_MISMATCH, f"The copy of {entry.path} differs from the original; check the new volume"
             )
-
-
-def _sync(path: Path) -> None:
-    descriptor = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)
 
 
 def main(arguments: Sequence[str]) -> int:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import argparse
 import re
 from collections.abc import Sequence
 
@@ -46,9 +45,4 @@ def restored_together(selected: StoredSnapshot, found: Sequence[StoredSnapshot])
 
 def main(arguments: Sequence[str]) -> int:
     """Run the command and return its exit code."""
-    return run_list_program(parser(), arguments, read_snapshots)
-
-
-def parser() -> argparse.ArgumentParser:
-    """Return the parser of the command."""
-    return list_parser("prom-operator")
+    return run_list_program(list_parser("prom-operator"), arguments, read_snapshots)

@@ -20,7 +20,7 @@ from common.snapshot.entrypoint import add_bucket_options, add_termination_log_o
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL
 from common.snapshot.manifest import Manifest
 from common.snapshot.storage import BucketConfig, HashingStream, Storage
-from common.snapshot.volume_errors import translate_volume_errors
+from common.snapshot.volume_errors import remove, translate_volume_errors
 from prom_operator.jobs.archive import BLOCK_NAME, NOT_BLOCKS, unpack
 from prom_operator.server.observation.job_results import RestoreResult
 
@@ -126,12 +126,8 @@ def _check_shard_count(bucket: Storage, request: RestoreRequest) -> None:
 
 def _clear(data: Path) -> None:
     for path in data.iterdir():
-        if path.name in FILESYSTEM_ENTRIES or path.name == IN_PROGRESS_FILE:
-            continue
-        if path.is_dir():
-            shutil.rmtree(path)
-        else:
-            path.unlink()
+        if path.name not in FILESYSTEM_ENTRIES and path.name != IN_PROGRESS_FILE:
+            remove(path)
 
 
 def main(arguments: Sequence[str]) -> int:

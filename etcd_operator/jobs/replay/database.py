@@ -19,8 +19,8 @@ from msgspec import Struct
 from common.sdk import Failure
 from common.snapshot.failure import OBJECT_MISSING
 from common.snapshot.storage import Storage
+from common.snapshot.volume_errors import fsync_path
 from etcd_operator.jobs.replay.bolt_writer import write_snapshot
-from etcd_operator.jobs.restore_volume import fsync_path
 from etcd_operator.jobs.snapshot_file import (
     COMPACT_REVISION_KEYS,
     LEAF_ELEMENT,

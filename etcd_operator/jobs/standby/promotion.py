@@ -15,9 +15,10 @@ from itertools import takewhile
 from common.sdk import Failure
 from common.snapshot.failure import OBJECT_MISSING
 from common.snapshot.storage import Storage
+from common.snapshot.volume_errors import fsync_path, remove
 from etcd_operator.jobs.replay.bolt_writer import write_snapshot
 from etcd_operator.jobs.replay.database import lease_bucket, main_revision, revision_key
-from etcd_operator.jobs.restore_volume import MemberDataDir, fsync_path, remove
+from etcd_operator.jobs.restore_volume import MemberDataDir
 from etcd_operator.jobs.snapshot_file import COMPACT_REVISION_KEYS, BoltReader, translate_format_errors
 from etcd_operator.jobs.standby.local_copy import LocalCopy, track_lease
 from etcd_operator.jobs.stream.store import StreamStore

@@ -71,5 +71,5 @@ def test_a_source_that_changes_fails_the_copy(source, target):
 
 
 def test_a_corrupt_copy_is_detected(source, target, monkeypatch):
-    monkeypatch.setattr(copy_volume, "_sync", lambda path: path.is_file() and path.write_bytes(b"corrupt"))
+    monkeypatch.setattr(copy_volume, "fsync_path", lambda path: path.is_file() and path.write_bytes(b"corrupt"))
     assert run(source, target) == (1, "ChecksumMismatch")

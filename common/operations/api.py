@@ -44,7 +44,7 @@ class MaintenanceWindow(Struct, rename="camel", frozen=True, kw_only=True):
 
 MaintenanceWindows = Annotated[
     list[MaintenanceWindow],
-    doc("When restarts, upgrades, defragmentation and volume moves may start. If empty, at any time."),
+    doc("When disruptive steps such as restarts, upgrades and volume moves may start. If empty, at any time."),
     Meta(max_length=16),
 ]
 Hibernated = Annotated[bool, doc("Stop all pods and suspend the schedules. The volumes are kept.")]

@@ -163,9 +163,7 @@ class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
     tls: TLS = field(default_factory=TLS)
     auth: Annotated[Auth | None, doc("Users and roles in addition to the elastic user. Requires TLS.")] = None
     network_policy: Annotated[NetworkPolicy | None, doc("Allowed clients. If unset, access is unrestricted.")] = None
-    snapshots: Annotated[
-        list[IndexSchedule], doc("Schedules of snapshots to S3."), keyed("name"), Meta(max_length=16)
-    ] = []
+    snapshots: Annotated[list[IndexSchedule], doc("Schedules of snapshots."), keyed("name"), Meta(max_length=16)] = []
     restore_from: Annotated[RestoreFrom | None, doc("Snapshot to create the cluster from. Ignored afterwards.")] = None
     paused: Annotated[bool, doc("Pause reconciliation: the operator creates, changes and repairs nothing.")] = False
     jobs: JobSettings = JobSettings()

@@ -24,7 +24,7 @@ def check_tls_supported(observed: Observation) -> None:
     )
     why = tls_unsupported_reason(observed.version, observed.hub.image)
     if requested and why and not observed.workloads:
-        raise Refused("SecurityNotPossible", f"spec.tls and spec.auth: {why}. Use another version, or mode Off.")
+        raise Refused("SecurityNotPossible", f"spec.tls and spec.auth: {why}. Use another version, or mode Disabled.")
     if observed.hub.auth is not None and not observed.tls.config.secured:
         remedy = "restore a snapshot into a new cluster with" if observed.workloads else "set"
         raise Refused("AuthNotPossible", f"spec.auth: authentication requires TLS; {remedy} spec.tls.mode: Own.")
@@ -56,7 +56,7 @@ def check_tls_spec(observed: Observation) -> None:
     if tls.mode != "Secrets" and (tls.http_secret or tls.transport_secret):
         raise Refused("InvalidSpec", "spec.tls: httpSecret and transportSecret require mode Secrets")
     if tls.plain_http and (tls.mode == "Off" or tls.http_secret):
-        raise Refused("InvalidSpec", "spec.tls.plainHTTP conflicts with mode Off and with httpSecret. Remove one.")
+        raise Refused("InvalidSpec", "spec.tls.plainHTTP conflicts with mode Disabled and with httpSecret. Remove one.")
     if tls.plain_http and observed.hub.distribution == "opensearch":
         message = "the operator administers OpenSearch with a client certificate, which needs HTTPS. Remove the field."
         raise Refused("SecurityNotPossible", f"spec.tls.plainHTTP: {message}")

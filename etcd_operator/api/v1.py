@@ -186,7 +186,7 @@ class ClientService(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 class SnapshotTaken(Struct, rename="camel", frozen=True, kw_only=True):
-    """A snapshot stored in S3."""
+    """A stored snapshot."""
 
     key: Annotated[str, doc("Object key of the snapshot.")]
     schedule: ScheduleName = ""
@@ -304,9 +304,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     ] = None
     tls: TLS = TLS()
     auth: Annotated[Auth | None, doc("Users and roles. If unset, any client that can connect has full access.")] = None
-    snapshots: Annotated[
-        list[EtcdSchedule], doc("Schedules of snapshots to S3."), keyed("name"), Meta(max_length=16)
-    ] = []
+    snapshots: Annotated[list[EtcdSchedule], doc("Schedules of snapshots."), keyed("name"), Meta(max_length=16)] = []
     restore_from: Annotated[InitialRestore | None, doc("Snapshot to create the cluster from. Ignored afterwards.")] = (
         None
     )

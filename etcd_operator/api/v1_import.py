@@ -32,7 +32,7 @@ class ImportFrom(Struct, rename="camel", frozen=True, kw_only=True):
     ] = None
     destination: Annotated[
         Destination | None,
-        doc("S3 location of the snapshot that precedes any change. Defaults to that of the first schedule."),
+        doc("Location of the snapshot that precedes any change. Defaults to that of the first schedule."),
     ] = None
     skip_snapshot: Annotated[bool, doc("Import without taking a snapshot first.")] = False
     cutover: Annotated[

@@ -13,7 +13,10 @@ from etcd_operator.rules.state.quorum import count_lost_voters, quorum_is_lost
 
 HEALTH_CHECK_SECONDS = 30.0
 CLUSTER_VERSION_POLL_SECONDS = 4.0
-_DATA_LOSS_ADVICE = "Restore a snapshot into a new cluster, or delete and recreate this resource to start empty"
+_DATA_LOSS_ADVICE = (
+    "Restore a snapshot in place with an EtcdRestore, or into a new cluster. To start empty instead, delete this "
+    "resource and its PVCs, and then recreate it"
+)
 
 
 def await_members(observed: Observation) -> Plan | None:

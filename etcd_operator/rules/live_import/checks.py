@@ -44,7 +44,7 @@ def validate_import(observed: Observation) -> None:
         raise Refused(
             "InvalidSpec",
             "spec.tls.mode: the source would not trust the CA of mode Own, which is the default. For a source without "
-            "TLS use Off, and turn TLS on after the import; otherwise use Secrets with certificates from its CA",
+            "TLS use Disabled, and turn TLS on after the import; otherwise use Secrets with certificates from its CA",
         )
     if missing := observed.source.missing_secrets:
         message = f"spec.importFrom needs Secret {missing[0]}, which does not exist; create it"
@@ -127,8 +127,8 @@ def _peer_tls_problem(observed: Observation) -> str:
     secured = next((m.url for m in observed.source_members if m.url.startswith("https:")), "")
     if plain and observed.tls.config.peer:
         return (
-            f"spec.tls: the source's peers do not use TLS ({plain}). Use mode Off, or mode Secrets without peerSecret, "
-            "and turn TLS on after the import"
+            f"spec.tls: the source's peers do not use TLS ({plain}). Use mode Disabled, or mode Secrets without "
+            "peerSecret, and turn TLS on after the import"
         )
     unverified = etcd_env(observed.spec.pod_template).get(_AUTO_TLS_VARIABLE) == "true"
     if secured and not (observed.tls.config.peer or unverified):

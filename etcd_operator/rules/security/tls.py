@@ -64,7 +64,7 @@ def validate_tls_spec(observed: Observation) -> None:
         raise Refused(
             "InvalidSpec",
             f"spec.tls.mode: {tls_config.mode} requires etcd 3.4 or later, because older versions let a client "
-            "impersonate a member; use a newer version, or mode Secrets or Off",
+            "impersonate a member; use a newer version, or mode Secrets or Disabled",
         )
 
 

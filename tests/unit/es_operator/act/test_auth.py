@@ -160,6 +160,11 @@ def test_unsupported_auth_spec_is_rejected(spec: dict[str, object], code: str) -
     assert refused.value.reason.code == code
 
 
+def test_version_without_security_recommends_a_mode_that_yaml_reads_as_text() -> None:
+    with pytest.raises(Refused, match="or mode Disabled"):
+        check_tls_supported(new(spec_of(version="7.0.1", auth={})))
+
+
 def test_reserved_user_names_are_rejected() -> None:
     for name in ("elastic", "triad-operator"):
         with pytest.raises(Refused, match=name):

@@ -29,7 +29,7 @@ def refusal(observed):
         (spec_of(node_set(statefulSet={"name": "a"}, zones=["a", "b"])), "conflicts with zones"),
         (spec_of(extraServices=[{"name": "c-es"}]), "NamesCollide"),
         (spec_of(extraServices=[{"name": "a", "nodeSet": "hot"}]), "no node set hot"),
-        (spec_of(tls={"mode": "Off", "plainHTTP": True}), "plainHTTP conflicts"),
+        (spec_of(tls={"mode": "Off", "plainHTTP": True}), "plainHTTP conflicts with mode Disabled"),
         (spec_of(distribution="opensearch", version="2.19.4", tls={"plainHTTP": True}), "needs HTTPS"),
     ],
 )

@@ -43,6 +43,7 @@ def recorded(observed):
         (checking([source_member("x", db_size=500 << 20)], storage={"size": "1Gi"}), "at least 1193Mi"),
         (checking([source_member("x", scheme="https")]), "peers use TLS"),
         (checking(tls={"mode": "Secrets", "peerSecret": "peer"}), "peers do not use TLS"),
+        (checking(tls={"mode": "Secrets", "peerSecret": "peer"}), "Use mode Disabled"),
         (checking(None, SourceObservation(tokens="simple"), auth={**AUTH, "enabled": False}), "spec.auth.enabled"),
         (checking(None, SourceObservation(tokens="jwt"), auth=AUTH), "the source's ETCD_AUTH_TOKEN"),
         (checking(None, SourceObservation(managed_by="other/db")), "EtcdCluster other/db"),
@@ -78,7 +79,7 @@ def test_fit_source_is_recorded_before_anything_is_created(observed):
     ("observed", "advice"),
     [
         (checking(request={"skipSnapshot": False}), "spec.importFrom.destination"),
-        (checking(tls={}), "For a source without TLS use Off"),
+        (checking(tls={}), "For a source without TLS use Disabled"),
         (checking(restoreFrom={}), "remove one of them"),
         (checking(None, SourceObservation(conflicts=("Service db already exists",))), "Service db"),
         (checking(None, SourceObservation(missing_secrets=("s3",))), "Secret s3"),

@@ -281,3 +281,10 @@ def test_terminating_pvc_from_a_stale_cache_is_not_recorded() -> None:
 
 def _replicas(observed: Observation) -> int:
     return int(applied(observed, "StatefulSet")["spec"]["replicas"])
+
+
+@pytest.mark.parametrize("lost", ["abc", "ab"])
+def test_data_loss_advises_a_restore_in_place_or_deleting_the_pvcs_too(lost: str) -> None:
+    message = analyze(cluster("abc", lost=lost, down="abc", known=False)).reasons[0].message
+    assert "in place with an EtcdRestore" in message
+    assert "delete this resource and its PVCs" in message

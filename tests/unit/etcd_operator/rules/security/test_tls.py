@@ -19,6 +19,7 @@ from etcd_operator.rules.security.tls import (
     can_drop_previous_ca,
     certificate_steps,
     validate_certificates,
+    validate_tls_spec,
 )
 from tests.support.etcd.tls import DAY, TlsHarness, tls_harness
 
@@ -238,3 +239,11 @@ async def test_unmanaged_secret_is_not_modified() -> None:
         assert observed.tls.taken == ("db-ca",)
         with pytest.raises(Refused, match="db-ca is needed for certificates but is not managed by the operator"):
             validate_certificates(observed)
+
+
+async def test_old_version_recommends_a_mode_that_yaml_reads_as_text() -> None:
+    async with tls_harness(mode="Own") as harness:
+        observed = await harness.see()
+    old = msgspec.structs.replace(observed, spec=msgspec.structs.replace(observed.spec, version="3.3.27"))
+    with pytest.raises(Refused, match="mode Secrets or Disabled"):
+        validate_tls_spec(old)

@@ -22,6 +22,7 @@ from common.sdk import (
     Reconcilers,
     StatefulSet,
     Watch,
+    watch_owned,
 )
 from common.workload.names import MANAGED_BY
 from etcd_operator.act.cluster import act
@@ -72,14 +73,14 @@ OPERATOR = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
-        Watch(kinds.STATEFUL_SET, StatefulSet, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.POD, Pod, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.PVC, PersistentVolumeClaim, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.CONFIG_MAP, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.SERVICE, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.DISRUPTION_BUDGET, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.JOB, Job, MANAGED_SELECTOR, owner_key),
-        Watch(kinds.CRON_JOB, CronJob, MANAGED_SELECTOR, owner_key),
+        watch_owned(NAME, kinds.STATEFUL_SET, StatefulSet),
+        watch_owned(NAME, kinds.POD, Pod),
+        watch_owned(NAME, kinds.PVC, PersistentVolumeClaim),
+        watch_owned(NAME, kinds.CONFIG_MAP, RawObject),
+        watch_owned(NAME, kinds.SERVICE, RawObject),
+        watch_owned(NAME, kinds.DISRUPTION_BUDGET, RawObject),
+        watch_owned(NAME, kinds.JOB, Job),
+        watch_owned(NAME, kinds.CRON_JOB, CronJob),
         Watch(kinds.DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key, optional=True),  # not in the RBAC of 0.1.0
         informer.identities(kinds.SECRET, own=NAME, key_of=owner_key),
         Watch(kinds.CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, _OPTIONAL_KINDS)),

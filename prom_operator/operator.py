@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
-from common.control.key import owner_key
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import CronJob
@@ -21,9 +20,9 @@ from common.sdk import (
     RawObject,
     Reconciler,
     Reconcilers,
-    Resource,
     StatefulSet,
     Watch,
+    watch_owned,
 )
 from common.workload.names import MANAGED_BY
 from prom_operator.api import alertmanager, thanos_ruler, v1_restore, v1_snapshot
@@ -60,8 +59,6 @@ from prom_operator.server.observe.workload import Observe
 from prom_operator.server.rules.status import with_required_fields
 from prom_operator.watches import affected_keys, workload_owner
 
-_View = TypeVar("_View", bound=Object)
-
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
 _UNMANAGED = f"{MANAGED_BY}!={names.OPERATOR}"
 
@@ -70,19 +67,15 @@ def _namespace(observed: Object) -> str:
     return observed.metadata.namespace
 
 
-def _owned(resource: Resource, view: type[_View]) -> Watch[_View]:
-    return Watch(resource, view, label_selector=_MANAGED, key_of=owner_key)
-
-
 WATCHES: tuple[Watch[Any], ...] = (
     Watch(kinds.STATEFUL_SET, StatefulSet, label_selector=_MANAGED, key_of=workload_owner),
     Watch(kinds.POD, Pod, label_selector=_MANAGED, key_of=workload_owner),
-    _owned(kinds.JOB, Job),
-    _owned(kinds.CRON_JOB, CronJob),
+    watch_owned(names.OPERATOR, kinds.JOB, Job),
+    watch_owned(names.OPERATOR, kinds.CRON_JOB, CronJob),
     Watch(kinds.PVC, PersistentVolumeClaim, label_selector=_MANAGED, key_of=workload_owner),
-    _owned(kinds.SECRET, RawObject),
-    _owned(kinds.CONFIG_MAP, RawObject),
-    _owned(kinds.SERVICE, RawObject),
+    watch_owned(names.OPERATOR, kinds.SECRET, RawObject),
+    watch_owned(names.OPERATOR, kinds.CONFIG_MAP, RawObject),
+    watch_owned(names.OPERATOR, kinds.SERVICE, RawObject),
     Watch(kinds.DISRUPTION_BUDGET, RawObject, key_of=_namespace, optional=True),  # earlier roles lack it
     Watch(kinds.SERVICE_MONITOR, views.ServiceMonitorView, key_of=_namespace),
     Watch(kinds.POD_MONITOR, views.PodMonitorView, key_of=_namespace),

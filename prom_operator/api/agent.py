@@ -6,10 +6,9 @@ from typing import Annotated
 
 from msgspec.structs import fields
 
-from common.sdk import Column, Kind, Resource, Scale, doc
-from prom_operator.api.descriptions import DESCRIPTIONS
-from prom_operator.api.shared import CONTAINER_RESOURCES
-from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, CommonSpec, PrometheusSpec, PrometheusStatus
+from common.sdk import Resource, doc
+from prom_operator.api.kinds import SHARD_SCALE, server_kind
+from prom_operator.api.v1 import CommonSpec, PrometheusSpec, PrometheusStatus
 
 PROMETHEUS_AGENT = Resource("monitoring.coreos.com", "v1alpha1", "PrometheusAgent", "prometheusagents")
 
@@ -25,25 +24,13 @@ def as_server(spec: PrometheusAgentSpec) -> PrometheusSpec:
     return PrometheusSpec(**{field.name: getattr(spec, field.name) for field in fields(CommonSpec)})
 
 
-KIND = Kind(
-    resource=PROMETHEUS_AGENT,
-    spec=PrometheusAgentSpec,
-    status=PrometheusStatus,
-    singular="prometheusagent",
-    short_names=("promagent",),
-    categories=("prometheus-operator", "triad"),
-    columns=(
-        Column("Version", ".spec.version", "string"),
-        Column("Desired", ".spec.replicas", "integer"),
-        *STATUS_COLUMNS,
-    ),
-    preserve_unknown=True,
-    descriptions=DESCRIPTIONS,
-    scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
+KIND = server_kind(
+    PROMETHEUS_AGENT,
+    PrometheusAgentSpec,
+    PrometheusStatus,
+    "promagent",
     revision=5,
     family="agent",
-    container_resources={"StatefulSet": CONTAINER_RESOURCES},
-    operations="annotations",
-    accepted_spec="annotation",
-    live_status=LIVE_STATUS,
+    scale=SHARD_SCALE,
+    replicas_column="Desired",
 )

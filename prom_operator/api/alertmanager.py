@@ -7,12 +7,11 @@ from typing import Annotated, Literal
 from msgspec import Meta, field
 
 from common.resources.fields import Duration
-from common.sdk import Column, Conditions, Embedded, Kind, ObservedGeneration, Resource, Scale, doc
-from prom_operator.api.descriptions import DESCRIPTIONS
+from common.sdk import Conditions, Embedded, ObservedGeneration, Resource, Scale, doc
+from prom_operator.api.kinds import server_kind
 from prom_operator.api.notifiers import HttpConfig, SecretUrl
 from prom_operator.api.pods import PodSettings
 from prom_operator.api.shared import (
-    CONTAINER_RESOURCES,
     Argument,
     LabelSelector,
     SafeTlsConfig,
@@ -21,7 +20,7 @@ from prom_operator.api.shared import (
     SpecStruct,
     check_number,
 )
-from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, Storage
+from prom_operator.api.v1 import Storage
 from prom_operator.api.web import HttpServer, ServerTls
 
 ALERTMANAGER = Resource("monitoring.coreos.com", "v1", "Alertmanager", "alertmanagers")
@@ -226,25 +225,12 @@ class AlertmanagerStatus(SpecStruct, frozen=True):
     conditions: Conditions = field(default_factory=list)
 
 
-KIND = Kind(
-    resource=ALERTMANAGER,
-    spec=AlertmanagerSpec,
-    status=AlertmanagerStatus,
-    singular="alertmanager",
-    short_names=("am",),
-    categories=("prometheus-operator", "triad"),
-    columns=(
-        Column("Version", ".spec.version", "string"),
-        Column("Replicas", ".spec.replicas", "integer"),
-        *STATUS_COLUMNS,
-    ),
-    preserve_unknown=True,
-    descriptions=DESCRIPTIONS,
+KIND = server_kind(
+    ALERTMANAGER,
+    AlertmanagerSpec,
+    AlertmanagerStatus,
+    "am",
     revision=3,
-    scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),
     family="alertmanager",
-    container_resources={"StatefulSet": CONTAINER_RESOURCES},
-    operations="annotations",
-    accepted_spec="annotation",
-    live_status=LIVE_STATUS,
+    scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),
 )

@@ -6,6 +6,7 @@ to `timeIntervals` and drops `regex`.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Annotated
 
 from msgspec import field
@@ -13,7 +14,7 @@ from msgspec import field
 from common.resources.fields import EmbeddedList
 from common.sdk import Kind, Resource, doc
 from prom_operator.api import notifiers
-from prom_operator.api.descriptions import DESCRIPTIONS
+from prom_operator.api.kinds import prometheus_operator_kind
 from prom_operator.api.shared import SpecStruct
 
 
@@ -118,19 +119,9 @@ class AlertmanagerConfigSpec(SpecStruct, frozen=True):
     time_intervals: Annotated[tuple[TimeInterval, ...], doc("Named time intervals (v1beta1).")] = ()
 
 
-def _kind(version: str, *, storage: bool) -> Kind:
-    return Kind(
-        resource=Resource("monitoring.coreos.com", version, "AlertmanagerConfig", "alertmanagerconfigs"),
-        spec=AlertmanagerConfigSpec,
-        status=None,
-        singular="alertmanagerconfig",
-        short_names=("amcfg",),
-        categories=("prometheus-operator",),
-        preserve_unknown=True,
-        descriptions=DESCRIPTIONS,
-        revision=2,
-        storage=storage,
-    )
+def _kind(version: str, *, storage: bool) -> Kind[AlertmanagerConfigSpec]:
+    resource = Resource("monitoring.coreos.com", version, "AlertmanagerConfig", "alertmanagerconfigs")
+    return replace(prometheus_operator_kind(resource, AlertmanagerConfigSpec, "amcfg", revision=2), storage=storage)
 
 
 V1ALPHA1 = _kind("v1alpha1", storage=True)

@@ -8,8 +8,8 @@ from msgspec import field
 
 from common.kube.resource import POD_MONITOR, SERVICE_MONITOR
 from common.resources.fields import Duration, IntOrString
-from common.sdk import Kind, Quantity, Resource, doc
-from prom_operator.api.descriptions import DESCRIPTIONS
+from common.sdk import Quantity, Resource, doc
+from prom_operator.api.kinds import prometheus_operator_kind
 from prom_operator.api.shared import (
     AttachMetadata,
     BasicAuth,
@@ -184,20 +184,6 @@ class ProbeSpec(ScrapeSpec, kw_only=True, frozen=True):
     enable_http2: Annotated[bool | None, doc("Enable HTTP/2 (Prometheus 2.35+).")] = None
 
 
-def _kind(resource: Resource, spec: type[SpecStruct], short: str) -> Kind:
-    return Kind(
-        resource=resource,
-        spec=spec,
-        status=None,
-        singular=resource.kind.lower(),
-        short_names=(short,),
-        categories=("prometheus-operator",),
-        preserve_unknown=True,
-        descriptions=DESCRIPTIONS,
-        revision=2,
-    )
-
-
-SERVICE_MONITOR_KIND = _kind(SERVICE_MONITOR, ServiceMonitorSpec, "smon")
-POD_MONITOR_KIND = _kind(POD_MONITOR, PodMonitorSpec, "pmon")
-PROBE_KIND = _kind(PROBE, ProbeSpec, "prb")
+SERVICE_MONITOR_KIND = prometheus_operator_kind(SERVICE_MONITOR, ServiceMonitorSpec, "smon", revision=2)
+POD_MONITOR_KIND = prometheus_operator_kind(POD_MONITOR, PodMonitorSpec, "pmon", revision=2)
+PROBE_KIND = prometheus_operator_kind(PROBE, ProbeSpec, "prb", revision=2)

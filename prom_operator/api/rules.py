@@ -7,8 +7,8 @@ from typing import Annotated
 from msgspec import field
 
 from common.resources.fields import Duration, IntOrText
-from common.sdk import Kind, Resource, doc
-from prom_operator.api.descriptions import DESCRIPTIONS
+from common.sdk import Resource, doc
+from prom_operator.api.kinds import prometheus_operator_kind
 from prom_operator.api.shared import SpecStruct
 
 PROMETHEUS_RULE = Resource("monitoring.coreos.com", "v1", "PrometheusRule", "prometheusrules")
@@ -48,13 +48,4 @@ class PrometheusRuleSpec(SpecStruct, frozen=True):
     groups: tuple[RuleGroup, ...] = ()
 
 
-PROMETHEUS_RULE_KIND = Kind(
-    resource=PROMETHEUS_RULE,
-    spec=PrometheusRuleSpec,
-    status=None,
-    singular="prometheusrule",
-    short_names=("promrule",),
-    categories=("prometheus-operator",),
-    preserve_unknown=True,
-    descriptions=DESCRIPTIONS,
-)
+PROMETHEUS_RULE_KIND = prometheus_operator_kind(PROMETHEUS_RULE, PrometheusRuleSpec, "promrule", revision=1)

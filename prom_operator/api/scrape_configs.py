@@ -7,9 +7,9 @@ from typing import Annotated
 from msgspec import field
 
 from common.resources.fields import Duration
-from common.sdk import Kind, Resource, doc
+from common.sdk import Resource, doc
 from prom_operator.api import discoveries as sd
-from prom_operator.api.descriptions import DESCRIPTIONS
+from prom_operator.api.kinds import prometheus_operator_kind
 from prom_operator.api.monitors import ScrapeSpec
 from prom_operator.api.shared import BasicAuth, OAuth2, RelabelConfig, SafeAuthorization, SafeTlsConfig, SecretKey
 
@@ -73,14 +73,4 @@ class ScrapeConfigSpec(Discoveries, frozen=True):
     body_size_limit: str | None = None
 
 
-SCRAPE_CONFIG_KIND = Kind(
-    resource=SCRAPE_CONFIG,
-    spec=ScrapeConfigSpec,
-    status=None,
-    singular="scrapeconfig",
-    short_names=("scfg",),
-    categories=("prometheus-operator",),
-    preserve_unknown=True,
-    descriptions=DESCRIPTIONS,
-    revision=2,
-)
+SCRAPE_CONFIG_KIND = prometheus_operator_kind(SCRAPE_CONFIG, ScrapeConfigSpec, "scfg", revision=2)

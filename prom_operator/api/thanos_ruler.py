@@ -7,14 +7,14 @@ from typing import Annotated, Literal
 from msgspec import Meta, field
 
 from common.resources.fields import Duration
-from common.sdk import Column, Kind, Resource, doc
+from common.sdk import Resource, doc
 from prom_operator.api.alertmanager import AlertmanagerStatus
-from prom_operator.api.descriptions import DESCRIPTIONS
+from prom_operator.api.kinds import server_kind
 from prom_operator.api.pods import PodSettings
 from prom_operator.api.scraping import RemoteWrite
 from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, check_number
 from prom_operator.api.thanos import DEFAULT_VERSION, GrpcServerTls
-from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, ObjectReference, RuleExclusion, Storage
+from prom_operator.api.v1 import ObjectReference, RuleExclusion, Storage
 from prom_operator.api.web import HttpServer, ServerTls
 
 THANOS_RULER = Resource("monitoring.coreos.com", "v1", "ThanosRuler", "thanosrulers")
@@ -80,24 +80,12 @@ class ThanosRulerSpec(PodSettings, frozen=True):
         check_number(self.replicas)
 
 
-KIND = Kind(
-    resource=THANOS_RULER,
-    spec=ThanosRulerSpec,
-    status=AlertmanagerStatus,
-    singular="thanosruler",
-    short_names=("ruler",),
-    categories=("prometheus-operator", "triad"),
-    columns=(
-        Column("Version", ".spec.version", "string"),
-        Column("Replicas", ".spec.replicas", "integer"),
-        *STATUS_COLUMNS,
-    ),
-    preserve_unknown=True,
-    descriptions=DESCRIPTIONS,
+KIND = server_kind(
+    THANOS_RULER,
+    ThanosRulerSpec,
+    AlertmanagerStatus,
+    "ruler",
     revision=3,
     family="ruler",
-    container_resources={"StatefulSet": "spec.resources, and in spec.containers for config-reloader"},
-    operations="annotations",
-    accepted_spec="annotation",
-    live_status=LIVE_STATUS,
+    container_resources="spec.resources, and in spec.containers for config-reloader",
 )

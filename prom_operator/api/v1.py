@@ -7,8 +7,8 @@ from typing import Annotated, Literal
 from msgspec import Meta, field
 
 from common.resources.fields import Duration, EmbeddedList, IntOrText, check_pvc
-from common.sdk import Column, Conditions, Embedded, Kind, ObservedGeneration, Quantity, Resource, Scale, doc
-from prom_operator.api.descriptions import DESCRIPTIONS
+from common.sdk import Conditions, Embedded, ObservedGeneration, Quantity, Resource, doc
+from prom_operator.api.kinds import SHARD_SCALE, server_kind
 from prom_operator.api.scraping import (
     AlertingSpec,
     ApiServer,
@@ -317,35 +317,13 @@ class PrometheusStatus(SpecStruct, frozen=True):
     conditions: Conditions = field(default_factory=list)
 
 
-STATUS_COLUMNS = (
-    Column("Ready", ".status.availableReplicas", "integer"),
-    Column("Reconciled", ".status.conditions[?(@.type == 'Reconciled')].status", "string"),
-    Column("Available", ".status.conditions[?(@.type == 'Available')].status", "string"),
-    Column("Age", ".metadata.creationTimestamp", "date"),
-    Column("Paused", ".status.paused", "boolean", priority=1),
-)
-"""The printer columns of all kinds that run pods."""
-LIVE_STATUS = ("replicas", "updatedReplicas", "availableReplicas", "unavailableReplicas", "shardStatuses")
-"""The status fields that count pods."""
-
-KIND = Kind(
-    resource=PROMETHEUS,
-    spec=PrometheusSpec,
-    status=PrometheusStatus,
-    singular="prometheus",
-    short_names=("prom",),
-    categories=("prometheus-operator", "triad"),
-    columns=(
-        Column("Version", ".spec.version", "string"),
-        Column("Desired", ".spec.replicas", "integer"),
-        *STATUS_COLUMNS,
-    ),
-    preserve_unknown=True,
-    descriptions=DESCRIPTIONS,
-    scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
+KIND = server_kind(
+    PROMETHEUS,
+    PrometheusSpec,
+    PrometheusStatus,
+    "prom",
     revision=6,
-    container_resources={"StatefulSet": f"{CONTAINER_RESOURCES}, and spec.thanos.resources for a sidecar"},
-    operations="annotations",
-    accepted_spec="annotation",
-    live_status=LIVE_STATUS,
+    scale=SHARD_SCALE,
+    replicas_column="Desired",
+    container_resources=f"{CONTAINER_RESOURCES}, and spec.thanos.resources for a sidecar",
 )

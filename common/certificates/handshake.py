@@ -14,6 +14,7 @@ from common.certificates.handshake_error import HandshakeError, find_handshake_e
 from common.certificates.observation import ObservedCertificate
 from common.certificates.spec import KeyPair
 from common.kube.address import endpoint, timeout_for
+from common.kube.tls import unverified_context
 
 HANDSHAKE_TIMEOUT_SECONDS = 2.0
 ALERT_TIMEOUT_SECONDS = 1.0
@@ -70,9 +71,7 @@ def probe_client_certificate(address: str, port: int, client_pair: KeyPair | Non
 
 def _context(client_pair: KeyPair | None) -> ssl.SSLContext:
     """Return a context that verifies nothing. A TLS 1.3 handshake completes even without a client certificate."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
+    context = unverified_context()
     if client_pair is not None:
         load_key_pair(context, client_pair)
     return context

@@ -7,7 +7,6 @@ step can be retried.
 from __future__ import annotations
 
 import asyncio
-import base64
 from collections.abc import Callable, Mapping
 
 from common.certificates import secret_annotations
@@ -22,10 +21,11 @@ from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
-from common.kube.ownership import create_owned, write_owned
+from common.kube.ownership import write_unchanged
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
+from common.workload.manifests import encode_data
 
 PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY = "former.crt", "former.key"
 """Keys that the CA Secret has only during a rotation."""
@@ -168,15 +168,10 @@ class Issuer:
     async def _write(
         self, name: str, before: Secret | None, data: Mapping[str, bytes], annotations: Mapping[str, str]
     ) -> None:
-        encoded = {key: base64.b64encode(value).decode() for key, value in data.items()}
-        manifest = self._build_secret(name, annotations, encoded)
-        if before is None:
-            response = await create_owned(self._client, manifest)
-            if name == self._desired.authority and self._world.secrets is not None:
-                self._world.secrets.keep(response)
-        else:
-            manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
-            response = await write_owned(self._client, manifest, self._operator, before.metadata)
+        manifest = self._build_secret(name, annotations, encode_data(data))
+        response = await write_unchanged(self._client, manifest, self._operator, before and before.metadata)
+        if before is None and name == self._desired.authority and self._world.secrets is not None:
+            self._world.secrets.keep(response)
         self._world.remember(SECRET, response)
 
 

@@ -66,3 +66,9 @@ def matches_hostname(name: str, names: tuple[str, ...]) -> bool:
     """Whether a certificate for the given names is valid for `name` (RFC 6125, as in Go and BoringSSL)."""
     rest = name.partition(".")[2]
     return name in names or (bool(rest) and f"*.{rest}" in names)
+
+
+def dns_names(service: str, namespace: str, domain: str = "cluster.local") -> list[str]:
+    """Return the names under which a Service resolves, shortest first."""
+    qualified = f"{service}.{namespace}"
+    return [service, qualified, f"{qualified}.svc", f"{qualified}.svc.{domain}"]

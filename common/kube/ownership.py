@@ -90,6 +90,15 @@ async def write_owned(client: Client, manifest: Manifest, field_manager: str, li
         raise Conflict(409, "Changed", f"{kind} {meta['name']} was replaced") from None
 
 
+async def write_unchanged(client: Client, manifest: Manifest, field_manager: str, read: ObjectMeta | None) -> bytes:
+    """Create an object that did not exist, or write over the version that was read. Raises Conflict otherwise."""
+    if read is None:
+        return await create_owned(client, manifest)
+    return await write_owned(
+        client, _with_metadata(manifest, resourceVersion=read.resource_version), field_manager, read
+    )
+
+
 def require_owned(manifest: Manifest, found: ObjectMeta) -> None:
     """Raise NameTaken unless the manifest may be written over an existing object."""
     if not _may_write(manifest, found):

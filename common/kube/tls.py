@@ -19,6 +19,14 @@ def verify_like_kubectl(context: ssl.SSLContext) -> ssl.SSLContext:
     return context
 
 
+def unverified_context() -> ssl.SSLContext:
+    """Return a client context that accepts any certificate. Send no secret over it."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
+    return context
+
+
 def shrink_read_buffers() -> None:
     """Reduce the read buffer of every later TLS connection in this process. asyncio has no option for it.
 

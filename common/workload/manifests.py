@@ -1,7 +1,8 @@
-"""Shared parts of manifests: owner references, PodDisruptionBudgets, security contexts and JSON annotations."""
+"""Shared parts of manifests: metadata, Secrets, PodDisruptionBudgets, security contexts and JSON annotations."""
 
 from __future__ import annotations
 
+import base64
 import hashlib
 from collections.abc import Mapping
 from typing import Any, TypeVar
@@ -28,9 +29,33 @@ def owner_reference(resource: Resource, meta: ObjectMeta) -> JsonDict:
     }
 
 
+def object_metadata(
+    namespace: str,
+    name: str,
+    labels: Mapping[str, str],
+    owner: Mapping[str, object] | None,
+    annotations: Mapping[str, str] | None = None,
+) -> dict[str, object]:
+    """Return the metadata of an object that the operator creates."""
+    optional = {"annotations": annotations, "ownerReferences": None if owner is None else [owner]}
+    given = {field: value for field, value in optional.items() if value is not None}
+    return {"name": name, "namespace": namespace, "labels": labels, **given}
+
+
 def has_previous_owner(found: ObjectMeta, resource: ObjectMeta) -> bool:
     """Whether an object belongs to a deleted resource of the same name, and so is about to be garbage collected."""
     return found.controller is not None and found.controller.uid != resource.uid
+
+
+def secret_object(metadata: Mapping[str, object], data: Mapping[str, str], type_: str = "") -> JsonDict:
+    """Return a Secret with `data` from `encode_data`."""
+    typed = {"type": type_} if type_ else {}
+    return {"apiVersion": "v1", "kind": "Secret", **typed, "metadata": to_unstructured(metadata), "data": dict(data)}
+
+
+def encode_data(data: Mapping[str, str | bytes]) -> dict[str, str]:
+    """Encode the values of a Secret in base64."""
+    return {key: base64.b64encode(v.encode() if isinstance(v, str) else v).decode() for key, v in data.items()}
 
 
 def disruption_budget(metadata: Mapping[str, object], selector: Mapping[str, str], max_unavailable: int) -> JsonDict:

@@ -19,6 +19,7 @@ from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import SECRET, Client, Conflict, CustomResource, Key, World
+from common.workload.manifests import encode_data
 from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects import security_config
 from es_operator.objects.auth import USERS_FILE, desired_realm, parse_users_file, realm_files, security_plugin_files
@@ -65,8 +66,7 @@ class FileRealmWriter:
         hashes |= await asyncio.to_thread(lambda: {user: hash_one(value) for user, value in passwords.items() if value})
         states = {user: secret_version(secret.metadata) for user, secret in by_user.items()}
         files = (security_plugin_files if self._opensearch else realm_files)(self._realm, hashes)
-        data = {file: base64.b64encode(text).decode() for file, text in files.items()}
-        manifest = self._secret(call.secret, {USERS_ANNOTATION: realm_digest(self._realm, states)}, data)
+        manifest = self._secret(call.secret, {USERS_ANNOTATION: realm_digest(self._realm, states)}, files)
         await write_object(manifest, OPERATOR, self._world, self._client)
 
     async def _generate_password(self, user: str) -> None:
@@ -78,9 +78,8 @@ class FileRealmWriter:
         await self._create(name, {setting: secrets.token_hex(32) for setting in KEY_SETTINGS})
 
     async def _create(self, name: str, values: Mapping[str, str]) -> None:
-        data = {key: base64.b64encode(value.encode()).decode() for key, value in values.items()}
         try:
-            response = await self._client.create(self._secret(name, {}, data))
+            response = await self._client.create(self._secret(name, {}, values))
         except Conflict:  # the Secret exists, but is not in the cache yet
             return
         self._world.remember(SECRET, response)
@@ -102,7 +101,8 @@ class FileRealmWriter:
             return await read_secret(self._client, self._key.namespace, name)
         return await self._world.secrets.read(known.metadata)
 
-    def _secret(self, name: str, annotations: Mapping[str, str], data: Mapping[str, str]) -> dict[str, object]:
+    def _secret(self, name: str, annotations: Mapping[str, str], values: Mapping[str, str | bytes]) -> JsonDict:
+        data = encode_data(values)
         return secret_manifest(self._key, self._resource, self._layout, OPAQUE_SECRET_TYPE, name, annotations, data)
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import base64
 from collections.abc import Mapping
 
 import msgspec
@@ -12,10 +11,10 @@ from common.control.ownership import write_object
 from common.kube.client import annotate_pod
 from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
-from common.kube.ownership import create_owned, write_owned
+from common.kube.ownership import write_unchanged
 from common.kube.secrets import read_secret
 from common.sdk import SECRET, Client, Conflict, CustomResource, Key, World
-from common.workload.manifests import owner_reference
+from common.workload.manifests import encode_data, object_metadata, owner_reference, secret_object
 from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore, new_seed
 from es_operator.act.repository_keys import client_settings
 from es_operator.api.distribution import DISTRIBUTIONS
@@ -109,12 +108,7 @@ def _desired_entries(
 
 
 async def _write_secret(manifest: JsonDict, before: Secret | None, world: World, client: Client) -> None:
-    if before is None:
-        response = await create_owned(client, manifest)
-    else:
-        manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
-        response = await write_owned(client, manifest, OPERATOR, before.metadata)
-    world.remember(SECRET, response)
+    world.remember(SECRET, await write_unchanged(client, manifest, OPERATOR, before and before.metadata))
 
 
 async def _trigger_volume_sync(key: Key, world: World, client: Client, revision: str) -> None:
@@ -137,12 +131,7 @@ async def write_legacy_s3_secret(
 def _secret_manifest(
     key: Key, resource: CustomResource, name: str, annotations: Mapping[str, str], data: Mapping[str, bytes]
 ) -> JsonDict:
-    metadata = {
-        "name": name,
-        "namespace": key.namespace,
-        "labels": cluster_labels(key, layout_of(key, resource, resource.hub)),
-        "annotations": annotations,
-        "ownerReferences": [owner_reference(resource.kind.resource, resource.metadata)],
-    }
-    encoded = {entry: base64.b64encode(value).decode() for entry, value in sorted(data.items())}
-    return {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": encoded}
+    labels = cluster_labels(key, layout_of(key, resource, resource.hub))
+    owner = owner_reference(resource.kind.resource, resource.metadata)
+    metadata = object_metadata(key.namespace, name, labels, owner, annotations)
+    return secret_object(metadata, encode_data(dict(sorted(data.items()))))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 from functools import partial
 
 from common.certificates import secret_annotations
@@ -12,6 +11,7 @@ from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.ownership import write_object
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import Client, Conflict, CustomResource, Key, World
+from common.workload.manifests import encode_data
 from es_operator.objects.names import OPERATOR
 from es_operator.objects.secrets import TLS_SECRET_TYPE, secret_manifest
 from es_operator.objects.tls import certificate_keys, desired_certificates
@@ -38,7 +38,7 @@ async def copy_certificate(
     annotations[secret_annotations.TRUST_REVISION] = bundle_digest(source.data[keys.authorities])
     # cert-manager writes PKCS#1 or SEC 1 by default, and OpenSearch loads only PKCS#8.
     files = (source.data[keys.certificate], as_pkcs8(source.data[keys.key]), source.data[keys.authorities])
-    data = {name: base64.b64encode(file).decode() for name, file in zip(STANDARD_KEYS.all, files, strict=True)}
+    data = encode_data(dict(zip(STANDARD_KEYS.all, files, strict=True)))
     manifest = secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, data)
     await write_object(manifest, OPERATOR, world, client)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.workload import names
-from common.workload.manifests import owner_reference
+from common.workload.manifests import object_metadata, owner_reference
 from common.workload.templates import Templates
 from es_operator.objects.names import APPLICATION, cluster_labels
 from es_operator.observation.cluster import Observation
@@ -15,13 +15,8 @@ TEMPLATES = Templates("es_operator.objects")
 
 def metadata(observed: Observation, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, object]:
     """The metadata of an owned object."""
-    return {
-        "name": name,
-        "namespace": observed.key.namespace,
-        "labels": cluster_labels(observed.key, observed.layout),
-        **({"annotations": dict(annotations)} if annotations else {}),
-        "ownerReferences": [owner_reference(observed.resource, observed.meta)],
-    }
+    labels, owner = cluster_labels(observed.key, observed.layout), owner_reference(observed.resource, observed.meta)
+    return object_metadata(observed.key.namespace, name, labels, owner, dict(annotations) if annotations else None)
 
 
 def selector(observed: Observation, **more: str) -> dict[str, str]:

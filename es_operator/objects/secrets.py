@@ -9,8 +9,7 @@ import msgspec
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.kube.compare import PREEXISTING
 from common.sdk import CustomResource, Key, ObjectMeta
-from common.workload.manifests import owner_reference
-from es_operator.objects.metadata import TEMPLATES
+from common.workload.manifests import object_metadata, owner_reference, secret_object
 from es_operator.objects.names import cluster_labels
 from es_operator.observation.layout import Layout
 
@@ -29,16 +28,8 @@ def secret_manifest(
         data = {**data, **{old: data[new] for old, new in LEGACY_CERTIFICATE_KEYS.items()}}
     if layout.keep_secrets:
         annotations = {**PRUNE_PROTECTION, **annotations}
-    return TEMPLATES.render(
-        "secret",
-        type=kind,
-        name=name,
-        namespace=key.namespace,
-        labels=cluster_labels(key, layout),
-        annotations=annotations,
-        owners=[] if layout.keep_secrets else [owner],
-        data=data,
-    )
+    metadata = object_metadata(key.namespace, name, cluster_labels(key, layout), None, annotations)
+    return secret_object({**metadata, "ownerReferences": [] if layout.keep_secrets else [owner]}, data, kind)
 
 
 def outlives_cluster(name: str, layout: Layout) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.certificates.spec import matches_hostname
+from common.certificates.spec import dns_names, matches_hostname
 from common.kube.json_types import JsonDict
 from common.sdk import Manifest
 from common.workload.manifests import disruption_budget
@@ -10,7 +10,6 @@ from common.workload.pod_template import as_mappings
 from es_operator.api.takeover import ExtraService
 from es_operator.objects.metadata import TEMPLATES, metadata, selector
 from es_operator.objects.names import GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, cluster_labels
-from es_operator.objects.tls import dns_names
 from es_operator.observation.cluster import Observation
 
 

@@ -16,7 +16,7 @@ from common.certificates.secret_keys import (
     certificate_volume,
     find_keys,
 )
-from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject
+from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, dns_names
 from common.kube.json_types import JsonDict
 from common.resources.fields import duration_seconds
 from common.sdk import Key
@@ -29,7 +29,6 @@ from es_operator.observation.tls import HTTP, LEGACY, TRANSPORT
 ADMIN = "admin"
 """The purpose of the client certificate with which the operator administers OpenSearch."""
 ADMIN_COMMON_NAME, NODE_COMMON_NAME = "triad-admin", "elasticsearch-node"
-CLUSTER_DOMAIN = "cluster.local"
 CONFIG_DIRECTORY = "/usr/share/elasticsearch/config"
 REALM_VOLUME = "file-realm"
 """The volume with the realm files. They are symlinked into place, because a subPath mount is never updated."""
@@ -93,12 +92,6 @@ def transport_names(key: Key, layout: Layout) -> tuple[str, ...]:
     """Return the names in the transport certificate. Nodes verify only the CA, because pod addresses change."""
     service = layout.discovery_service
     return tuple(dns_names(service, key.namespace) + dns_names(f"*.{service}", key.namespace))
-
-
-def dns_names(service: str, namespace: str) -> list[str]:
-    """Return the names under which a Service resolves, shortest first."""
-    qualified = f"{service}.{namespace}"
-    return [service, qualified, f"{qualified}.svc", f"{qualified}.svc.{CLUSTER_DOMAIN}"]
 
 
 def tls_settings(version: Version) -> dict[str, object]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 import secrets
 from collections.abc import Mapping, Sequence
 
@@ -12,14 +11,14 @@ from common.control.ownership import write_object
 from common.kube.objects import Secret
 from common.kube.ownership import require_owned
 from common.kube.secrets import read_secret, secret_version
-from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, RawObject, World
-from common.workload.manifests import owner_reference
+from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, Manifest, RawObject, World
+from common.workload.manifests import encode_data, owner_reference
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.auth import apply_auth_change, read_auth_state, read_auth_status
 from etcd_operator.client.cluster import Session, session
 from etcd_operator.objects.cluster import auth_config_map
 from etcd_operator.objects.names import OPERATOR
-from etcd_operator.objects.secrets import password_secret, secret_owner
+from etcd_operator.objects.secrets import generated_secret
 from etcd_operator.observation import auth as auth_state
 from etcd_operator.observation import calls
 from etcd_operator.observation.login import decode_password_history, encode_password_history, password_text
@@ -59,10 +58,11 @@ class AuthExecutor:
     async def _make_root_password(self, name: str) -> None:
         if await read_secret(self._client, self._key.namespace, name) is not None:
             return
-        value = base64.b64encode(secrets.token_urlsafe(PASSWORD_BYTES).encode()).decode()
-        owner = secret_owner(self._resource, name)
-        answer = await self._client.create(password_secret(self._key, owner, name, {PASSWORD_KEY: value}))
-        self._world.remember(SECRET, answer)
+        manifest = self._secret(name, {PASSWORD_KEY: secrets.token_urlsafe(PASSWORD_BYTES)})
+        self._world.remember(SECRET, await self._client.create(manifest))
+
+    def _secret(self, name: str, data: Mapping[str, str | bytes]) -> Manifest:
+        return generated_secret(self._key, self._resource, "Opaque", name, None, encode_data(data))
 
     async def _change(self, leader: str, credentials: Credentials | None, *, logs_in: bool) -> None:
         """Record new users before creating them, and password versions afterwards, so that a retry is safe."""
@@ -100,14 +100,13 @@ class AuthExecutor:
         """Store a password before etcd gets it. Only the previous password can set the next one."""
         name = auth_state.password_history_name(self._key.name)
         found = await read_secret(self._client, self._key.namespace, name)
-        owner = secret_owner(self._resource, name)
         if found is not None:
-            require_owned(password_secret(self._key, owner, name, {}), found.metadata)
+            require_owned(self._secret(name, {}), found.metadata)
         earlier = decode_password_history(found.data) if found is not None else []
         if earlier[:1] == [password]:
             return
-        data = {k: base64.b64encode(v).decode() for k, v in encode_password_history([password, *earlier]).items()}
-        await write_object(password_secret(self._key, owner, name, data), OPERATOR, self._world, self._client)
+        manifest = self._secret(name, encode_password_history([password, *earlier]))
+        await write_object(manifest, OPERATOR, self._world, self._client)
 
     async def _passwords(self, desired: auth_state.DesiredAuth) -> dict[str, tuple[Secret, str]]:
         found = {}

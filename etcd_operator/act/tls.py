@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from functools import partial
 
 from common.certificates.calls import DropAuthority, TlsCall
 from common.certificates.issuer import Issuer
@@ -10,8 +10,8 @@ from common.sdk import PVC, Client, CustomResource, Key, World
 from etcd_operator.act.preconditions import PreconditionError
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.cluster import session
-from etcd_operator.objects.names import OPERATOR, Manifest
-from etcd_operator.objects.secrets import certificate_secret, secret_owner
+from etcd_operator.objects.names import OPERATOR
+from etcd_operator.objects.secrets import generated_secret
 from etcd_operator.objects.tls import desired_certificates
 from etcd_operator.observation.calls import RecordPeerTls, TlsSwitchCall, UpdatePeerUrls
 from etcd_operator.observation.cluster import Observation
@@ -30,10 +30,7 @@ async def act_tls(call: TlsCall, key: Key, resource: CustomResource, world: Worl
 
 def certificate_issuer(key: Key, resource: CustomResource, world: World, client: Client) -> Issuer:
     """Return the issuer of one cluster's certificates."""
-
-    def shape(name: str, annotations: Mapping[str, str], data: Mapping[str, str]) -> Manifest:
-        return certificate_secret(key, secret_owner(resource, name), name, annotations, data)
-
+    shape = partial(generated_secret, key, resource, "kubernetes.io/tls")
     return Issuer(OPERATOR, key, resource, desired_certificates(key, hub_of(resource).spec), shape, world, client)
 
 

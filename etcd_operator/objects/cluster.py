@@ -12,7 +12,7 @@ from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import QuantityError, parse, to_bytes
 from common.sdk import Key
 from common.snapshot.job_pods import container_user, with_job_access
-from common.workload.manifests import container_security, disruption_budget, pod_security
+from common.workload.manifests import container_security, disruption_budget, object_metadata, pod_security
 from common.workload.pod_template import merge_pod_template
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import pvc_spec
@@ -64,7 +64,7 @@ def auth_config_map(key: Key, owner: Mapping[str, object], managed: ManagedAuth,
 
 
 def _config_map(key: Key, owner: Mapping[str, object], name: str, data: Mapping[str, str]) -> names.Manifest:
-    metadata = names.object_metadata(key.namespace, name, names.object_labels(key), owner)
+    metadata = object_metadata(key.namespace, name, names.object_labels(key), owner)
     return names.TEMPLATES.render("config_map", metadata=metadata, data=data)
 
 
@@ -104,7 +104,7 @@ class ClusterObjects:
 
     def _metadata(self, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, object]:
         observed = self._observed
-        return names.object_metadata(observed.key.namespace, name, self._labels, observed.owner, annotations)
+        return object_metadata(observed.key.namespace, name, self._labels, observed.owner, annotations)
 
     def _render(self, file: str, **values: object) -> names.Manifest:
         return names.TEMPLATES.render(file, name=self._name, labels=self._labels, selector=self._selector, **values)

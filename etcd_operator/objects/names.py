@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from common.kube.json_types import JsonDict
 from common.sdk import Key
 from common.workload.names import labels, selector
@@ -50,19 +48,6 @@ def image_for_version(spec: EtcdClusterSpec, version: Version) -> str:
 def object_labels(key: Key) -> dict[str, str]:
     """Return the standard labels and the two coreos/etcd-operator labels that users' selectors rely on."""
     return {**labels(OPERATOR, APPLICATION, key.kind, key.name), **_legacy_labels(key)}
-
-
-def object_metadata(
-    namespace: str,
-    name: str,
-    labels: Mapping[str, str],
-    owner: Mapping[str, object] | None,
-    annotations: Mapping[str, str] | None = None,
-) -> dict[str, object]:
-    """Return the metadata of an object that the operator creates."""
-    optional = {"annotations": annotations, "ownerReferences": None if owner is None else [owner]}
-    given = {field: value for field, value in optional.items() if value is not None}
-    return {"name": name, "namespace": namespace, "labels": labels, **given}
 
 
 def pod_selector(observed: Observation) -> dict[str, str]:

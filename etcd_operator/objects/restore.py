@@ -19,7 +19,7 @@ from common.snapshot.jobs import drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.snapshot.target import RecoveryTarget
 from common.workload import names
-from common.workload.manifests import container_security, pod_security
+from common.workload.manifests import container_security, object_metadata, pod_security
 from common.workload.registry import Registry
 from common.workload.schedule import DEFAULT_TIME_ZONE, cron_job_schedule
 from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
@@ -33,7 +33,6 @@ from etcd_operator.objects.names import (
     TEMPLATES,
     Manifest,
     image_for_version,
-    object_metadata,
 )
 from etcd_operator.objects.resources import HELPER_RESOURCES, job_etcd_resources
 from etcd_operator.objects.restore_args import (

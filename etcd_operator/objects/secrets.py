@@ -6,11 +6,11 @@ from collections.abc import Iterator, Mapping
 
 from common.kube.json_types import JsonMapping
 from common.sdk import CustomResource, Key
-from common.workload.manifests import owner_reference
+from common.workload.manifests import object_metadata, owner_reference, secret_object
 from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
-from etcd_operator.objects.names import TEMPLATES, Manifest, object_labels, object_metadata
+from etcd_operator.objects.names import Manifest, object_labels
 from etcd_operator.observation.auth import password_history_name, root_secret_name
 from etcd_operator.observation.tls import ca_secret_name
 
@@ -46,24 +46,19 @@ def credential_secrets(cluster: str) -> tuple[str, ...]:
     return ca_secret_name(cluster), root_secret_name(cluster), password_history_name(cluster)
 
 
-def certificate_secret(
-    key: Key, owner: Mapping[str, object] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
+def generated_secret(
+    key: Key,
+    resource: CustomResource,
+    type_: str,
+    name: str,
+    annotations: Mapping[str, str] | None,
+    data: Mapping[str, str],
 ) -> Manifest:
-    """Return a certificate Secret. Only `act` calls this, so that no plan contains a private key."""
-    metadata = object_metadata(key.namespace, name, object_labels(key), owner, annotations)
-    return TEMPLATES.render("secret", type="kubernetes.io/tls", metadata=metadata, data=data)
+    """Return a Secret. Only `act` calls this, so that no plan contains a private key or a password.
 
-
-def password_secret(key: Key, owner: Mapping[str, object] | None, name: str, data: Mapping[str, str]) -> Manifest:
-    """Return a password Secret. Only `act` calls this, so that no plan contains a password."""
-    metadata = object_metadata(key.namespace, name, object_labels(key), owner)
-    return TEMPLATES.render("secret", type="Opaque", metadata=metadata, data=data)
-
-
-def secret_owner(resource: CustomResource, name: str) -> Mapping[str, object] | None:
-    """Return the owner of a new Secret. Credentials have none if the volumes outlive the resource."""
+    Credentials have no owner if the volumes outlive the resource.
+    """
     storage = hub_of(resource).spec.storage
-    retained = not storage.ephemeral and storage.when_deleted == "Retain"
-    if retained and name in credential_secrets(resource.metadata.name):
-        return None
-    return owner_reference(resource.kind.resource, resource.metadata)
+    retained = not storage.ephemeral and storage.when_deleted == "Retain" and name in credential_secrets(key.name)
+    owner = None if retained else owner_reference(resource.kind.resource, resource.metadata)
+    return secret_object(object_metadata(key.namespace, name, object_labels(key), owner, annotations), data, type_)

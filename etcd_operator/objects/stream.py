@@ -11,11 +11,12 @@ from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import build_job_pod, stream_name
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.workload import names
+from common.workload.manifests import object_metadata
 from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.v1_stream import EtcdSchedule
 from etcd_operator.objects.backup import observed_source, snapshot_options, snapshot_task
 from etcd_operator.objects.flags import etcd_env
-from etcd_operator.objects.names import OPERATOR, TEMPLATES, Manifest, object_metadata
+from etcd_operator.objects.names import OPERATOR, TEMPLATES, Manifest
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.stream import ObservedStreamer
 from etcd_operator.observation.stream_memory import MEMORY_LIMIT_VARIABLE, memory_limit_mib

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from common.certificates import secret_keys
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
-from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, is_ip_address
+from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, dns_names, is_ip_address
 from common.sdk import Key
 from common.snapshot.arguments import without_empty
 from etcd_operator.api.ports import CLIENT_PORT
@@ -76,8 +76,7 @@ def server_names(key: Key, spec: EtcdClusterSpec) -> tuple[str, ...]:
     """Return the names of the server certificate: loopback, the Services, the members and `spec.tls.names`."""
     names = ["localhost", "127.0.0.1", "::1"]
     for service in (f"{key.name}-client", key.name, f"*.{key.name}"):
-        names += (service, f"{service}.{key.namespace}", f"{service}.{key.namespace}.svc",
-                  f"{service}.{key.namespace}.svc.{dns_domain(spec)}")  # fmt: skip
+        names += dns_names(service, key.namespace, dns_domain(spec))
     return tuple(dict.fromkeys((*names, *spec.tls.names)))
 
 

@@ -5,7 +5,6 @@ Certificates are not verified: they rarely include pod names, no secret is sent,
 
 from __future__ import annotations
 
-import ssl
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import Any
 from urllib.parse import urlsplit
@@ -13,6 +12,7 @@ from urllib.parse import urlsplit
 import msgspec
 
 from common.certificates.handshake_error import Cause, find_handshake_error
+from common.kube.tls import unverified_context
 from common.sdk import Failure
 
 UNREACHABLE, ADMIN_API_OFF, REFUSED = "PrometheusUnreachable", "AdminAPIOff", "SnapshotRefused"
@@ -26,7 +26,7 @@ class PrometheusClient:
     def __init__(self, url: str) -> None:
         parts = urlsplit(url)
         self.url = url
-        self._tls = _unverified_context() if parts.scheme == "https" else None
+        self._tls = unverified_context() if parts.scheme == "https" else None
         self._host, self._port, self._route = parts.hostname or "", parts.port or 9090, parts.path.rstrip("/")
 
     def version(self) -> str:
@@ -72,13 +72,6 @@ class PrometheusClient:
             return response.status, msgspec.json.decode(body)
         except msgspec.DecodeError:
             return response.status, {"error": body[:300].decode(errors="replace")}
-
-
-def _unverified_context() -> ssl.SSLContext:
-    context = ssl.create_default_context()
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
-    return context
 
 
 def _error_text(answer: object) -> str:

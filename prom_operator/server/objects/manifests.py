@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 import hashlib
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
@@ -10,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from common.kube.json_types import JsonDict, JsonMapping
 from common.sdk import Manifest, Resource
 from common.workload.assigned_uids import without_fixed_ids
-from common.workload.manifests import json_digest, owner_reference
+from common.workload.manifests import encode_data, json_digest, object_metadata, owner_reference, secret_object
 from common.workload.pod_template import merge_pod_template
 from common.workload.templates import Templates
 from prom_operator.server import names
@@ -89,9 +88,7 @@ def pvc_from_template(
 
 def secret(observed: Workload, name: str, data: Mapping[str, str | bytes]) -> Manifest:
     """Build an owned Secret with these files."""
-    full = {key: value.encode() if isinstance(value, str) else value for key, value in data.items()}
-    encoded = {key: base64.b64encode(value).decode() for key, value in full.items()}
-    return TEMPLATES.render("config_secret", object=name, data=encoded, **_owned_metadata(observed))
+    return secret_object(object_metadata(name=name, **_owned_metadata(observed)), encode_data(data))
 
 
 def asset_secrets(observed: Workload, chunks: Iterable[Mapping[str, str | bytes]]) -> Iterator[Manifest]:

@@ -21,7 +21,7 @@ from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
-from common.kube.ownership import write_unchanged
+from common.kube.ownership import write_secret
 from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
@@ -169,7 +169,7 @@ class Issuer:
         self, name: str, before: Secret | None, data: Mapping[str, bytes], annotations: Mapping[str, str]
     ) -> None:
         manifest = self._build_secret(name, annotations, encode_data(data))
-        response = await write_unchanged(self._client, manifest, self._operator, before and before.metadata)
+        response = await write_secret(self._client, manifest, self._operator, before)
         if before is None and name == self._desired.authority and self._world.secrets is not None:
             self._world.secrets.keep(response)
         self._world.remember(SECRET, response)

@@ -15,11 +15,11 @@ from common.control.operator import World
 from common.control.plan import Condition, Plan, Reason
 from common.control.readiness import DERIVED_CONDITIONS
 from common.kube.json_types import JsonDict
-from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
 from common.workload.manifests import decode_or_none
 from common.workload.names import INSTANCE
+from common.workload.payload import stored_data
 
 ANNOTATION = "triad.dev/run-record"
 RUN = "triad.dev/run"
@@ -126,10 +126,7 @@ def history_name(kind: Kind) -> str:
 
 def history(resource: CustomResource, world: World) -> dict[str, str]:
     """Return the completion times of successful restores, by identity."""
-    found: RawObject | None = world.store(CONFIG_MAP).get(resource.metadata.namespace, history_name(resource.kind))
-    if found is None or not isinstance(found.data, msgspec.Raw):
-        return {}
-    return msgspec.json.decode(found.data, type=dict[str, str] | None) or {}
+    return stored_data(world.store(CONFIG_MAP).get(resource.metadata.namespace, history_name(resource.kind)))
 
 
 def _record(resource: CustomResource) -> RunRecord | None:

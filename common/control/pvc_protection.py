@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-import msgspec
-
 from common.control.plan import Condition
+from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta, StatefulSet
+from common.workload.payload import decode_spec
 
 PRUNE_PROTECTION = {
     "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
@@ -26,8 +26,7 @@ def template_annotations(live: StatefulSet | None) -> dict[str, str]:
     """Return the annotations for volumeClaimTemplates. These are immutable, so only a new StatefulSet gains them."""
     if live is None:
         return dict(PRUNE_PROTECTION)
-    spec = msgspec.json.decode(live.spec) if isinstance(live.spec, msgspec.Raw) else {}
-    templates = spec.get("volumeClaimTemplates") or [{}]
+    templates = decode_spec(live, JsonDict).get("volumeClaimTemplates") or [{}]
     return dict(templates[0].get("metadata", {}).get("annotations") or {})
 
 

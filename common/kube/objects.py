@@ -181,8 +181,8 @@ class StatefulSet(RawObject, kw_only=True):
         return int(recorded) if recorded.isascii() and recorded.isdecimal() and len(recorded) < 10 else self.replicas
 
 
-class DeploymentCondition(Struct, frozen=True):
-    """A condition of a Deployment."""
+class StatusCondition(Struct, frozen=True):
+    """A condition of a Deployment, PVC or CRD."""
 
     type: str
     status: str
@@ -194,7 +194,7 @@ class DeploymentStatus(Struct, rename="camel", frozen=True):
 
     observed_generation: int = 0
     ready_replicas: int = 0
-    conditions: tuple[DeploymentCondition, ...] = ()
+    conditions: tuple[StatusCondition, ...] = ()
 
 
 class Deployment(RawObject, kw_only=True):
@@ -228,6 +228,11 @@ class ContainerStatus(Struct, rename="camel", frozen=True):
     image: str = ""
     state: ContainerStates = ContainerStates()
     last_state: ContainerStates = ContainerStates()
+
+    @property
+    def last_exit(self) -> ContainerState | None:
+        """How the container last exited, also if the kubelet is starting it again right now."""
+        return self.state.terminated or self.last_state.terminated
 
 
 class PodCondition(Struct, rename="camel", frozen=True):
@@ -281,14 +286,20 @@ class Pod(Object, kw_only=True):
     @property
     def ready(self) -> bool:
         """Whether the pod is Ready and not terminating."""
-        if self.metadata.deletion_timestamp is not None:
-            return False
-        return any(c.type == "Ready" and c.status == "True" for c in self.status.conditions)
+        return self.metadata.deletion_timestamp is None and self.condition("Ready", "True") is not None
 
     @property
     def revision(self) -> str:
         """The StatefulSet revision that the pod was created from."""
         return self.metadata.labels.get("controller-revision-hash", "")
+
+    def container(self, name: str) -> ContainerStatus:
+        """Return the status of a container, which is empty until the kubelet reports one."""
+        return next((c for c in self.status.container_statuses if c.name == name), ContainerStatus(name))
+
+    def condition(self, type_: str, status: str) -> PodCondition | None:
+        """Return the condition of this type if it has this status."""
+        return next((c for c in self.status.conditions if c.type == type_ and c.status == status), None)
 
 
 class JobCondition(Struct, rename="camel", frozen=True):
@@ -357,20 +368,12 @@ class PVCSpec(Struct, rename="camel", frozen=True):
     """Like `data_source`, but it can refer to any kind."""
 
 
-class PVCCondition(Struct, frozen=True):
-    """A condition of a PVC, such as the progress of an expansion."""
-
-    type: str
-    status: str
-    message: str = ""
-
-
 class PVCStatus(Struct, frozen=True):
     """The status of a PVC."""
 
     phase: str = ""
     capacity: dict[str, str] = field(default_factory=dict)
-    conditions: tuple[PVCCondition, ...] = ()
+    conditions: tuple[StatusCondition, ...] = ()
 
 
 class PersistentVolumeClaim(Object, kw_only=True):

@@ -8,7 +8,7 @@ from typing import Any
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, PREEXISTING, Manifest
 from common.kube.errors import Conflict, Invalid, NameTaken
-from common.kube.objects import Object, ObjectMeta
+from common.kube.objects import Object, ObjectMeta, Secret
 from common.kube.resource import Resource, resource_of
 from common.kube.unstructured import OWNER_NAMESPACE
 
@@ -90,13 +90,12 @@ async def write_owned(client: Client, manifest: Manifest, field_manager: str, li
         raise Conflict(409, "Changed", f"{kind} {meta['name']} was replaced") from None
 
 
-async def write_unchanged(client: Client, manifest: Manifest, field_manager: str, read: ObjectMeta | None) -> bytes:
-    """Create an object that did not exist, or write over the version that was read. Raises Conflict otherwise."""
+async def write_secret(client: Client, manifest: Manifest, field_manager: str, read: Secret | None) -> bytes:
+    """Create a Secret that did not exist, or write over the version that was read. Raises Conflict otherwise."""
     if read is None:
         return await create_owned(client, manifest)
-    return await write_owned(
-        client, _with_metadata(manifest, resourceVersion=read.resource_version), field_manager, read
-    )
+    guarded = _with_metadata(manifest, resourceVersion=read.metadata.resource_version)
+    return await write_owned(client, guarded, field_manager, read.metadata)
 
 
 def require_owned(manifest: Manifest, found: ObjectMeta) -> None:

@@ -14,8 +14,7 @@ OUT_OF_SPACE = re.compile(r"no space left on device|disk quota exceeded", re.IGN
 
 def exited_on_full_volume(pod: Pod, container: str) -> bool:
     """Whether the container's last exit reported a full volume, also if the kubelet is starting it again right now."""
-    statuses = (status for status in pod.status.container_statuses if status.name == container)
-    ended = next((status.state.terminated or status.last_state.terminated for status in statuses), None)
+    ended = pod.container(container).last_exit
     return ended is not None and OUT_OF_SPACE.search(ended.message) is not None
 
 

@@ -7,14 +7,10 @@ from collections.abc import Iterable
 import msgspec
 
 from common.kube.objects import CronJob, Deployment, Job, Pod, StatefulSet
+from common.workload.payload import WorkloadSpec, decode_spec
 from common.workload.schedule import is_due, schedule_error
 
 Workload = StatefulSet | Deployment | Job | CronJob
-
-
-class _StatefulSetSpec(msgspec.Struct, rename="camel"):
-    replicas: int = 1
-    pod_management_policy: str = ""
 
 
 class _CronJobSpec(msgspec.Struct, rename="camel"):
@@ -28,7 +24,7 @@ def stateful_set_lacks_pods(found: StatefulSet, pods: Iterable[Pod]) -> bool:
     """Whether it has fewer pods than replicas, and is not waiting for one to become ready."""
     if not isinstance(found.spec, msgspec.Raw) or not found.status.observed_generation:
         return False
-    spec = msgspec.json.decode(found.spec, type=_StatefulSetSpec)
+    spec = decode_spec(found, WorkloadSpec)
     own = [pod for pod in pods if any(owner.uid == found.metadata.uid for owner in pod.metadata.owner_references)]
     waits = spec.pod_management_policy == "OrderedReady" and not all(pod.ready for pod in own)
     return len(own) < spec.replicas and not waits

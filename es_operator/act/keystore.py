@@ -11,7 +11,7 @@ from common.control.ownership import write_object
 from common.kube.client import annotate_pod
 from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
-from common.kube.ownership import write_unchanged
+from common.kube.ownership import write_secret
 from common.kube.secrets import read_secret
 from common.sdk import SECRET, Client, Conflict, CustomResource, Key, World
 from common.workload.manifests import encode_data, object_metadata, owner_reference, secret_object
@@ -62,7 +62,7 @@ async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, wor
         )
     data[ENTRIES_KEY] = msgspec.json.encode(desired)
     manifest = _secret_manifest(key, resource, layout.keystore, state.encode_keystore_state(requested), data)
-    await _write_secret(manifest, before, world, client)
+    world.remember(SECRET, await write_secret(client, manifest, OPERATOR, before))
     if before is not None and not same:
         await asyncio.sleep(SECRET_PROPAGATION_SECONDS)
         await _trigger_volume_sync(key, world, client, str(sorted(o.client for o in origins.values())))
@@ -105,10 +105,6 @@ def _desired_entries(
             start = f"{source.provider}.client.{previous}."
             desired |= {entry: value for entry, value in stored.items() if entry.startswith(start)}
     return origins, desired
-
-
-async def _write_secret(manifest: JsonDict, before: Secret | None, world: World, client: Client) -> None:
-    world.remember(SECRET, await write_unchanged(client, manifest, OPERATOR, before and before.metadata))
 
 
 async def _trigger_volume_sync(key: Key, world: World, client: Client, revision: str) -> None:

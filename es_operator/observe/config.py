@@ -8,6 +8,7 @@ from contextlib import asynccontextmanager
 from msgspec.structs import replace
 
 from common.sdk import CustomResource, Key, Reason, World
+from es_operator.api.v1_config import ElasticsearchConfigSpec
 from es_operator.client.cluster import RequestFailed, Unauthorized, Unreachable, connect
 from es_operator.client.config import ConfigClient
 from es_operator.observation.config import MAX_ITEMS, ConfigObservation, Item, desired_items, read_ledger
@@ -21,7 +22,7 @@ class _NotReady(Exception):
     """The cluster is not running, or must not be changed."""
 
 
-async def observe(key: Key, resource: CustomResource, world: World) -> ConfigObservation:
+async def observe(key: Key, resource: CustomResource[ElasticsearchConfigSpec], world: World) -> ConfigObservation:
     """Observe one ElasticsearchConfig."""
     observed = ConfigObservation(key=key, desired=desired_items(resource.spec), adopt=resource.spec.adopt_existing)
     if len(observed.desired) > MAX_ITEMS:
@@ -40,7 +41,9 @@ async def observe(key: Key, resource: CustomResource, world: World) -> ConfigObs
 
 
 @asynccontextmanager
-async def config_client(resource: CustomResource, world: World) -> AsyncIterator[tuple[ConfigClient, str]]:
+async def config_client(
+    resource: CustomResource[ElasticsearchConfigSpec], world: World
+) -> AsyncIterator[tuple[ConfigClient, str]]:
     """Yield a client for the resource's cluster, and the cluster's UUID."""
     found = find_cluster(world, resource.metadata.namespace, resource.spec.cluster_name)
     if found is None or found[1].spec is None:
@@ -60,7 +63,7 @@ async def config_client(resource: CustomResource, world: World) -> AsyncIterator
 
 
 def _with_neighbors(
-    observed: ConfigObservation, resource: CustomResource, cluster_uuid: str, world: World
+    observed: ConfigObservation, resource: CustomResource[ElasticsearchConfigSpec], cluster_uuid: str, world: World
 ) -> ConfigObservation:
     """Add the items of the other resources. If two have claimed an item at the same time, the older one has it."""
     claimed: dict[Item, str] = {}

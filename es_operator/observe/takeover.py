@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import msgspec
 from msgspec.structs import replace
 
 from common.certificates.parse import InvalidCertificate
@@ -12,6 +11,7 @@ from common.kube.lookup import Lookup
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, CustomResource, Resource, World
 from common.workload.names import KIND
+from common.workload.payload import decode_spec
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.client.cluster import Client
 from es_operator.observation.cluster import Observation
@@ -77,7 +77,7 @@ async def _source_set(observed: Observation, group: NodeGroup, lookup: Lookup) -
     found = await lookup.live(STATEFUL_SET, observed.key.namespace, group.name, kube.StatefulSet)
     if found is None or KIND in found.metadata.labels:
         return None
-    spec, workload = _spec_of(found), parse_stateful_set(found)
+    spec, workload = decode_spec(found, JsonDict), parse_stateful_set(found)
     pod = spec["template"]["spec"]
     mounts = (mount for container in pod["containers"] for mount in container.get("volumeMounts", ()))
     roots = (m for m in mounts if m["name"] in (workload.claims or ()) and not {"subPath", "subPathExpr"} & m.keys())
@@ -137,12 +137,8 @@ async def _transport_problem(observed: Observation, world: World) -> str:
     return ""
 
 
-def _spec_of(found: kube.RawObject) -> JsonDict:
-    return dict(msgspec.json.decode(found.spec)) if isinstance(found.spec, msgspec.Raw) else {}
-
-
 def _parse_service(found: kube.RawObject) -> SourceService:
-    spec = _spec_of(found)
+    spec = decode_spec(found, JsonDict)
     targets = (port.get("targetPort") for port in spec.get("ports", ()))
     return SourceService(
         found.metadata.name, spec.get("selector", {}), frozenset(t for t in targets if isinstance(t, str))

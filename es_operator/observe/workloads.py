@@ -14,6 +14,7 @@ from common.operations.moves import VolumeSpec
 from common.workload import volume_refresh
 from common.workload.full_volumes import exited_on_full_volume
 from common.workload.manifests import decode_or
+from common.workload.payload import TemplateMeta, WorkloadSpec, decode_spec
 from es_operator.api.versions import image_tag, parse_version
 from es_operator.objects import workloads
 from es_operator.objects.names import ADOPTED_ANNOTATION, CONTAINER, FILES_ANNOTATION, GROUP_LABEL, MASTER_LABEL
@@ -37,39 +38,23 @@ _JSON_MESSAGE = re.compile(r'"error\.message":"((?:[^"\\]|\\.)+)"')
 MAX_ERROR_LENGTH = 300  # short enough for a condition message
 
 
-class _TemplateMeta(msgspec.Struct):
-    name: str = ""
-    labels: dict[str, str] = msgspec.field(default_factory=dict)
-    annotations: dict[str, str] = msgspec.field(default_factory=dict)
-
-
 class _ClaimTemplate(msgspec.Struct):
     spec: kube.PVCSpec
-    metadata: _TemplateMeta = msgspec.field(default_factory=_TemplateMeta)
-
-
-class _PodTemplate(msgspec.Struct):
-    metadata: _TemplateMeta = msgspec.field(default_factory=_TemplateMeta)
-    spec: kube.PodSpec = msgspec.field(default_factory=kube.PodSpec)
+    metadata: TemplateMeta = TemplateMeta()
 
 
 class _RetentionPolicy(msgspec.Struct, rename="camel"):
     when_scaled: str = "Retain"
 
 
-class _StatefulSetSpec(msgspec.Struct, rename="camel"):
-    replicas: int = 1
+class _StatefulSetSpec(WorkloadSpec, frozen=True):
     persistent_volume_claim_retention_policy: _RetentionPolicy = msgspec.field(default_factory=_RetentionPolicy)
     volume_claim_templates: list[_ClaimTemplate] = msgspec.field(default_factory=list)
-    template: _PodTemplate = msgspec.field(default_factory=_PodTemplate)
-
-
-_SPEC_DECODER = msgspec.json.Decoder(_StatefulSetSpec)
 
 
 def parse_stateful_set(found: kube.StatefulSet) -> Workload:
     """Convert a StatefulSet."""
-    spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
+    spec = decode_spec(found, _StatefulSetSpec)
     current = found.status.observed_generation >= found.metadata.generation
     claim = spec.volume_claim_templates[0].spec if spec.volume_claim_templates else kube.PVCSpec()
     policy = spec.persistent_volume_claim_retention_policy.when_scaled
@@ -98,8 +83,7 @@ def _created_for(meta: kube.ObjectMeta) -> VolumeSpec | None:
 
 def parse_deployment(found: kube.Deployment) -> Workload:
     """Convert a Deployment."""
-    spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
-    return replace(_workload(found.metadata, spec), kind="Deployment")
+    return replace(_workload(found.metadata, decode_spec(found, WorkloadSpec)), kind="Deployment")
 
 
 def parse_companion(found: kube.Deployment) -> AuxiliaryObject:
@@ -113,7 +97,7 @@ def parse_companion(found: kube.Deployment) -> AuxiliaryObject:
     )
 
 
-def _workload(meta: kube.ObjectMeta, spec: _StatefulSetSpec) -> Workload:
+def _workload(meta: kube.ObjectMeta, spec: WorkloadSpec) -> Workload:
     """Convert what both kinds have. Without the annotation, the version is the image tag."""
     template = spec.template.metadata
     image = meta.annotations.get(workloads.IMAGE_ANNOTATION) or _image(spec.template.spec)
@@ -168,18 +152,14 @@ def parse_pod(found: kube.Pod) -> Pod:
     )
 
 
-def _container_status(found: kube.Pod) -> kube.ContainerStatus | None:
-    return next((s for s in found.status.container_statuses if s.name == CONTAINER), None)
-
-
 def _exit_error(found: kube.Pod) -> str:
     installer = next((s for s in found.status.init_container_statuses if s.name == "plugins"), None)
     plugin_error = " ".join(_termination_message(installer).split())[: 2 * MAX_ERROR_LENGTH]
-    return plugin_error or parse_exit_error(_termination_message(_container_status(found)))
+    return plugin_error or parse_exit_error(_termination_message(found.container(CONTAINER)))
 
 
 def _termination_message(status: kube.ContainerStatus | None) -> str:
-    ended = (status.state.terminated or status.last_state.terminated) if status is not None else None
+    ended = status.last_exit if status is not None else None
     return ended.message if ended is not None and ended.exit_code else ""
 
 
@@ -189,20 +169,16 @@ def _has_run(found: kube.Pod) -> bool:
     A container that could not be created also has a terminated state. After a reboot, only the restart count may
     remain.
     """
-    status = _container_status(found)
-    if status is None:
-        return False
-    ended = status.state.terminated or status.last_state.terminated
-    if ended is None:
+    status = found.container(CONTAINER)
+    if (ended := status.last_exit) is None:
         return status.state.running is not None or status.restart_count > 0
     return status.state.running is not None or ended.reason not in START_FAILURE_REASONS
 
 
 def _failure_reason(found: kube.Pod) -> str:
     """Return a one-line reason why the pod is not running."""
-    for condition in found.status.conditions:
-        if condition.type == "PodScheduled" and condition.status == "False":
-            return f"{condition.reason}: {condition.message}"[:300]
+    if condition := found.condition("PodScheduled", "False"):
+        return f"{condition.reason}: {condition.message}"[:300]
     for status in (*found.status.init_container_statuses, *found.status.container_statuses):
         waiting = status.state.waiting
         if waiting is not None and waiting.reason in FAILURE_REASONS:

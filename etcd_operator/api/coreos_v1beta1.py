@@ -127,7 +127,7 @@ class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     base_image: Annotated[Image | None, doc(f"Image repository. Defaults to {DEFAULT_REPOSITORY}.")] = None
 
 
-def to_hub(resource: CustomResource) -> Hub:
+def to_hub(resource: CustomResource[ClusterSpec]) -> Hub:
     """Convert to the hub. Raises Refused if the spec uses an unsupported feature."""
     spec: ClusterSpec = resource.spec
     if spec.self_hosted is not None:

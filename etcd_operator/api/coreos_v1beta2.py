@@ -90,7 +90,7 @@ class EtcdClusterSpecV1Beta2(Struct, rename="camel", frozen=True, kw_only=True):
     tls: TLSPolicy | None = field(default=None, name="TLS")
 
 
-def to_hub(resource: CustomResource) -> Hub:
+def to_hub(resource: CustomResource[EtcdClusterSpecV1Beta2]) -> Hub:
     """Convert to the hub. Raises Refused if the spec uses an unsupported feature."""
     spec: EtcdClusterSpecV1Beta2 = resource.spec
     pod = spec.pod or PodPolicy()

@@ -12,6 +12,7 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import ObjectMeta
+from common.workload.manifests import decode_or
 from etcd_operator.observation.tls import Credentials
 
 IMPORT_ANNOTATION = "triad.dev/etcd-import"
@@ -45,10 +46,7 @@ class ImportState(Struct, frozen=True, kw_only=True, omit_defaults=True, rename=
 
 def decode_import_state(text: str) -> ImportState | None:
     """Decode the stored progress, which is Unknown if it is damaged."""
-    try:
-        return msgspec.json.decode(text, type=ImportState) if text else None
-    except msgspec.MsgspecError:
-        return ImportState(stage="Unknown")
+    return decode_or(text, ImportState(stage="Unknown")) if text else None
 
 
 def encode_import_state(state: ImportState) -> str:

@@ -11,7 +11,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.snapshot.api import StoredLocation
-from common.workload.manifests import decode_or
+from common.workload.manifests import decode_or, decode_or_none
 from etcd_operator.observation.restore_result import Replay, SelectedSnapshot
 
 MAX_HISTORY = 10
@@ -179,9 +179,7 @@ def _unfolded(active: ActiveRestore | None) -> ActiveRestore | None:
     if active is None or _REPLAY_SEPARATOR not in active.chosen.sha256:
         return active
     sha256, _, text = active.chosen.sha256.partition(_REPLAY_SEPARATOR)
-    try:
-        replay = msgspec.json.decode(text, type=Replay)
-    except msgspec.MsgspecError:
+    if (replay := decode_or_none(text, Replay)) is None:
         return active  # the checksum keeps the members from starting on the base snapshot
     return replace(active, chosen=replace(active.chosen, sha256=sha256, replay=replay))
 

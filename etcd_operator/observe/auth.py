@@ -10,6 +10,7 @@ from common.kube.secrets import secret_version
 from common.resources.fields import PasswordSource
 from common.sdk import CONFIG_MAP, SECRET, Key, ObjectMeta, RawObject, World
 from common.workload.manifests import json_digest
+from common.workload.payload import stored_data
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.client.auth import read_auth_state, read_auth_status
 from etcd_operator.client.cluster import ClusterVersionError, EtcdError, PermissionDeniedError, session
@@ -23,7 +24,6 @@ from etcd_operator.observation.login import (
     with_passwords,
 )
 from etcd_operator.observation.tls import Credentials, TlsObservation
-from etcd_operator.observe.resources import config_map_data
 
 
 def root_login(key: Key, spec: EtcdClusterSpec, tls: TlsObservation, world: World) -> PasswordSource | None:
@@ -95,7 +95,7 @@ async def observe_auth(
 
 def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.ManagedAuth, str]:
     """Return the record of managed users and roles, and the value of SYNCED_KEY."""
-    data = config_map_data(config_map)
+    data = stored_data(config_map)
     return auth_state.decode_managed_auth(data), data.get(auth_state.SYNCED_KEY, "")
 
 

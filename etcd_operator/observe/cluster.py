@@ -37,6 +37,7 @@ from common.sdk import (
 from common.snapshot.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
+from common.workload.payload import stored_data
 from etcd_operator.api import v1
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -54,7 +55,7 @@ from etcd_operator.observe.auth import observe_auth, observe_credentials, root_l
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT, observe_backup_search
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source, with_status
-from etcd_operator.observe.resources import config_map_data, effective_spec, find_cluster
+from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores, restore_destinations
 from etcd_operator.observe.standby import observe_followers
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
@@ -128,7 +129,7 @@ async def _build_observation(
     former = _previous_owner_objects(key.name, resource.metadata, objects)
     objects = OwnedObjects() if former else objects
     stateful_set = observe_stateful_set(objects.stateful_set)
-    record = state.decode_record(config_map_data(objects.members)) if objects.members is not None else None
+    record = state.decode_record(stored_data(objects.members)) if objects.members is not None else None
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_pod(p, objects.stateful_set, world.now) for p in members)
     pvcs = tuple(observe_pvc(key.name, c) for c in objects.claims)
@@ -177,7 +178,7 @@ async def _build_observation(
         outvoted=report.outvoted,
         alike=report.alike,
         protocol=report.protocol,
-        maintenance_state=state.decode_maintenance_state(config_map_data(objects.maintenance)),
+        maintenance_state=state.decode_maintenance_state(stored_data(objects.maintenance)),
         missing_secrets=find_missing_secrets(key, world, pod_template_secrets(hub.spec.pod_template)),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=await with_destinations(

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from urllib.parse import urlsplit
 
-import msgspec
-from msgspec import Struct, UnsetType
+from msgspec import Struct
 from msgspec.structs import replace
 
 from common.kube.lookup import Lookup, LookupForbidden
@@ -14,6 +13,7 @@ from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import CONFIG_MAP, POD, PVC, SERVICE, STATEFUL_SET, Object, RawObject, World
 from common.snapshot.observe import find_missing_secrets
 from common.workload.names import MANAGED_BY
+from common.workload.payload import decode_spec
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.objects.live_import import import_secrets
 from etcd_operator.objects.names import DATA_VOLUME, OPERATOR, object_labels
@@ -91,8 +91,8 @@ async def find_conflicts(observed: Observation, requested: ImportFrom, lookup: L
             {label for labels in hosts for label in labels[:2] if label} - {name, f"{name}-client"}
         ):
             service = await lookup.get(SERVICE, namespace, candidate, RawObject)
-            if isinstance(service, RawObject) and not isinstance(service.spec, UnsetType):
-                selector = msgspec.json.decode(service.spec, type=_ServiceSpec).selector
+            if isinstance(service, RawObject):
+                selector = decode_spec(service, _ServiceSpec).selector
                 if selector and selector.items() <= object_labels(observed.key).items():
                     conflicts.append(
                         f"Service {candidate} would also select the new pods and send clients to a learner; narrow its "

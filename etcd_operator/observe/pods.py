@@ -9,13 +9,13 @@ from __future__ import annotations
 
 import re
 
-import msgspec
 from msgspec import Struct
 
 from common.control.condition import epoch
-from common.kube.objects import ContainerState, ContainerStatus
+from common.kube.objects import ContainerState
 from common.sdk import Pod
 from common.workload.full_volumes import OUT_OF_SPACE
+from common.workload.manifests import decode_or_none
 from etcd_operator.api.versions import MinorVersion
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS, DataFault
 
@@ -56,9 +56,8 @@ def pod_problem(pod: Pod, now: float) -> str:
         if creating and _seconds_since_scheduled(pod, now) >= CONTAINER_CREATION_TIMEOUT_SECONDS:
             command = f"kubectl -n {pod.metadata.namespace} describe pod {pod.metadata.name}"
             return f"its container is stuck in ContainerCreating; see {command}"
-    for condition in pod.status.conditions:
-        if condition.type == "PodScheduled" and condition.status == "False":
-            return f"{condition.reason}: {condition.message}"[:_MAX_MESSAGE_LENGTH]
+    if condition := pod.condition("PodScheduled", "False"):
+        return f"{condition.reason}: {condition.message}"[:_MAX_MESSAGE_LENGTH]
     return ""
 
 
@@ -77,8 +76,8 @@ def _stuck_terminating_message(node: str) -> str:
 
 
 def _seconds_since_scheduled(pod: Pod, now: float) -> float:
-    since = (c.last_transition_time for c in pod.status.conditions if c.type == "PodScheduled" and c.status == "True")
-    return now - epoch(next(since, None) or pod.metadata.creation_timestamp)
+    scheduled = pod.condition("PodScheduled", "True")
+    return now - epoch((scheduled and scheduled.last_transition_time) or pod.metadata.creation_timestamp)
 
 
 def _termination_reason(ended: ContainerState | None) -> str:
@@ -96,11 +95,8 @@ def _last_log_message(log: str) -> str:
     line = next((entry for entry in reversed(lines) if entry.startswith("panic: ")), lines[-1])
     if line.startswith("\t"):  # the tail of a truncated stack trace
         return "it panicked; see its log"
-    try:
-        report = msgspec.json.decode(line, type=_LogLine)
-    except msgspec.DecodeError:
-        return line
-    return ": ".join(part for part in (report.msg, report.error) if part)
+    report = decode_or_none(line, _LogLine)
+    return line if report is None else ": ".join(part for part in (report.msg, report.error) if part)
 
 
 class _LogLine(Struct):
@@ -125,8 +121,7 @@ def data_fault(pod: Pod) -> DataFault:
 
 def last_start_found_no_data(pod: Pod) -> bool:
     """Whether the member's last exit reported an empty volume, also if the kubelet is starting it again right now."""
-    container = _etcd_container(pod)
-    ended = container.state.terminated or container.last_state.terminated
+    ended = pod.container("etcd").last_exit
     return ended is not None and _VOLUME_EMPTY.search(ended.message) is not None
 
 
@@ -144,12 +139,8 @@ def required_minor(pod: Pod) -> MinorVersion | None:
 
 def _crash_output(pod: Pod) -> tuple[str, int | None]:
     """Return the termination message and exit code of a crash-looping member, or empty values for any other."""
-    container = _etcd_container(pod)
-    ended = container.state.terminated or container.last_state.terminated
+    container = pod.container("etcd")
+    ended = container.last_exit
     if container.state.running is not None or ended is None or container.restart_count < MIN_RESTARTS:
         return "", 0
     return ended.message, ended.exit_code
-
-
-def _etcd_container(pod: Pod) -> ContainerStatus:
-    return next((c for c in pod.status.container_statuses if c.name == "etcd"), ContainerStatus("etcd"))

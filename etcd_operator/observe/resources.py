@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-import msgspec
 from msgspec.structs import replace
 
 from common.control.operator import oldest_resource, resource_keys
@@ -17,7 +16,6 @@ from common.sdk import (
     CustomResource,
     Key,
     Object,
-    RawObject,
     Resource,
     World,
 )
@@ -58,10 +56,3 @@ def effective_spec(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, wor
     if not uses_assigned_uids(cluster.metadata, stateful_sets, world.owned(key, POD), platform=world.assigns_uids):
         return spec
     return replace(spec, pod_template=without_fixed_ids(spec.pod_template))
-
-
-def config_map_data(config_map: RawObject | None) -> dict[str, str]:
-    """Return the data of a ConfigMap, which is empty if it does not exist."""
-    if config_map is None or isinstance(config_map.data, msgspec.UnsetType):
-        return {}
-    return msgspec.json.decode(config_map.data, type=dict[str, str])

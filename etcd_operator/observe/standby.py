@@ -5,8 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Mapping
 
-import msgspec
-
+from common.workload.manifests import decode_or_none
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.client.http import http_get
 from etcd_operator.observation.standby import FRESH_PATH, FRESH_TIMEOUT_SECONDS, FollowerReport
@@ -26,9 +25,6 @@ async def fetch_report(address: str, port: int, *, fresh: bool) -> FollowerRepor
     """Return a follower's report, or None if it does not answer with a valid one."""
     path = FRESH_PATH if fresh else "/status"
     response = await http_get(address, port, path, seconds=FRESH_TIMEOUT_SECONDS + 2, max_bytes=MAX_REPORT_BYTES)
-    try:
-        report = None if response is None else msgspec.json.decode(response.body, type=FollowerReport)
-    except msgspec.MsgspecError:
-        return None
+    report = None if response is None else decode_or_none(response.body, FollowerReport)
     # The API server would reject a status with any other reason.
     return report if report is not None and f"A{report.reason}".isalnum() and report.reason.isascii() else None

@@ -6,13 +6,14 @@ import re
 from collections.abc import Iterable
 
 import msgspec
-from msgspec import UnsetType
 
 from common.control.pvc_protection import template_annotations
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import PersistentVolumeClaim, Pod, StatefulSet
 from common.workload.full_volumes import exited_on_full_volume
+from common.workload.manifests import decode_or_none
+from common.workload.payload import decode_spec
 from common.workload.pvc import observe_pvc as volume_claim
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.names import (
@@ -38,7 +39,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
     """Describe the StatefulSet, or return None if it does not exist."""
     if found is None:
         return None
-    spec: JsonDict = {} if isinstance(found.spec, UnsetType) else msgspec.json.decode(found.spec)
+    spec = decode_spec(found, JsonDict)
     templates, pod = spec.get("volumeClaimTemplates") or [], spec.get("template", {})
     containers, restoring = pod.get("spec", {}).get("containers") or (), operator_container(pod)
     annotations = found.metadata.annotations
@@ -51,7 +52,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
         restore_resources=restoring.get("resources") or {},
         restore_security=restoring.get("securityContext") or {},
         claim_spec=templates[0].get("spec") if templates else None,
-        asked=_requested_pvc_spec(annotations.get(PVC_SPEC_ANNOTATION, "")),
+        asked=decode_or_none(annotations.get(PVC_SPEC_ANNOTATION, ""), JsonDict),
         pvc_annotations=template_annotations(found),
         follows=_runs_follower(c["name"] for c in containers),
         token=_cluster_token(containers),
@@ -69,13 +70,6 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
 def _cluster_token(containers: Iterable[JsonMapping]) -> str:
     flags = (arg.partition("=") for c in containers if c["name"] == "etcd" for arg in c.get("args") or ())
     return next((value for flag, _, value in flags if flag == "--initial-cluster-token"), "")
-
-
-def _requested_pvc_spec(annotation: str) -> JsonDict | None:
-    try:
-        return msgspec.json.decode(annotation, type=JsonDict) if annotation else None
-    except msgspec.MsgspecError:
-        return None
 
 
 def observe_pod(pod: Pod, stateful_set: StatefulSet | None, now: float) -> ObservedPod:

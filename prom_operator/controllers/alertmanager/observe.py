@@ -24,7 +24,9 @@ from prom_operator.server.observe.views import AlertmanagerConfigView, Selectabl
 from prom_operator.settings import settings_of
 
 
-async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
+async def observe(
+    key: Key, resource: CustomResource[AlertmanagerSpec], world: World, cache: ReferenceCache
+) -> Observation:
     """Observe one Alertmanager."""
     spec = alertmanager_defaults(resource.hub.spec, settings_of(world))
     selection = Selection(key, spec, world, [V1ALPHA1])

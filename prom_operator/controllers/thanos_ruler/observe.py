@@ -5,6 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import CustomResource, Key, World
+from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import references_in
 from prom_operator.controllers.thanos_ruler.objects.arguments import secret_files
@@ -17,7 +18,9 @@ from prom_operator.server.observe.views import PrometheusRuleView
 from prom_operator.settings import settings_of
 
 
-async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
+async def observe(
+    key: Key, resource: CustomResource[ThanosRulerSpec], world: World, cache: ReferenceCache
+) -> Observation:
     """Observe one ThanosRuler."""
     spec = ruler_defaults(resource.hub.spec, settings_of(world))
     selection = Selection(key, spec, world)

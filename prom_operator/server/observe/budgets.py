@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-import msgspec
-from msgspec import Raw, Struct
+from msgspec import Struct
 
 from common.control.key import owner_key
 from common.kube.ownership import may_delete
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import POD, RawObject, World
+from common.workload.payload import decode_spec
 from prom_operator.api.shared import LabelSelector
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION, Budgets
 from prom_operator.server.observation.selectors import selects
@@ -28,16 +28,12 @@ def observe_budgets(observed: Workload, world: World) -> Budgets:
     own = {b.metadata.name: b.metadata.uid for b in found if owner_key(b) == observed.key and may_delete(b.metadata)}
     foreign = {}
     if BUDGET_ANNOTATION in observed.meta.annotations:
-        others = {b.metadata.name: _selector(b) for b in found if b.metadata.name not in own}
+        others = {b.metadata.name: decode_spec(b, _BudgetSpec).selector for b in found if b.metadata.name not in own}
         for stateful_set, labels in _pod_labels(observed, world):
             for name, selector in others.items():
                 if name == stateful_set or selects(selector, labels):
                     foreign[stateful_set] = name
     return Budgets(forbidden=store.forbids(namespace), own=own, foreign=foreign)
-
-
-def _selector(budget: RawObject) -> LabelSelector | None:
-    return msgspec.json.decode(budget.spec, type=_BudgetSpec).selector if isinstance(budget.spec, Raw) else None
 
 
 def _pod_labels(observed: Workload, world: World) -> Iterator[tuple[str, Mapping[str, str]]]:

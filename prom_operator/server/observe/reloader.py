@@ -10,10 +10,10 @@ import re
 from typing import NamedTuple
 
 import aiohttp
-import msgspec
-from msgspec import Raw
 
+from common.kube.json_types import JsonDict
 from common.sdk import StatefulSet
+from common.workload.payload import decode_spec
 from common.workload.pod_template import find_container
 from prom_operator.server.observation.reloads import Reading
 
@@ -47,8 +47,7 @@ def find_listener(stateful_set: StatefulSet, *, tls: bool) -> Listener | None:
 
     The pod template decides, because it may be prometheus-operator's or have the user's own arguments.
     """
-    assert isinstance(stateful_set.spec, Raw)  # noqa: S101 - required by the API server
-    container = find_container(msgspec.json.decode(stateful_set.spec)["template"], CONTAINER)
+    container = find_container(decode_spec(stateful_set, JsonDict)["template"], CONTAINER)
     arguments = " ".join(container.get("args", ()))
     address = re.search(r"--listen-address[= ](\S*):([0-9]{1,5})\b", arguments)
     if address is None or address[1] in _LOOPBACK:

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-import msgspec
-from msgspec import Raw, Struct
 from msgspec.structs import replace
 
 from common.control import accepted_spec
 from common.kube.objects import PodSpec
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, StatefulSet, World
 from common.workload.names import KIND
+from common.workload.payload import WorkloadSpec, decode_spec
 from prom_operator.api import alertmanager, thanos, v1
 from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.server import names
@@ -26,19 +25,6 @@ _DEFAULTS = {
     "thanos-ruler": thanos.DEFAULT_VERSION,
     SIDECAR: thanos.DEFAULT_VERSION,
 }
-
-
-class _Metadata(Struct):
-    labels: dict[str, str] = {}
-
-
-class _Template(Struct):
-    metadata: _Metadata = msgspec.field(default_factory=_Metadata)
-    spec: PodSpec = PodSpec()
-
-
-class _StatefulSetSpec(Struct):
-    template: _Template = msgspec.field(default_factory=_Template)
 
 
 def with_versions(observe: Observe) -> Observe:
@@ -95,8 +81,8 @@ def _templates(stateful_sets: Iterable[StatefulSet], spec: ServerSpec) -> Iterat
     shards = max(1, getattr(spec, "shards", 1))
     for item in stateful_sets:
         number = item.metadata.labels.get(names.SHARD, "0")
-        if isinstance(item.spec, Raw) and number.isdecimal() and int(number) < shards:
-            template = msgspec.json.decode(item.spec, type=_StatefulSetSpec).template
+        if number.isdecimal() and int(number) < shards:
+            template = decode_spec(item, WorkloadSpec).template
             labels = template.metadata.labels
             annotated = item.metadata.annotations.get(names.VERSION_ANNOTATION) if KIND in labels else ""
             yield template.spec, annotated or _label(labels, spec)

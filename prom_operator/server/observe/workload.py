@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
-from datetime import datetime
 
-import msgspec
 from msgspec import Raw
 from msgspec.structs import replace
 
 from common.control import accepted_spec
+from common.control.condition import epoch
+from common.kube.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.resource import NAMESPACE
 from common.sdk import (
@@ -24,7 +24,6 @@ from common.sdk import (
     CustomResource,
     Key,
     Pod,
-    RawObject,
     StatefulSet,
     World,
 )
@@ -32,6 +31,7 @@ from common.snapshot.observe import pod_start_error
 from common.workload import volume_refresh
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.names import KIND
+from common.workload.payload import decode_spec, stored_data
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import can_expand_to
 from prom_operator.config.references import NOT_READ, Reference, Value, reloader_variables
@@ -42,14 +42,6 @@ from prom_operator.server.observe.references import ReferenceCache, value_in_fil
 from prom_operator.server.observe.views import find_referenced
 
 Observe = Callable[[Key, CustomResource, World], Awaitable[workload.Workload]]
-
-
-def epoch_seconds(timestamp: str) -> float:
-    """Convert an RFC 3339 timestamp to seconds since the epoch."""
-    try:
-        return datetime.fromisoformat(timestamp).timestamp()
-    except ValueError:
-        return 0.0  # objects loaded from files have no timestamp
 
 
 def current_conditions(resource: CustomResource) -> Iterator[Condition]:
@@ -87,7 +79,7 @@ async def observe_workload(
     observed = replace(
         observed,
         now=world.now,
-        created=epoch_seconds(resource.metadata.creation_timestamp),
+        created=epoch(resource.metadata.creation_timestamp),
         namespace_ends=namespace is not None and namespace.metadata.deletion_timestamp is not None,
         registry=world.registry,
         assigned_uids=omits_ids(key, resource, world),
@@ -157,7 +149,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
         number = item.metadata.labels.get(names.SHARD, "0")
         if not number.isdecimal():
             continue
-        spec = msgspec.json.decode(item.spec) if isinstance(item.spec, Raw) else {}
+        spec = decode_spec(item, JsonDict)
         status, annotations_ = item.status, item.metadata.annotations
         template = spec.get("template") or {}
         labels = template.get("metadata", {}).get("labels") or {}
@@ -250,14 +242,8 @@ def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] =
         unlabeled = (item for item in found if item is not None and KIND not in item.metadata.labels)
         for item in (*world.owned(key, resource), *unlabeled):
             meta = item.metadata
-            keys = _data_keys(item) if names.MANAGED_BY_LABEL in meta.labels or meta.name in files else frozenset()
+            keys = frozenset(stored_data(item) if names.MANAGED_BY_LABEL in meta.labels or meta.name in files else ())
             yield workload.OwnedFile(resource.api_version, resource.kind, meta.name, meta.uid, keys)
-
-
-def _data_keys(item: RawObject) -> frozenset[str]:
-    if not isinstance(item.data, Raw):
-        return frozenset()
-    return frozenset(msgspec.json.decode(item.data, type=dict[str, Raw]))
 
 
 def observe_service(key: Key, world: World, name: str) -> workload.GoverningService:

@@ -7,6 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control import inventory, one_shot
+from common.control.key import Key
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.kube.objects import ObjectMeta, OwnerReference, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP
@@ -14,7 +15,7 @@ from common.resources.decode import decode
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2_backup, v1, v1_restore
-from etcd_operator.objects.secrets import secret_owner
+from etcd_operator.objects.secrets import generated_secret
 from etcd_operator.observation.calls import ConfirmNothingLeft, SetSecretOwner
 from etcd_operator.observation.restore import make_restore_id
 from etcd_operator.observe.restore import pending_requests
@@ -111,7 +112,9 @@ def test_only_a_new_stateful_set_gets_prune_protection_in_its_pvc_template():
 def test_credentials_live_as_long_as_the_volumes(storage, kept):
     metadata = {"name": "db", "namespace": "default", "uid": META.uid}
     resource = decode(v1.KIND, {"metadata": metadata, "spec": {"version": "3.6.16", "storage": storage}})
-    unowned = [name for name in ("db-ca", "db-root", "db-client-tls") if secret_owner(resource, name) is None]
+    key, names = Key(v1.KIND.key, "default", "db"), ("db-ca", "db-root", "db-client-tls")
+    secrets = (generated_secret(key, resource, "Opaque", name, None, {})["metadata"] for name in names)
+    unowned = [meta["name"] for meta in secrets if "ownerReferences" not in meta]
     assert unowned == ["db-ca", "db-root"] * kept
 
     owner = OwnerReference("data.triad.dev/v1", "EtcdCluster", "db", META.uid, controller=True)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 from typing import Any
 
 import msgspec
@@ -11,9 +10,10 @@ import pytest
 from common.certificates.observation import ObservedCertificate
 from common.kube.resource import SECRET
 from common.resources.fields import PasswordSource
+from common.workload.manifests import encode_data, object_metadata, secret_object
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.backup import snapshot_job
-from etcd_operator.objects.secrets import password_secret
+from etcd_operator.objects.names import object_labels
 from etcd_operator.observation.auth import AuthObservation
 from etcd_operator.observation.login import PasswordCredentials, encode_password_history
 from etcd_operator.observation.tls import TlsObservation, desired_tls_config
@@ -33,8 +33,9 @@ def login(play: TlsHarness, auth: Any, tls: dict[str, Any], common_name: str = "
 
 
 async def remember(play: TlsHarness, *passwords: str) -> None:
-    data = {age: base64.b64encode(text).decode() for age, text in encode_password_history(passwords).items()}
-    stored = await play.api.put("secrets", password_secret(KEY, None, "db-root-history", data))
+    metadata = object_metadata(KEY.namespace, "db-root-history", object_labels(KEY), None)
+    data = encode_data(encode_password_history(passwords))
+    stored = await play.api.put("secrets", secret_object(metadata, data, "Opaque"))
     play.world.remember(SECRET, msgspec.json.encode(stored))
 
 

@@ -7,6 +7,7 @@ internal API errors: [Changed, Gone, Unauthorized, Unmet]
 Kubernetes: [
   ConfigMap, CronJob, Deployment, Job, List, Node, PersistentVolumeClaim, Pod, Secret, StatefulSet, All, Always, Background,
   ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
+  PodScheduled,
 ]
 states of listed snapshots: [Complete, Corrupt, Partial]
 internal marks of a plan: [Deferred]
@@ -29,7 +30,7 @@ Elasticsearch: [
   Elasticsearch, OpenSearch, Bitnami, Elastic, ConnectException, InvalidAccessKeyId, NoSuchBucket, SignatureDoesNotMatch,
   UnknownHostException,
 ]
-Prometheus: [Underscores, VerifyClientCertIfGiven]
+Prometheus: [Desired, Replicas, Underscores, VerifyClientCertIfGiven]
 Go types and values in configurations: [
   AnyURL, Base2Bytes, HostPort, JiraFieldConfig, Local, Location, Matchers, MatchRegexps, Null, SecretURL,
   TracingClientType, ValidationScheme, Legacy,

@@ -8,7 +8,7 @@ from typing import Any
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, PREEXISTING, Manifest
 from common.kube.errors import Conflict, Invalid, NameTaken
-from common.kube.objects import Object, ObjectMeta
+from common.kube.objects import Object, ObjectMeta, Secret
 from common.kube.resource import Resource, resource_of
 from common.kube.unstructured import OWNER_NAMESPACE
 
@@ -88,6 +88,14 @@ async def write_owned(client: Client, manifest: Manifest, field_manager: str, li
         if "metadata.uid" not in error.message:
             raise
         raise Conflict(409, "Changed", f"{kind} {meta['name']} was replaced") from None
+
+
+async def write_secret(client: Client, manifest: Manifest, field_manager: str, read: Secret | None) -> bytes:
+    """Create a Secret that did not exist, or write over the version that was read. Raises Conflict otherwise."""
+    if read is None:
+        return await create_owned(client, manifest)
+    guarded = _with_metadata(manifest, resourceVersion=read.metadata.resource_version)
+    return await write_owned(client, guarded, field_manager, read.metadata)
 
 
 def require_owned(manifest: Manifest, found: ObjectMeta) -> None:

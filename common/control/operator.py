@@ -10,7 +10,7 @@ from typing import Any, Generic
 from typing_extensions import TypeVar
 
 from common.control import accepted_spec, legacy
-from common.control.key import Key
+from common.control.key import Key, owner_key
 from common.control.metrics import Instrumentation
 from common.control.plan import Call, Plan
 from common.kube.client import Client
@@ -21,7 +21,9 @@ from common.kube.objects import Object, Secret
 from common.kube.resource import SECRET, STATEFUL_SET, Resource, declare
 from common.kube.secrets import SecretCache
 from common.kube.store import Store
+from common.kube.unstructured import Unstructured, decode_unstructured
 from common.resources.kind import CustomResource, Kind
+from common.workload.names import MANAGED_BY
 from common.workload.registry import Registry
 
 SpecT = TypeVar("SpecT", default=Any)
@@ -190,6 +192,15 @@ def _if_pending(run: CustomResource) -> tuple[str] | None:
 def nothing_affected(resource: Resource, old: object, new: object, world: World) -> Iterable[Key]:
     """The default `Operator.affected`, for operators whose watched objects each belong to one cluster."""
     return ()
+
+
+def watch_owned(operator: str, resource: Resource, view: type[ViewT]) -> Watch[ViewT]:
+    """Watch the objects of one kind that `owned_object` builds for this operator, and decode them as `view`.
+
+    `Unstructured` fits every kind. Manual changes to an object are reverted only if its view extends RawObject.
+    """
+    decode = decode_unstructured if view is Unstructured else None
+    return Watch(resource, view, f"{MANAGED_BY}={operator}", owner_key, decode=decode)  # type: ignore[arg-type]
 
 
 StateObjects = Callable[[Key, World], Iterable[tuple[Resource, Object]]]

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Annotated, ClassVar, TypeVar
+from dataclasses import replace
+from typing import Annotated, ClassVar, Literal, TypeVar
 
 from msgspec import Meta, Struct, defstruct
 
@@ -12,10 +13,11 @@ from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
 from common.resources import fields
 from common.resources.fields import Embedded, Image, Label, ObjectName, Quantity, Resources, Text, doc, keyed
-from common.resources.kind import AGE, Column, Kind, OneShot, Readiness, Scale
+from common.resources.kind import AGE, Column, Kind, Readiness, Scale
 from common.snapshot import api as snapshot
 from common.snapshot.api import Destination, SnapshotSchedule
-from common.snapshot.job_settings import CLUSTER_JOB_RESOURCES, JOB_RESOURCES, JobSettings
+from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
+from common.snapshot.kinds import KEY, PHASE, BaseRunStatus, SnapshotDestination, run_kind
 
 MAX_SIZE = 9
 _STALLED = frozenset({"LeaderMustChange", "RestoreFailed", "VolumesCannotGrow"})
@@ -92,9 +94,7 @@ class SnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
     """The snapshot to take. It is taken once; later edits have no effect."""
 
     cluster_name: Annotated[Label, doc("Name of the cluster in the same namespace.")]
-    destination: Annotated[
-        Destination | None, doc("Where to store it. Defaults to the destination of the cluster's first schedule.")
-    ] = None
+    destination: SnapshotDestination = None
 
 
 class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -105,7 +105,7 @@ class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     template: ClusterSpec
 
 
-class RunStatus(Struct, rename="camel", frozen=True, kw_only=True):
+class RunStatus(BaseRunStatus, rename="camel", frozen=True):
     """Observed state of the snapshot or restore."""
 
     phase: Annotated[str, doc("Pending, Running, Succeeded or Failed.")] = ""
@@ -113,10 +113,6 @@ class RunStatus(Struct, rename="camel", frozen=True, kw_only=True):
     bucket: snapshot.StatusBucket = ""
     key: Annotated[str, doc("Object key of the snapshot.")] = ""
     size: Annotated[int, doc("Size of the snapshot in bytes.")] = 0
-    start_time: fields.StartTime = ""
-    completion_time: fields.CompletionTime = ""
-    conditions: fields.Conditions = []
-    observed_generation: fields.ObservedGeneration = 0
 
 
 SpecT = TypeVar("SpecT", bound=ClusterSpec)
@@ -155,21 +151,13 @@ def run_kinds(cluster: Kind[ClusterSpec]) -> tuple[Kind[SnapshotSpec], Kind[Rest
         RestoreSpec.__name__, [template], bases=(RestoreSpec,), kw_only=True, namespace={"__doc__": RestoreSpec.__doc__}
     )
 
-    def kind(family: str, spec: type, one_shot: OneShot) -> Kind:
+    def kind(family: Literal["snapshot", "restore"], spec: type) -> Kind:
         name = cluster.resource.kind.removesuffix("Cluster") + family.title()
-        return Kind(
-            Resource(cluster.resource.group, cluster.resource.version, name, f"{name.lower()}s"),
-            spec,
-            RunStatus,
-            name.lower(),
-            columns=(Column("Cluster", ".spec.clusterName"), Column("Phase", ".status.phase"), AGE),
-            family=family,
-            doc=f"A one-time {family} of a {cluster.resource.kind}.",
-            revision=cluster.revision,
-            one_shot=one_shot,
-            readiness=Readiness(),
-            container_resources=CLUSTER_JOB_RESOURCES,
+        resource = Resource(cluster.resource.group, cluster.resource.version, name, f"{name.lower()}s")
+        text = f"A one-time {family} of a {cluster.resource.kind}."
+        declared: Kind = run_kind(
+            family, resource, spec, RunStatus, columns=(PHASE, KEY), doc=text, revision=cluster.revision
         )
+        return replace(declared, categories=())
 
-    overwrites = OneShot(overwrites=lambda resource: str(resource.spec.cluster_name))
-    return kind("snapshot", SnapshotSpec, OneShot()), kind("restore", restore, overwrites)
+    return kind("snapshot", SnapshotSpec), kind("restore", restore)

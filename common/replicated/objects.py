@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from posixpath import dirname
 
 from common.certificates.secret_keys import certificate_volume
-from common.certificates.spec import DesiredCertificates, Subject
+from common.certificates.spec import DesiredCertificates, Subject, dns_names
 from common.control.key import Key
 from common.control.plan import Manifest
 from common.control.pvc_protection import PRUNE_PROTECTION
@@ -21,7 +21,6 @@ from common.snapshot.job_pods import with_container_user
 from common.snapshot.jobs import JobTemplate, SecretMount
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import manifests, names
-from common.workload.owned import owned_object
 from common.workload.pod_template import merge_pod_template
 from common.workload.templates import Templates
 
@@ -41,8 +40,7 @@ def service_host(key: Key) -> str:
 
 def desired_certificates(key: Key) -> DesiredCertificates:
     """Return the certificates of the members, which they also present to each other, and of the administrator."""
-    domains = ("", f".{key.namespace}", f".{key.namespace}.svc", f".{key.namespace}.svc.cluster.local")
-    hosts = tuple(host + domain for host in (key.name, f"*.{key.name}-members") for domain in domains)
+    hosts = (*dns_names(key.name, key.namespace), *dns_names(f"*.{key.name}-members", key.namespace))
     return DesiredCertificates(
         authority=f"{key.name}-ca",
         common_name=key.name,
@@ -57,7 +55,7 @@ def desired_certificates(key: Key) -> DesiredCertificates:
 
 def owned(app: ReplicatedApplication, owner: CustomResource, kind: Resource, suffix: str, **fields: object) -> JsonDict:
     """Return an object that is named after the cluster."""
-    return owned_object(app.operator_name, owner, kind, owner.metadata.name + suffix, fields)
+    return manifests.owned_object(app.operator_name, owner, kind, owner.metadata.name + suffix, fields)
 
 
 def labels(app: ReplicatedApplication, key: Key, job: str = "") -> dict[str, str]:

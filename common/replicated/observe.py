@@ -10,7 +10,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-import msgspec
 from msgspec.structs import replace
 
 from common.certificates.observation import ObservedCertificates
@@ -31,6 +30,7 @@ from common.snapshot import observe as snapshots
 from common.snapshot.observation import SnapshotOutcome
 from common.snapshot.result import decode_result
 from common.workload.manifests import has_previous_owner
+from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import allows_expansion
 
@@ -71,13 +71,12 @@ def observe_objects(
         raise Refused("NameTaken", message, 30.0)
     secrets = [name for schedule in resource.spec.snapshots for name in schedule.destination.secret_names]
     restores = snapshots.jobs_with_pods(key, world, f"{app.name}-restore")
-    data = state.data if state is not None and isinstance(state.data, msgspec.Raw) else b"{}"
     return ClusterObservation(
         resource=resource,
         now=world.now,
         members=tuple(members.get(n) or Member(name=f"{key.name}-{n}", problem="has no pod") for n in range(count)),
         removed=tuple(member for ordinal, member in sorted(members.items()) if ordinal >= count),
-        state=msgspec.json.decode(data),
+        state=stored_data(state),
         state_version="" if state is None else state.metadata.resource_version,
         workload=None
         if live is None

@@ -11,10 +11,9 @@ from common.certificates.calls import TlsCall
 from common.certificates.issuer import Issuer
 from common.control import cli
 from common.control.key import Key, owner_key
-from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state
+from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
 from common.control.plan import Call
 from common.control.storage import GrowClaim
-from common.control.watches import watch_owned
 from common.kube import resource as kinds
 from common.kube.client import Client
 from common.kube.errors import Conflict

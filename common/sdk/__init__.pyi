@@ -24,11 +24,11 @@ from common.control.operator import Operator as Operator
 from common.control.operator import Reconciler as Reconciler
 from common.control.operator import Reconcilers as Reconcilers
 from common.control.operator import World as World
-from common.control.watches import watch_owned as watch_owned
+from common.control.operator import watch_owned as watch_owned
 from common.kube.client import Client as Client
 from common.kube.errors import Conflict as Conflict
 from common.kube.informer import Watch as Watch
-from common.workload.owned import owned_object as owned_object
+from common.workload.manifests import owned_object as owned_object
 
 # isort: split
 # Plans

@@ -12,6 +12,9 @@ import msgspec
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
+from common.kube.unstructured import OWNER_NAMESPACE
+from common.resources.kind import CustomResource
+from common.workload import names
 
 T = TypeVar("T")
 DIGEST_LENGTH = 16  # hexadecimal digits
@@ -40,6 +43,23 @@ def object_metadata(
     optional = {"annotations": annotations, "ownerReferences": None if owner is None else [owner]}
     given = {field: value for field, value in optional.items() if value is not None}
     return {"name": name, "namespace": namespace, "labels": labels, **given}
+
+
+def owned_object(
+    operator: str, owner: CustomResource, resource: Resource, name: str, fields: Mapping[str, object]
+) -> JsonDict:
+    """Return a manifest with these top-level fields, and the labels and owner reference that tie it to `owner`.
+
+    A cluster-scoped object gets no owner reference, so it outlives its resource.
+    """
+    meta = owner.metadata
+    labels = names.labels(operator, owner.kind.singular, owner.kind.key, meta.name)
+    metadata: JsonDict = {"name": name, "labels": labels}
+    if resource.namespaced:
+        metadata |= {"namespace": meta.namespace, "ownerReferences": [owner_reference(owner.kind.resource, meta)]}
+    else:
+        labels[OWNER_NAMESPACE] = meta.namespace
+    return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata, **fields}
 
 
 def has_previous_owner(found: ObjectMeta, resource: ObjectMeta) -> bool:

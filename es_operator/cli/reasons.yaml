@@ -50,7 +50,7 @@
     HeapTooLarge: The heap does not fit into the memory limit. | Set the heap to half of the limit.
     SettingReserved: The configuration contains a setting that the operator manages. | Remove the setting.
     SecurityNotPossible: This version or image does not support TLS and authentication. | Use another version, or set
-      `spec.tls.mode` to `Off`.
+      `spec.tls.mode` to `Disabled`.
     AuthNotPossible: Authentication is requested for a cluster without TLS, or OpenSearch cannot honor a field of
       `spec.auth`. | Use a cluster with TLS, or remove the field that the message names.
     ReclaimPolicyUnknown: The `volume-reclaim-policy` of a legacy resource is invalid. | Use `Delete` or `Retain`.

@@ -14,10 +14,7 @@ import msgspec
 
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import (
-    add_snapshot,
-    upload_object,
-)
+from common.snapshot.catalog import add_snapshot, upload_object
 from common.snapshot.entrypoint import (
     UploadRequest,
     owner_from,

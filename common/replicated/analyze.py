@@ -65,13 +65,10 @@ def _validate(app: ReplicatedApplication, observed: ClusterObservation) -> None:
 def _decide(app: ReplicatedApplication, observed: ClusterObservation, stops: bool) -> tuple[Plan, tuple[str, ...]]:
     """Return the steps, and the work that waits for a maintenance window."""
     certificates = objects.desired_certificates(observed.key), observed.certificates, _rotation_context(app, observed)
-    steps = (
-        *apply_all(objects.supporting_objects(app, observed), objects.APPLYING),
-        *certificate_steps(*certificates),
-    )
+    steps = apply_all(objects.supporting_objects(app, observed), objects.APPLYING) + certificate_steps(*certificates)
     if (preparation := rules.prepare(app, observed)) is not None:
         return merge_plans([Plan(steps), preparation]), ()
-    replicas = None if observed.workload is None else len(observed.members)
+    replicas = None if observed.workload is None else observed.workload.replicas
     workload = Apply(objects.stateful_set(app, observed, len(observed.members)), replicas_seen=replicas)
     steps += (Step(workload, objects.APPLYING), *_schedule_steps(app, observed))
     base = Plan(hibernation.stopped_steps(steps) if stops else steps, requeue_after=POLL_SECONDS)
@@ -100,14 +97,9 @@ def _rotation_context(app: ReplicatedApplication, observed: ClusterObservation) 
 
 def _schedule_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:
     schedules = {cron_job_name(observed.key.name, schedule.name): schedule for schedule in observed.spec.snapshots}
+    jobs = {name: objects.snapshot_job(app, observed, s.destination, s) for name, s in schedules.items()}
     cron_jobs = (
-        build_cron_job(
-            name,
-            objects.snapshot_job(app, observed, s.destination, s),
-            s.schedule,
-            suspend=s.suspend,
-            time_zone=s.time_zone,
-        )
+        build_cron_job(name, jobs[name], s.schedule, suspend=s.suspend, time_zone=s.time_zone)
         for name, s in schedules.items()
         if not schedule_error(s.schedule, s.time_zone)
     )
@@ -123,12 +115,10 @@ def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan:
         progress = Condition("Progressing", "True", plan.reasons[0].code, plan.reasons[0].message)
     usages = volumes.usages(app, observed)
     conditions = (
-        Condition("Available", "True", "Serving")
-        if serving
-        else Condition("Available", "False", "NotServing", unhealthy),
-        Condition("Degraded", "True", "MembersUnhealthy", unhealthy)
-        if unhealthy
-        else Condition("Degraded", "False", "Healthy"),
+        Condition("Available", "True" if serving else "False", "Serving" if serving else "NotServing", unhealthy),
+        Condition(
+            "Degraded", "True" if unhealthy else "False", "MembersUnhealthy" if unhealthy else "Healthy", unhealthy
+        ),
         progress,
         snapshots.snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now),
         growth.growth_condition(usages, "spec.storage.maxSize"),

@@ -54,6 +54,7 @@ class Workload(Struct, frozen=True, kw_only=True):
     """The StatefulSet."""
 
     metadata: ObjectMeta
+    replicas: int
     is_observed: bool = True
     """Whether the StatefulSet controller has seen its latest template."""
 

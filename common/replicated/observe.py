@@ -8,7 +8,6 @@ from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
 
 from msgspec.structs import replace
 
@@ -18,8 +17,8 @@ from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Refused
-from common.kube.objects import Pod, RawObject, StatefulSet
-from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, Resource
+from common.kube.objects import Object, Pod, StatefulSet
+from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from common.operations.observe import observe_operations
 from common.replicated import objects
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
@@ -51,26 +50,25 @@ def observe_objects(
 ) -> ClusterObservation:
     """Return what the caches know about a cluster."""
 
-    def find(kind: Resource, name: str) -> Any:
-        metas = ((found, found.metadata) for found in world.owned(key, kind) if found.metadata.name == name)
-        return next(
-            (f for f, m in metas if not (has_previous_owner(m, resource.metadata) or m.deletion_timestamp)), None
-        )
+    def is_current(found: Object, suffix: str = "") -> bool:
+        meta = found.metadata
+        return meta.name == key.name + suffix and not (meta.deletion_timestamp or has_previous_owner(meta, own))
 
-    live: StatefulSet | None = find(STATEFUL_SET, key.name)
-    state: RawObject | None = find(CONFIG_MAP, f"{key.name}-state")
-    members = _members(key, world)
-    count = (
-        max(resource.spec.size, max(members, default=0) + 1)
-        if live is None
-        else min(max(live.resumed_replicas, 1), MAX_SIZE)
-    )
+    own, members = resource.metadata, _members(key, world)
+    live: StatefulSet | None = next(filter(is_current, world.owned(key, STATEFUL_SET)), None)
+    state = next((found for found in world.owned(key, CONFIG_MAP) if is_current(found, "-state")), None)
+    workload, count = None, max(resource.spec.size, max(members, default=0) + 1)
+    if live is not None:
+        is_observed = live.status.observed_generation >= live.metadata.generation
+        workload = Workload(metadata=live.metadata, replicas=live.resumed_replicas, is_observed=is_observed)
+        count = min(max(workload.replicas, 1), MAX_SIZE)
     managed = observe_managed(key, resource, objects.desired_certificates(key), objects.labels(app, key), world)
     if managed.taken:
         message = f"Secret {managed.taken[0]} belongs to something else. Delete it, or give the cluster another name."
         raise Refused("NameTaken", message, 30.0)
     secrets = [name for schedule in resource.spec.snapshots for name in schedule.destination.secret_names]
-    restores = snapshots.jobs_with_pods(key, world, f"{app.name}-restore")
+    jobs = snapshots.jobs_with_pods(key, world, f"{app.name}-restore")
+    restores = ((job, pods) for job, pods in jobs if not has_previous_owner(job.metadata, own))
     return ClusterObservation(
         resource=resource,
         now=world.now,
@@ -78,20 +76,11 @@ def observe_objects(
         removed=tuple(member for ordinal, member in sorted(members.items()) if ordinal >= count),
         state=stored_data(state),
         state_version="" if state is None else state.metadata.resource_version,
-        workload=None
-        if live is None
-        else Workload(metadata=live.metadata, is_observed=live.status.observed_generation >= live.metadata.generation),
+        workload=workload,
         certificates=ObservedCertificates(authority=managed.authority, leaves=managed.leaves),
         operations=observe_operations(resource, filter(None, [live]), world),
         snapshots=snapshots.observe_snapshot_jobs(key, resource, world, secrets, snapshot_format(app)),
-        restore=next(
-            (
-                snapshots.observe_job(job, pods, JobResult)
-                for job, pods in restores
-                if not has_previous_owner(job.metadata, resource.metadata)
-            ),
-            None,
-        ),
+        restore=next((snapshots.observe_job(job, pods, JobResult) for job, pods in restores), None),
     )
 
 

@@ -112,6 +112,5 @@ def _failure(observed: Restore) -> Reason | None:
 
 
 def _finished(status: dict[str, object]) -> Plan:
-    return Plan(
-        status=status, conditions=(on_demand.final_condition(status, "Restored", f"Restored {status.get('key')}"),)
-    )
+    succeeded = on_demand.final_condition(status, "Restored", f"Restored {status.get('key')}")
+    return Plan(status=status, conditions=(succeeded,))

@@ -51,9 +51,8 @@ def observe_example(
     Its pods and PVCs were created from `deployed`, which defaults to `spec`. The time is 2026-01-01T00:00:00Z.
     """
     app, before = application, deployed or spec
-    resource = CustomResource(
-        metadata=ObjectMeta(name="db", namespace="default", uid="db"), kind=app.kind, spec=spec, status={}
-    )
+    meta = ObjectMeta(name="db", namespace="default", uid="db")
+    resource = CustomResource(metadata=meta, kind=app.kind, spec=spec, status={})
     observed: ClusterObservation[AppSpecT, FactsT] = ClusterObservation(
         resource=resource,
         now=NOW,
@@ -62,12 +61,8 @@ def observe_example(
         operations=read_operations(resource, (), NOW),
     )
     desired = objects.desired_certificates(observed.key)
-    leaves = {
-        part: ObservedCertificate(
-            not_before=NOW, not_after=NOW + desired.life, issuer="ca", subject=s.digest, trust="1"
-        )
-        for part, s in desired.subjects.items()
-    }
+    leaf = ObservedCertificate(not_before=NOW, not_after=NOW + desired.life, issuer="ca", trust="1")
+    leaves = {part: replace(leaf, subject=subject.digest) for part, subject in desired.subjects.items()}
     ca = ObservedCA(key_id="ca", trusted=("ca",), trust=1, not_before=NOW, not_after=NOW + 10 * desired.life)
     observed = replace(observed, certificates=ObservedCertificates(authority=ca, leaves=leaves))
     annotations = objects.pod_annotations(app, replace(observed, resource=replace(resource, spec=before)))
@@ -75,7 +70,7 @@ def observe_example(
     members = tuple(
         Member(
             name=(name := f"db-{ordinal}"),
-            pod=replace(resource.metadata, name=name, uid=name, annotations=annotations),
+            pod=replace(meta, name=name, uid=name, annotations=annotations),
             ready=answer is not None,
             pvc=ObservedPVC(name=f"data-{name}", uid=name, requested=size, capacity=size, storage_class=storage_class),
             facts=answer,
@@ -83,11 +78,8 @@ def observe_example(
         )
         for ordinal, answer in enumerate(facts)
     )
-    workload = Workload(
-        metadata=replace(
-            resource.metadata, annotations=objects.stateful_set(app, observed, 1)["metadata"]["annotations"]
-        )
-    )
+    applied = objects.stateful_set(app, observed, len(facts))["metadata"]["annotations"]
+    workload = Workload(metadata=replace(meta, annotations=applied), replicas=len(facts))
     return with_problems(app, replace(observed, members=members, workload=workload))
 
 

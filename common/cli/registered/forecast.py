@@ -75,7 +75,5 @@ def predict(app: ReplicatedApplication, observed: ClusterObservation) -> Forecas
         ),
         messages=(f"The PVCs {', '.join(small)} expand to {spec.storage.size}.",) * bool(small and not blocked),
         blocked=rules.leader_must_change(stays) if stays else blocked,
-        unknown=tuple(
-            f"A rule of {app.operator_name} applies: {plan.reasons[0].message}" for plan in plans if plan.reasons
-        ),
+        unknown=(f"A rule of {app.operator_name} applies, and its effects are not known.",) * any(plans),
     )

@@ -1,10 +1,12 @@
+import dataclasses
+
 import pytest
 from msgspec.structs import replace
 
 from common.operations.api import MaintenanceWindow
 from common.replicated.api import RestoreSource, SnapshotInfo
 from common.replicated.observation import BOOTSTRAP, REMOVED_PVC, RESTORED, JobResult, RecordState
-from common.sdk import Apply, ClusterSpec, Delete, Storage, observe_example, plan_example
+from common.sdk import Apply, ClusterSpec, ClusterStatus, Delete, Storage, observe_example, plan_example
 from common.snapshot.api import Destination
 from common.snapshot.observation import ObservedJob
 from tests.support.sample_application import CACHE
@@ -52,6 +54,15 @@ def new(**spec):
 def test_a_settled_cluster_has_no_steps():
     assert (steps(cluster()), reason(cluster())) == ([], "Settled")
     assert plan_example(CACHE, cluster()).status["readyMembers"] == 3
+
+
+def test_the_status_has_the_fields_of_the_application():
+    class Status(ClusterStatus, rename="camel", frozen=True):
+        used_bytes: int = 0
+
+    app = dataclasses.replace(CACHE, status=lambda observed: Status(sum(m.facts for m in observed.members)))
+    status = plan_example(app, cluster([1, 2])).status
+    assert (status["usedBytes"], status["leader"], status["size"]) == (3, "db-0", 2)
 
 
 def test_only_a_cluster_without_volumes_may_create_empty_data():

@@ -1,4 +1,4 @@
-from common.sdk import build_operator, plan_manifests
+from common.sdk import Apply, build_operator, plan_manifests
 from common.snapshot.restore import CreateCluster
 from tests.support.planning import resource
 from tests.support.sample_application import CACHE
@@ -24,6 +24,16 @@ def test_a_restore_never_succeeds_with_the_data_of_another_cluster():
     for existing in (CLUSTER, resource("PersistentVolumeClaim", "data-db-0", {}, "v1", labels=labels)):
         plan = plan_manifests(OPERATOR, RESTORE, existing)
         assert (plan.steps, plan.status["phase"], plan.conditions[0].reason) == ((), "Failed", "NameTaken")
+
+
+def test_a_stateful_set_that_was_scaled_to_zero_is_scaled_up_again():
+    objects = [step.action.object for step in plan_manifests(OPERATOR, CLUSTER).steps if isinstance(step.action, Apply)]
+    workload = {**objects[1], "apiVersion": "apps/v1", "kind": "StatefulSet", "spec": {"replicas": 0}}
+    state = objects[0] | {"data": {"BOOTSTRAP": ""}}
+    secret = {**objects[0], "kind": "Secret", "metadata": objects[0]["metadata"] | {"name": "db-member-tls"}}
+    steps = plan_manifests(OPERATOR, CLUSTER, workload, state, secret).steps
+    (scaled,) = (s.action for s in steps if isinstance(s.action, Apply) and s.action.object["kind"] == "StatefulSet")
+    assert (scaled.replicas_seen, scaled.object["spec"]["replicas"]) == (0, 1)
 
 
 def test_a_snapshot_owns_its_job():

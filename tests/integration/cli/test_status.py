@@ -114,7 +114,8 @@ def test_list_has_every_kind_and_says_what_it_cannot_read(report, cluster, names
     for output in (listed, viewer("status", "db", FORCE_COLOR="1"), viewer("why", "db")):
         assert ESCAPED in output.stdout
     assert "forbidden" in viewer("status", "-A", code=1).stderr
-    light = {f"{package}{module}" for package in PACKAGES for module in ("", ".cli", ".cli.status")}
+    light = {f"{package}{module}" for package in PACKAGES for module in ("", ".cli")}
+    light |= {"etcd_operator.cli.status", "prom_operator.cli.status"}  # of the applications that have a row
     assert operator_modules("status", f"--kubeconfig={viewer.kubeconfig}") == light
 
 

@@ -167,7 +167,8 @@ def test_a_deleted_crd_stops_no_other_kind_and_is_served_again_when_it_is_back(u
     user.run(SNAPSHOT, "meanwhile")
     metadata = {name: exported["metadata"][name] for name in ("name", "labels", "annotations")}
     user.cluster.apply({"apiVersion": crd[0], "kind": crd[1], "metadata": metadata, "spec": exported["spec"]})
-    eventually(lambda: any(c["type"] == "Established" for c in user.cluster.get(*crd)["status"]["conditions"] or ()))
+    # The API server serves a kind only once its own cache has the Established condition.
+    eventually(lambda: user.get(VAULT.resource, name=None))  # the list
     user.create(VAULT.resource, "again", spec={"size": 3})
     eventually(lambda: user.get(STATEFUL_SET, "again"), operator.log.read_text, seconds=60)
     user.create(VAULT.resource, "again", spec={"size": 5})

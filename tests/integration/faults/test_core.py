@@ -16,8 +16,8 @@ from common.kube.config import ClientConfig
 from common.kube.resource import CONFIG_MAP
 from common.resources.crd import build_crds
 from common.resources.register import register
-from tests.support.faults.harness import Harness
-from tests.support.faults.rules import Lose, Match, Rule, stop_after
+from tests.support.faults.harness import QUIET_SECONDS, Harness
+from tests.support.faults.rules import Lose, Match, Rule, Slow, stop_after
 from tests.support.faults.schedule import random_rules
 from tests.support.faults.state import State, differences, state
 from tests.toy.operator import BOX, OPERATOR
@@ -76,6 +76,18 @@ async def test_box_converges_when_cut_off_after_each_write(harness: Harness) -> 
         assert outcome.starts == 1
         assert outcome.more_than(baseline) == []
         assert differences(await state_of(harness), expected) == []
+
+
+async def test_the_harness_waits_for_a_reconcile_that_outlasts_its_quiet_period(harness: Harness) -> None:
+    slow = Rule(
+        Match(verbs=frozenset({"create", "patch"}), resources=frozenset({"configmaps"})), Slow(3 * QUIET_SECONDS)
+    )
+
+    async def not_started() -> str:
+        return "" if harness.proxy.faults.happened else "no write was delayed"
+
+    await harness.during([slow], partial(harness.client.create, box(harness, "a", size=2), BOX.resource), not_started)
+    assert await unfilled(harness, "a") == ""
 
 
 @pytest.mark.parametrize("seed", range(SEEDS))

@@ -93,18 +93,22 @@ class Harness:
         )
 
     async def wait_until_settled(self, settled: Settled) -> None:
-        """Wait until nothing is pending and the operator has run for QUIET_SECONDS without a write."""
+        """Wait until nothing is pending, and the operator is idle after QUIET_SECONDS without a write.
+
+        On a busy machine, a reconcile can take longer than that to reach its first write.
+        """
         end = time.monotonic() + self.patience * TIMEOUT_FACTOR
         written, since = len(self.proxy.writes), time.monotonic()
         while True:
+            reconciling = self._process.busy
             why_not = self._why_busy() or await settled()
             now = time.monotonic()
             if why_not or len(self.proxy.writes) != written:
                 written, since = len(self.proxy.writes), now
-            if now - since >= QUIET_SECONDS:
+            if now - since >= QUIET_SECONDS and not reconciling:
                 return
             if now > end:
-                raise Unsettled(f"{why_not or 'the operator keeps writing'}; see {self.log}")
+                raise Unsettled(f"{why_not or 'the operator keeps reconciling'}; see {self.log}")
             await asyncio.sleep(0.05)
 
     def restart(self) -> None:

@@ -7,6 +7,7 @@ afford hundreds of restarts.
 from __future__ import annotations
 
 import asyncio
+import ctypes
 import dataclasses
 import importlib
 import multiprocessing
@@ -17,11 +18,12 @@ from pathlib import Path
 
 import aiohttp
 
-from common.control import manager
+from common.control import controller, manager
 from common.control.cli import main
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Call
+from common.control.queue import WorkQueue
 from common.kube import informer
 from common.kube.client import Client
 from tests.support.faults.request_info import REPORT_PATH
@@ -41,11 +43,12 @@ _context: ForkServerContext | None = None
 class OperatorProcess:
     """One run of an operator."""
 
-    def __init__(self, module: str, kubeconfig: Path, namespace: str, log: Path, told: str) -> None:
+    def __init__(self, module: str, kubeconfig: Path, namespace: str, log: Path, proxy_url: str) -> None:
         self._log = log
         log.touch()
         self._begin = log.stat().st_size
-        arguments = (module, str(kubeconfig), namespace, str(log), told)
+        self._busy = _forkserver(module).RawValue(ctypes.c_bool, True)
+        arguments = (module, str(kubeconfig), namespace, str(log), proxy_url, self._busy)
         self._process: ForkServerProcess = _forkserver(module).Process(target=_run, args=arguments, daemon=True)
         self._process.start()
 
@@ -55,6 +58,11 @@ class OperatorProcess:
         with self._log.open("rb") as log:
             log.seek(self._begin)
             return READY.encode() in log.read()
+
+    @property
+    def busy(self) -> bool:
+        """Whether a reconcile is queued or running."""
+        return self._busy.value
 
     @property
     def alive(self) -> bool:
@@ -89,17 +97,40 @@ def _forkserver(module: str) -> ForkServerContext:
     return _context
 
 
-def _run(module: str, kubeconfig: str, namespace: str, log: str, told: str) -> None:
+def _run(module: str, kubeconfig: str, namespace: str, log: str, proxy_url: str, busy: ctypes.c_bool) -> None:
     """Run the equivalent of `python -m <operator> run` in the child process."""
     with Path(log).open("a") as file:
         os.dup2(file.fileno(), 1)
         os.dup2(file.fileno(), 2)
     # After many failures the operator correctly backs off for up to 30 s, which would slow every test down.
     informer.MAX_BACKOFF_SECONDS = manager.MAX_BACKOFF_SECONDS = MAX_BACKOFF_SECONDS
+    controller.WorkQueue = _reporting_queue(busy)
     operator: Operator = importlib.import_module(module).OPERATOR
     os.environ["POD_NAMESPACE"] = namespace
     arguments = ["run", "--kubeconfig", kubeconfig, "--namespace", namespace, "--metrics-bind-address", "127.0.0.1:0"]
-    sys.exit(main(_reporting_calls(operator, told), [*arguments, "--log-format", "text"]))
+    sys.exit(main(_reporting_calls(operator, proxy_url), [*arguments, "--log-format", "text"]))
+
+
+def _reporting_queue(busy: ctypes.c_bool) -> type[WorkQueue]:
+    """Return a work queue that shows the parent process whether it has work."""
+
+    class ReportingQueue(WorkQueue):
+        async def get(self):
+            self._report()
+            return await super().get()
+
+        def add(self, key):
+            super().add(key)
+            self._report()
+
+        def done(self, key):
+            super().done(key)
+            self._report()
+
+        def _report(self):
+            busy.value = bool(self._ready or self._active)
+
+    return ReportingQueue
 
 
 def _reporting_calls(operator: Operator, url: str) -> Operator:
@@ -110,7 +141,10 @@ def _reporting_calls(operator: Operator, url: str) -> Operator:
 
     async def act(call: Call, key: Key, world: World, client: Client) -> None:
         await operator.act(call, key, world, client)
-        async with aiohttp.ClientSession() as session, session.put(f"{url}{REPORT_PATH}{type(call).__name__}") as said:
-            said.raise_for_status()
+        async with (
+            aiohttp.ClientSession() as session,
+            session.put(f"{url}{REPORT_PATH}{type(call).__name__}") as response,
+        ):
+            response.raise_for_status()
 
     return dataclasses.replace(operator, act=act)

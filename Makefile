@@ -25,8 +25,8 @@ PORT ?= 8000
 # The released commits that `make upgrade-test` starts from (tests/upgrade/release.py).
 FROM := 41a4e2e 76570d8
 DURATION ?= 600
-# Number of etcd end-to-end tests that run in parallel. They spend most of their time waiting.
-E2E_WORKERS ?= 3
+# Number of end-to-end tests that run in parallel. On two cores, three etcd clusters under load miss their heartbeats.
+E2E_WORKERS ?= 2
 # Groups of end-to-end tests to run. `promises` is the demo and the guarantees of all three operators, `together` the
 # tests that share the cluster, and `alone` those that need it exclusively.
 E2E ?= $(if $(TESTS),,promises) together alone

@@ -28,7 +28,7 @@ class Stage:
     """Regular expressions that the output must contain, for checks that do not use pytest."""
     builds: tuple[str, ...] = ()
     """Programs to build before the timeout of a release slice starts."""
-    timeout_seconds: float = 1800
+    timeout_seconds: float = 3600
     background: bool = False
     """It needs no cluster and has no deadlines, so it runs during the other stages, on the CPU time that they leave."""
 

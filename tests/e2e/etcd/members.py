@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 
 from aetcd import rpc
 
-from deploy.install.waiting import State, eventually
+from deploy.install.waiting import TIMEOUT_FACTOR, State, eventually
 from etcd_operator.client.cluster import EtcdError, MemberStatus, Session, UnhealthyClusterError, session
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 from tests.e2e.restricted import restricted
@@ -16,7 +16,9 @@ from tests.support.clients.connection import Attempt, Dial
 from tests.support.clients.connection import Session as Connection
 
 X = TypeVar("X")
-LIMITS = Attempt(5.0, True)
+TIMEOUT_SECONDS = 5.0 * TIMEOUT_FACTOR
+"""The operator's shorter timeouts rely on its next reconcile. A test asks once, on cores that other tests share."""
+LIMITS = Attempt(TIMEOUT_SECONDS, True)
 SHELL_IMAGE = "docker.io/library/busybox:1.36"
 
 
@@ -25,6 +27,7 @@ def ask(etcd: Etcd, pod: str, question: Callable[[Session], Awaitable[X]]) -> X:
 
     async def asked() -> X:
         async with session(etcd.pods()[pod]["status"]["podIP"], CLIENT_PORT) as member:
+            member._read_timeout = member._write_timeout = TIMEOUT_SECONDS
             return await question(member)
 
     return asyncio.run(asked())

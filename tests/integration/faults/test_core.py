@@ -17,6 +17,7 @@ from common.kube.resource import CONFIG_MAP
 from common.resources.crd import build_crds
 from common.resources.register import register
 from tests.support.faults.harness import QUIET_SECONDS, Harness
+from tests.support.faults.request_info import WRITES
 from tests.support.faults.rules import Lose, Match, Rule, Slow, stop_after
 from tests.support.faults.schedule import random_rules
 from tests.support.faults.state import State, differences, state
@@ -79,9 +80,7 @@ async def test_box_converges_when_cut_off_after_each_write(harness: Harness) -> 
 
 
 async def test_the_harness_waits_for_a_reconcile_that_outlasts_its_quiet_period(harness: Harness) -> None:
-    slow = Rule(
-        Match(verbs=frozenset({"create", "patch"}), resources=frozenset({"configmaps"})), Slow(3 * QUIET_SECONDS)
-    )
+    slow = Rule(Match(verbs=WRITES, resources=frozenset({"configmaps"})), Slow(3 * QUIET_SECONDS))
 
     async def not_started() -> str:
         return "" if harness.proxy.faults.happened else "no write was delayed"

@@ -48,7 +48,8 @@ def members_config_map(observed: Observation, record: ClusterRecord) -> names.Ma
     """
     config, live = observed.tls.config, observed.stateful_set
     switching = config.switch is not None or (live is not None and live.terms.switch is not None)
-    record = replace(record, tls=config if switching else None)
+    deployed = live.terms if live is not None else (observed.record or record).deployed_tls
+    record = replace(record, tls=config if switching else None, deployed_tls=deployed if record.existing else None)
     return _config_map(observed.key, observed.owner, f"{observed.key.name}-members", encode_record(record))
 
 

@@ -43,7 +43,7 @@ RECOVERY_KEY = "recovery"
 RESTORE_PENDING_KEY = "restore-pending"
 TEMPLATE_KEY = "template"
 QUOTA_KEY = "default-quota"
-TLS_KEY = "tls"
+TLS_KEY, DEPLOYED_TLS_KEY = "tls", "deployed-tls"
 IMPORT_KEY = "import"
 SOURCE_MEMBER_PREFIX = "source."
 """Names a member of an import's source in the initial cluster. Its pod may be named like one of ours."""
@@ -95,6 +95,8 @@ class ClusterRecord(Struct, frozen=True):
     importing: ImportState | None = None
     default_quota: int = 0
     """The quota in bytes that was derived from the volume size; 0 if etcd's default applies."""
+    deployed_tls: TlsConfig | None = None
+    """What the StatefulSet last had, kept here in case it is deleted. `members_config_map` sets it."""
 
     @property
     def own_urls(self) -> list[str]:
@@ -139,10 +141,10 @@ def decode_record(data: Mapping[str, str]) -> ClusterRecord:
     recovery = decode_recovery_state(data.get(RECOVERY_KEY, ""))
     v2_log = parse_count(data.get(V2_LOG_KEY, ""))
     quota = parse_count(data.get(QUOTA_KEY, "")) or 0
-    tls = decode_tls_config(data[TLS_KEY]) if TLS_KEY in data else None
+    tls, last = (decode_tls_config(data[key]) if key in data else None for key in (TLS_KEY, DEPLOYED_TLS_KEY))
     importing = decode_import_state(data.get(IMPORT_KEY, ""))
     return ClusterRecord(
-        initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log, tls, importing, quota
+        initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log, tls, importing, quota, last
     )
 
 
@@ -173,8 +175,9 @@ def encode_record(record: ClusterRecord) -> dict[str, str]:
         data[V2_LOG_KEY] = str(record.v2_log)
     if record.default_quota:
         data[QUOTA_KEY] = str(record.default_quota)
-    if record.tls is not None:
-        data[TLS_KEY] = encode_tls_config(record.tls)
+    for key, config in ((TLS_KEY, record.tls), (DEPLOYED_TLS_KEY, record.deployed_tls)):
+        if config is not None:
+            data[key] = encode_tls_config(config)
     if record.importing is not None:
         data[IMPORT_KEY] = encode_import_state(record.importing)
     if record.volumes:

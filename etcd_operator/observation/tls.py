@@ -1,7 +1,7 @@
 """A cluster's TLS configuration, its observed certificates and the operator's client credentials.
 
 All members must share one peer URL scheme and CA, so the only change of mode is turning TLS on; see `tls_switch`. The
-configuration is recorded on the StatefulSet, and the use of peer TLS also on the PVCs, which outlive it.
+configuration is recorded on the StatefulSet and in the members ConfigMap, and the use of peer TLS also on the PVCs.
 """
 
 from __future__ import annotations

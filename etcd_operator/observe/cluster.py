@@ -267,15 +267,15 @@ def _effective_tls(
     record: state.ClusterRecord | None,
     pvcs: Sequence[ObservedPvc],
 ) -> TlsConfig:
-    """Return the TLS configuration in effect. Without a StatefulSet, the record or the PVCs give the peer scheme."""
+    """Return the TLS configuration in effect. If it is not recorded, the URLs or the PVCs give the peer scheme."""
     by_tls: bool | None = None
     if record is not None and record.own_urls:
         by_tls = any(url.startswith("https:") for url in record.own_urls)
     elif pvcs:
         by_tls = any(c.peers_by_tls for c in pvcs)
     deployed = stateful_set.terms if stateful_set is not None else None
-    if record is not None and record.tls is not None:
-        deployed = record.tls
+    if record is not None:
+        deployed = record.tls or deployed or record.deployed_tls
     return current_tls_config(key.name, spec.tls, deployed, by_tls, only_volumes=record is None and bool(pvcs))
 
 

@@ -96,6 +96,7 @@ RULES = (
     upgrade.change_minor_version,
     maintenance.defragment,
     health.await_members,
+    move.await_move_record,
     clean_up_old_data,
     rebalance,
     health.steady_state,

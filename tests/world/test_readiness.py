@@ -21,6 +21,7 @@ EDITS = [
     ("etcd", {"version": "3.6.16"}),
     ("etcd", {"resources": {"requests": {"cpu": "123m"}}}),
     ("etcd", {"storage": {"size": "4Gi"}}),
+    ("etcd", {"storage": {"size": "512Mi"}}),
     ("es", {"nodeSets": [MASTERS, {**DATA, "count": 4}]}),
     ("es", {"nodeSets": [MASTERS, {**DATA, "count": 2}]}),
     ("es", {"nodeSets": [MASTERS, {**DATA, "name": "e"}]}),
@@ -51,9 +52,7 @@ def record_ready(scenario, world):
     return seen
 
 
-@pytest.mark.parametrize("seed", range(3))
-@pytest.mark.parametrize(("application", "edit"), EDITS)
-async def test_ready_follows_an_edit(application, edit, seed, monkeypatch):
+async def follow_edit(application, edit, seed, monkeypatch):
     monkeypatch.setattr("tests.support.simulation.es.world.check_status", lambda *_: None)  # expects every write
     scenario, new_world, spec = WORLDS[application]
     world = new_world(seed)
@@ -63,6 +62,22 @@ async def test_ready_follows_an_edit(application, edit, seed, monkeypatch):
         seen = record_ready(scenario, world)
         world.edit_spec(**edit)
         await converge(scenario, world)
+    return world, seen
+
+
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize(("application", "edit"), EDITS)
+async def test_ready_follows_an_edit(application, edit, seed, monkeypatch):
+    world, seen = await follow_edit(application, edit, seed, monkeypatch)
     assert seen[0] is None
     assert set(seen[seen.count(None) :]) == {""}
     assert world.api.get(world.definition.kind.resource, NAME).status["observedGeneration"] == world.edits
+
+
+@pytest.mark.parametrize("seed", range(3))
+async def test_elasticsearch_is_not_ready_until_its_volumes_have_moved(seed, monkeypatch):
+    edit = {"nodeSets": [MASTERS, {**DATA, "storage": {"storageClassName": "fast"}}]}
+    _, seen = await follow_edit("es", edit, seed, monkeypatch)
+    extra_pvc_is_terminating = "the PVCs of ['db-es-d-3'] are marked as drained"
+    assert seen[0] is None
+    assert set(seen[seen.count(None) :]) - {extra_pvc_is_terminating} == {""}

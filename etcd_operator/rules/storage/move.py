@@ -8,11 +8,18 @@ from common.sdk import Plan, defer, proceed, wait
 from etcd_operator.observation.calls import RemoveMember, VerifyCopies
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
-from etcd_operator.observation.volume_move import active_move, pvcs_to_replace, template_volume
+from etcd_operator.observation.volume_move import active_move, desired_move, pvcs_to_replace, template_volume
 from etcd_operator.rules.membership.scaling import is_caught_up, transfer_leadership
 from etcd_operator.rules.rollout.upgrade import target_release
 from etcd_operator.rules.state.move_checks import may_replace_volumes, remaining_pvcs, warn_data_does_not_fit
 from etcd_operator.rules.storage.pvcs import orphan_delete
+
+
+def await_move_record(observed: Observation) -> Plan | None:
+    """Report a move that only starts with the next reconcile, so that the cluster is not Ready in between."""
+    if (move := desired_move(observed)) is None or active_move(observed) is not None:
+        return None
+    return wait(MOVING_VOLUMES, f"Starting the move to volumes of {move.target}", REQUEUE_SOON_SECONDS)
 
 
 def update_pvc_template(observed: Observation) -> Plan | None:

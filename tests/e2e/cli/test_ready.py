@@ -11,7 +11,7 @@ kind: EtcdCluster
 metadata: {name: db}
 spec:
   size: 3
-  version: 3.6.16
+  version: {{ .Values.version }}
   paused: {{ .Values.paused }}
   storage: {size: {{ .Values.size }} }
 """
@@ -21,7 +21,7 @@ def test_helm_and_kubectl_wait_until_the_spec_is_in_effect(cluster, kubectl, nam
     (tmp_path / "templates").mkdir()
     (tmp_path / "templates/db.yaml").write_text(TEMPLATE)
     (tmp_path / "Chart.yaml").write_text("{apiVersion: v2, name: db, version: 1.0.0}")
-    (tmp_path / "values.yaml").write_text("{paused: false, size: 1Gi}")
+    (tmp_path / "values.yaml").write_text("{paused: false, size: 1Gi, version: 3.6.16}")
 
     def helm(*options):
         command = [tool("helm"), "upgrade", "--install", "db", tmp_path, "-n", namespace, "--wait", *options]
@@ -40,5 +40,9 @@ def test_helm_and_kubectl_wait_until_the_spec_is_in_effect(cluster, kubectl, nam
     assert len(ready_pods() - before) == 3
 
     assert helm("--set=paused=true") == ""
-    assert "status: Failed" in helm("--set=paused=false,size=512Mi", "--timeout=30s")
+    assert "status: Failed" in helm("--set=paused=false,version=2.3.8", "--timeout=30s")
     assert helm("--set=paused=false") == ""
+
+    assert helm("--set=size=512Mi") == ""
+    sizes = "jsonpath={.items[*].spec.resources.requests.storage}"
+    assert set(kubectl("-n", namespace, "get", "pvc", "-o", sizes).split()) == {"512Mi"}

@@ -148,8 +148,8 @@ def volume_state(
 
 def _previous_replicas(observed: Observation) -> int:
     """Infer the previous replica count from the remaining objects, whose ordinals may have gaps."""
-    if observed.stateful_set is not None:
-        return max(1, observed.stateful_set.replicas)
+    if observed.stateful_set is not None and observed.stateful_set.replicas:  # a recovery scales it to zero
+        return observed.stateful_set.replicas
     ordinals = (*(c.ordinal for c in observed.claims), *(p.ordinal for p in observed.pods))
     return max([1, *(ordinal + 1 for ordinal in ordinals), *_recorded_replicas(observed)])
 

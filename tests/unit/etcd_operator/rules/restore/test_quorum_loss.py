@@ -322,3 +322,10 @@ def test_newest_snapshot_is_restored_without_a_survivor() -> None:
 
 def test_manual_action_is_required_without_survivor_and_schedule() -> None:
     assert reasons(lost("abc", since=900.0, **ALLOWED))[0] == "DataLost"
+
+
+def test_all_volumes_get_a_pod_if_the_record_is_deleted_while_the_members_are_stopped() -> None:
+    observed = cluster("abc", down="abc", known=False)
+    stopped = msgspec.structs.replace(observed.stateful_set, replicas=0)
+    observed = msgspec.structs.replace(observed, record=None, stateful_set=stopped, pods=())
+    assert desired_replicas(msgspec.structs.replace(observed, record=next_record(observed))) == 3

@@ -47,7 +47,7 @@ class Move(Struct, frozen=True, kw_only=True):
     """The move of the volumes of one StatefulSet."""
 
     origin: VolumeSpec
-    """What the volumes were before the first edit, so that a revert to the default class can be recognized."""
+    """The class before the first edit, so that a revert to the default can be recognized, and the largest size."""
     target: VolumeSpec
     pvcs: tuple[str, ...]
     """The UIDs of the PVCs that are still to be replaced. A replacement is never added, so a move always ends."""
@@ -87,6 +87,8 @@ def next_move(
         move = Move(origin=origin, target=desired, pvcs=())
         return replace(move, pvcs=tuple(pvc.uid for pvc in pvcs if _differs(pvc, move)))
     move = replace(recorded, target=desired)
+    if desired.size < recorded.target.size > recorded.origin.size:  # some PVCs may have that larger size already
+        move = replace(move, origin=replace(move.origin, size=recorded.target.size))
     edited = recorded.target != desired or (template is not None and template != desired)
     left = tuple(pvc.uid for pvc in pvcs if (edited or recorded.replaces(pvc)) and _differs(pvc, move))
     return replace(move, pvcs=left) if left or edited or template is None else None

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 import msgspec
@@ -48,10 +48,11 @@ def expand_volumes(api: Api, rng: random.Random) -> None:
             api.put(PVC, msgspec.structs.replace(pvc, status=msgspec.structs.replace(pvc.status, capacity=capacity)))
 
 
-def too_small(api: Api, name: str, size: str) -> str:
+def too_small(api: Api, name: str, size: str, may_be_larger: Collection[str] = ()) -> str:
     """Describe the existing or future volumes that do not have this size, or return an empty string."""
     spec = msgspec.json.decode(api.get(STATEFUL_SET, name).spec)
     pvcs = [c for i in range(spec["replicas"]) if (c := api.get(PVC, f"data-{name}-{i}")) is not None]
+    pvcs = [c for c in pvcs if c.metadata.uid not in may_be_larger or requested_bytes(c) <= to_bytes(size)]
     small = [c.metadata.name for c in pvcs if is_expanding(c) or requested_bytes(c) != to_bytes(size)]
     template = spec["volumeClaimTemplates"][0]
     if to_bytes(template["spec"]["resources"]["requests"]["storage"]) != to_bytes(size):

@@ -32,6 +32,7 @@ from tests.support.simulation.operations import (
     prune_pvcs,
     recreate_crd,
 )
+from tests.support.simulation.volumes import is_expanding
 
 Fault = Callable[[EtcdWorld], None]
 
@@ -153,6 +154,7 @@ def move_volumes(world):
         other = {"size": world.rng.choice(("4Gi", "8Gi")), "storageClassName": world.rng.choice(("standard", "fast"))}
         storage = world.rng.choice((other, other, world.previous_storage))
         world.previous_storage = {"storageClassName": "standard", **world.spec.get("storage", {})}
+        world.may_stay_larger |= {pvc.metadata.uid for pvc in world.api.of(PVC).values() if is_expanding(pvc)}
         world.trace.log("** spec.storage: {}", storage)
         world.edit_spec(storage=storage)
 

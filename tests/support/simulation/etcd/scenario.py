@@ -82,7 +82,7 @@ def _volume_divergence(world: EtcdWorld, names: set[str]) -> str:
     recreated = world.api.get(world.definition.kind.resource, NAME).metadata.uid != "uid-of-db"
     if recreated and all(requested_bytes(pvc) >= to_bytes(world.storage) for pvc in world.api.of(PVC).values()):
         return ""  # the record of a move to smaller volumes is lost with the resource (docs/volume-moves.md)
-    return too_small(world.api, NAME, world.storage)
+    return too_small(world.api, NAME, world.storage, world.may_stay_larger)
 
 
 def _reported_as_lost(world: EtcdWorld) -> bool:

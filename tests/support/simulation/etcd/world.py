@@ -53,6 +53,8 @@ class EtcdWorld(World[EtcdChecker]):
         self.checker = EtcdChecker(self.api, self.kubernetes, self.etcd, self.ephemeral, self.trace)
         self.checker.known_spec = self._known_spec
         self.previous_storage = {"storageClassName": "standard"}
+        self.may_stay_larger: set[str] = set()
+        """The UIDs of the PVCs that were expanding when the size was edited."""
         self.jobs = Jobs(self.api, self.kubernetes, self.etcd, self.checker, self.trace)
         self.network = Network(self.api, self.kubernetes, self.etcd, self.checker, self.gate)
         spec: dict[str, Any] = {"size": self.rng.choice((1, 3, 3, 3, 5)), "version": self.rng.choice(VERSIONS)}

@@ -45,6 +45,15 @@ def test_revert_moves_back_only_what_has_moved(target, moved):
     assert next_move(move, target, DEFAULT, [moved, grown]).pvcs == ("a2",)
 
 
+def test_size_that_is_raised_and_lowered_during_a_move_replaces_the_larger_pvcs():
+    larger, pvcs = VolumeSpec("fast", 16), [pvc("a2", "fast", size=16), pvc("b2", "fast"), pvc("c")]
+    move = next_move(None, DEFAULT, FAST, [pvc("a"), pvc("b"), pvc("c")])
+    move = next_move(move, FAST, larger, pvcs)
+    assert move.pvcs == ("c",)
+    move = next_move(move, larger, FAST, pvcs)
+    assert move.pvcs == next_move(move, FAST, FAST, pvcs).pvcs == ("a2", "c")
+
+
 def test_record_survives_the_recreation_of_the_stateful_set():
     move = next_move(None, DEFAULT, SMALL, [pvc("a")])
     stored = recorded_moves(moves_annotation({"db": move}))["db"]

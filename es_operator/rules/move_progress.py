@@ -122,11 +122,12 @@ def move_problem(observed: Observation, group: NodeGroup) -> Reason | None:
 def _needed_bytes(observed: Observation, group: NodeGroup) -> int:
     """Return a volume size that keeps a node's shards below the low watermark.
 
-    Before the move the fullest node counts, which also covers the largest shard. During it the nodes are uneven.
+    Before the move the fullest node counts, which also covers the largest shard. During it the nodes are uneven, so
+    their sum counts, except for a single node: its extra node also holds the replicas that are otherwise unassigned.
     """
     assert observed.cluster is not None  # noqa: S101 - checked by move_problem
     used = {disk.node: disk.used_by_shards for disk in observed.cluster.disks if disk.node in group.nodes}.values()
-    shards = sum(used) // group.spec_count if group.extra else max(used, default=0)
+    shards = sum(used) // group.spec_count if group.extra and group.spec_count > 1 else max(used, default=0)
     return observed.cluster.watermark.size_for(shards) if shards else 0
 
 

@@ -97,6 +97,14 @@ async def test_move_to_volumes_that_never_become_usable_can_be_reverted():
     assert pvc_uids(world) == before
 
 
+async def test_replicas_on_the_extra_node_do_not_count_against_a_single_node():
+    world = await converged(0, node_set("all", 1), replicas=1)
+    with world.connected():
+        set_storage(world, {"size": f"{len(world.es.shards) + 1}Gi"})
+        await converge(ES, world)
+    assert volumes(world) == {("standard", f"{len(world.es.shards) + 1}Gi")}
+
+
 async def test_nothing_changes_while_the_data_does_not_fit():
     world = await converged(0, node_set("all", 1), replicas=0)
     before = pvc_uids(world), world.api.get(STATEFUL_SET, "db-es-all").metadata.uid

@@ -66,8 +66,12 @@ def role_rank(node: Node) -> int:
 
 
 def restart_in_progress(observed: Observation) -> Reason | None:
-    """Wait for terminating pods, because two nodes that are down together may hold both copies of a shard."""
-    terminating = [p.name for p in observed.pods if p.leaving or _scaled_away(observed, p)]
+    """Wait for terminating pods, because two nodes that are down together may hold both copies of a shard.
+
+    Also wait while the master lists a pod's previous node next to its new one, because nodes are looked up by name.
+    """
+    listed = [node.name for node in observed.cluster.nodes] if observed.cluster else []
+    terminating = [p.name for p in observed.pods if p.leaving or _scaled_away(observed, p) or listed.count(p.name) > 1]
     return stuck_terminating_reason(observed) or (
         Reason("RestartUnderWay", f"Restarting {format_names(terminating)}") if terminating else None
     )

@@ -241,3 +241,11 @@ def test_no_node_restarts_while_a_pod_that_was_scaled_away_still_runs():
     workloads = tuple(msgspec.structs.replace(w, replicas=0) if w.name == "c-es-b" else w for w in observed.workloads)
     assert not restart_blockers(observed)
     assert restart_blockers(replaced(observed, workloads=workloads))["c-es-a-0"].code == "RestartUnderWay"
+
+
+def test_no_node_restarts_while_the_master_also_lists_the_previous_node_of_a_pod():
+    observed = outdated(running(), "c-es-all-0")
+    previous = msgspec.structs.replace(observed.node("c-es-all-0"), node_id="previous", ip="10.0.0.99")
+    assert not restart_blockers(observed)
+    both = with_cluster(observed, nodes=(previous, *observed.cluster.nodes))
+    assert restart_blockers(both)["c-es-all-0"].code == "RestartUnderWay"

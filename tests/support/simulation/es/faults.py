@@ -109,6 +109,8 @@ def change_replicas(world: EsWorld) -> None:
     if world.es.shards and world.es.master is not None:
         shard = world.rng.choice(world.es.shards)
         replicas = world.rng.choice((0, 1, 1, 2))
+        if replicas < shard.replicas and any(node.ended for node in world.es.members.values()):
+            return  # the master may keep only the copy of a node whose loss it has not noticed
         world.trace.log("** {}: {} replicas", shard.index, replicas)
         shard.resize(replicas)
 

@@ -24,7 +24,8 @@ from es_operator.rules.upgrade import target_release
 EXPANSION_POLL_SECONDS = 15.0  # a finished expansion triggers a reconcile immediately
 _RESIZE_ERROR = "ResizeError"
 """Suffix of the PVC condition types that report a failure. Other conditions appear during every expansion."""
-MIN_FILESYSTEM_RATIO = 0.8  # a file system below this share of its volume has not caught up with the last expansion
+MIN_FILESYSTEM_RATIO = 0.75
+"""A file system below this share of its volume has yet to follow an expansion. The smallest XFS reports 79%."""
 PVC_TERMINATING = "PVCTerminating"
 
 

@@ -28,6 +28,12 @@ def test_volume_is_not_expanded_again_until_its_file_system_has_grown() -> None:
     assert next_calls(filled(9, claim=(12, 10))) == next_calls(filled(9, claim=(15, 15))) == []
 
 
+def test_volume_grows_although_the_log_of_its_file_system_takes_a_large_share():
+    total = 10 * GI * 236 // 300  # XFS on 300Mi
+    observed = with_cluster(filled(9), disks=(disk("c-es-all-0", used=total, total=total),))
+    assert next_calls(observed) == [GrowClaim("data-c-es-all-0", "claim-0", "15360Mi")]
+
+
 def test_volume_that_cannot_grow_is_reported() -> None:
     rigid = replaced(filled(9), environment=Environment(unexpandable_classes=frozenset({"fast"})))
     for observed in (filled(9, most="10Gi"), rigid):

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from common.control.outcome import join_names
 from common.kube.quantity import to_bytes
-from common.sdk import Plan, Reason, defer, proceed, timestamp
+from common.sdk import Plan, Reason, defer, proceed, timestamp, wait
 from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MEBIBYTE
@@ -26,6 +26,8 @@ from etcd_operator.rules.state.volume_space import (
 
 QUOTA_MARGIN_BYTES = 16 << 20
 """This far below the quota no single request can raise the alarm: by default etcd accepts at most 1.5 MiB."""
+RESPONSE_WAIT_SECONDS = 20.0
+"""How long disarming waits for a member that does not respond: if it is still full, it raises the alarm again."""
 DEFRAGMENT_INTERVAL_SECONDS = 3600.0
 """The minimum time between defragmentations of a member, which serves no requests during one."""
 
@@ -52,9 +54,12 @@ def reclaim_space(observed: Observation) -> Plan | None:
         revision = max(m.revision for m in observed.members)
         plan = proceed("MakingRoom", f"Quota exceeded; compacting to revision {revision}", Compact(revision))
         return save_state_after(observed, plan, replace(state, space_since=now))
-    roomy = (m for m in observed.members if m.alive and has_room_to_defragment(observed, m))
-    if full := [m for m in roomy if state.defragmented.get(m.pod, 0.0) < state.space_since]:
+    pending = [m for m in observed.members if state.defragmented.get(m.pod, 0.0) < state.space_since]
+    if full := [m for m in pending if m.alive and has_room_to_defragment(observed, m)]:
         return _defragment_next(observed, full, "MakingRoom", "Quota exceeded")
+    silent = [m.pod for m in pending if m.pod and not m.alive]
+    if silent and now < max([state.space_since, *state.defragmented.values()]) + RESPONSE_WAIT_SECONDS:
+        return wait("MakingRoom", f"Quota exceeded. Waiting for a response from {join_names(silent)}")
     plan = proceed("MakingRoom", "Disarming NOSPACE after defragmentation", *disarm)
     return save_state_after(observed, plan, replace(state.with_attempt(RECLAIM_ATTEMPT, now), space_since=0.0))
 

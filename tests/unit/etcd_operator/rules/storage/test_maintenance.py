@@ -82,8 +82,15 @@ def test_earlier_defragmentation_does_not_count_for_nospace() -> None:
     assert next_actions(full(state=before)) == ["Defragment db-1"]
 
 
+def test_alarm_is_not_disarmed_while_a_member_that_missed_a_probe_may_return() -> None:
+    """The member is still full and would raise the alarm again, which starts the backoff."""
+    state = MaintenanceState(space_since=NOW - 100, defragmented={"db-0": NOW - 3, "db-1": NOW - 50})
+    observed = full(state=state, down="c")
+    assert (next_actions(observed), reasons(observed)) == ([], ["MakingRoom"])
+
+
 def test_alarms_are_disarmed_once_all_responding_members_are_defragmented() -> None:
-    state = MaintenanceState(space_since=NOW - 10, defragmented={"db-0": NOW - 3, "db-1": NOW - 5})
+    state = MaintenanceState(space_since=NOW - 30, defragmented={"db-0": NOW - 20, "db-1": NOW - 25})
     observed = full(state=state, raised=(0x100, 0x101), down="c")
     assert [s.action for s in non_apply_steps(analyze(observed))] == [
         Disarm(Alarm(0x100, NOSPACE)),

@@ -164,24 +164,28 @@ class Proxy:
     async def _pass_on(self, request: web.BaseRequest, body: bytes) -> UpstreamResponse:
         async with self._upstream.request(
             request.method, self._url(request), data=body or None, headers=self._headers(request)
-        ) as said:
-            headers = {name: said.headers[name] for name in _RESPONSE_HEADERS if name in said.headers}
-            return UpstreamResponse(said.status, headers, await said.read())
+        ) as upstream:
+            headers = {name: upstream.headers[name] for name in _RESPONSE_HEADERS if name in upstream.headers}
+            return UpstreamResponse(upstream.status, headers, await upstream.read())
 
     async def _watch(self, request: web.BaseRequest, info: RequestInfo, faults: list[Fault]) -> web.StreamResponse:
         for fault in faults:
             if (refused := await before(fault)) is not None:
                 return refused
-        async with self._upstream.get(self._url(request), headers=self._headers(request)) as said:
-            if said.status != 200:
-                return web.Response(status=said.status, body=await said.read(), content_type="application/json")
+        async with self._upstream.get(self._url(request), headers=self._headers(request)) as upstream:
+            if upstream.status != 200:
+                return web.Response(status=upstream.status, body=await upstream.read(), content_type="application/json")
             response = web.StreamResponse(headers={"Content-Type": "application/json"})
             response.enable_chunked_encoding()
-            await response.prepare(request)
             try:
-                await self._send_events(said.content, response, request, faults)
+                await response.prepare(request)
+                await self._send_events(upstream.content, response, request, faults)
             except (ConnectionError, aiohttp.ClientError):
                 raise CutOff from None
+            finally:
+                # A graceful TLS shutdown waits for the API server, and nothing would wait for it to finish.
+                if upstream.connection is not None and upstream.connection.transport is not None:
+                    upstream.connection.transport.abort()
             return response
 
     async def _send_events(

@@ -3,13 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+import gc
+import socket
+import ssl
 import time
+import warnings
 from collections.abc import AsyncIterator, Iterable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
 
 import aiohttp
 import pytest
 
+from common.certificates.generate import generate_ca
 from common.kube import informer as informer_module
 from common.kube import transport
 from common.kube.client import Client
@@ -203,6 +209,35 @@ async def test_every_watch_ending(by: Ending, error: type[ApiError] | None) -> N
         else:
             assert error is None
         assert told == ["x0", "x1", "x2"]
+
+
+def test_no_upstream_connection_outlives_the_proxy(tmp_path) -> None:
+    """The upstream here never answers a TLS shutdown. A busy API server answers it after the event loop has closed."""
+    pair, context = generate_ca("upstream", time.time()), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    (tmp_path / "pair").write_bytes(pair.certificate + pair.key)
+    context.load_cert_chain(tmp_path / "pair")
+
+    def start_watch(listener):
+        connection = context.wrap_socket(listener.accept()[0], server_side=True)
+        connection.recv(4096)
+        connection.sendall(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n")
+        return connection
+
+    async def abandon_watch(port):
+        async with Proxy(ClientConfig(server=f"https://127.0.0.1:{port}", insecure=True)) as proxy:
+            async with aiohttp.request("GET", f"{proxy.url}/api/v1/configmaps?watch=true") as response:
+                assert response.status == 200
+            await asyncio.sleep(0.1)
+
+    with socket.create_server(("127.0.0.1", 0)) as listener, ThreadPoolExecutor() as pool:
+        listener.settimeout(60)
+        upstream = pool.submit(start_watch, listener)
+        gc.collect()
+        with warnings.catch_warnings(record=True, action="always", category=ResourceWarning) as leaks:
+            asyncio.run(abandon_watch(listener.getsockname()[1]))
+            gc.collect()
+        upstream.result().close()
+    assert [str(leak.message) for leak in leaks] == []
 
 
 async def test_watch_is_rejected_or_ended_immediately() -> None:

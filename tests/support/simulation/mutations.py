@@ -35,6 +35,7 @@ class Mutations(dict[str, Mutation]):
         with self.applied(name):
             broken = run(scenario, [*first, *range(SEEDS)], STEPS, stop_at=1)
         assert broken, f"{SEEDS} seeds did not notice: {name}"
+        assert not run(scenario, list(broken), STEPS), f"the seed also fails without {name}, so it detected nothing"
         (error,) = broken.values()
         return error
 

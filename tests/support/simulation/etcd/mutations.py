@@ -232,8 +232,7 @@ def let_all_volumes_grow_at_once(stack: ExitStack) -> None:
         return proceed("GrowingVolumes", "", *(GrowClaim(c.name, c.uid, size) for c in small)) if small else None
 
     patch_everywhere(stack, preconditions.unmet_precondition, _unless(GrowClaim, preconditions.unmet_precondition))
-    order = [grow if r is pvcs.expand_pvcs else r for r in analyze.CONCURRENT_RULES]
-    stack.enter_context(patch.object(analyze, "CONCURRENT_RULES", tuple(order)))
+    patch_everywhere(stack, pvcs.expand_pvcs, grow)
 
 
 @mutation

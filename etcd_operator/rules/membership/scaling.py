@@ -27,14 +27,15 @@ MAX_LAG_ENTRIES = 1000
 def start_joining_member(observed: Observation) -> Plan | None:
     """Recreate a pod that started before its member was added, so that it reads the new member list without backoff.
 
-    An initial voter is left alone: it may have data and just not have reported yet.
+    An initial voter is left alone: it may have data and just not have reported yet. So is an ephemeral pod that is not
+    failing: it may be joining right now, and the new member would lose its data with the pod.
     """
     record = observed.record
     if record is None or not record.existing:
         return None
     for member in observed.joining:
         pod = observed.pod(member.pod)
-        if pod is None or pod.terminating or member.alive:
+        if pod is None or pod.terminating or member.alive or (observed.ephemeral and not pod.complaint):
             continue
         if was_added(observed, member) and not record.may_start_empty(member.pod):
             return proceed("Joining", f"Recreating pod {pod.name} so that it can join", delete_pod(observed, pod))

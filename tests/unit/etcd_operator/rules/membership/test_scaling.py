@@ -216,6 +216,13 @@ def test_pod_that_started_before_its_member_was_added_is_recreated() -> None:
     assert next_actions(cluster("abc", learner="b", unstarted="b", unlisted="b")) == ["Delete Pod db-1"]
 
 
+def test_ephemeral_pod_is_recreated_only_if_it_cannot_be_joining() -> None:
+    """A container that is just starting reads the new member list and joins. Its data would go with the pod."""
+    joining = {"learner": "b", "unstarted": "b", "unlisted": "b", "ephemeral": True}
+    assert next_actions(cluster("abc", **joining)) == []
+    assert next_actions(cluster("abc", **joining, complaints={"b": "CrashLoopBackOff"})) == ["Delete Pod db-1"]
+
+
 def test_initial_voter_keeps_its_pod_because_it_may_have_data() -> None:
     assert next_actions(cluster("abc", unstarted="b", unlisted="b", ephemeral=True)) == []
 

@@ -24,8 +24,8 @@ from es_operator.rules.upgrade import target_release
 EXPANSION_POLL_SECONDS = 15.0  # a finished expansion triggers a reconcile immediately
 _RESIZE_ERROR = "ResizeError"
 """Suffix of the PVC condition types that report a failure. Other conditions appear during every expansion."""
-MIN_FILESYSTEM_RATIO = 0.75
-"""A file system below this share of its volume has yet to follow an expansion. The smallest XFS reports 79%."""
+MIN_FILESYSTEM_RATIO = 0.75  # of the PVC; a smaller file system has yet to follow an expansion. XFS can report 79%
+MAX_FILESYSTEM_RATIO = 1.25  # of the PVC; a larger file system is shared
 PVC_TERMINATING = "PVCTerminating"
 
 
@@ -155,7 +155,7 @@ def volume_usages(observed: Observation) -> list[VolumeUsage]:
 def volume_metrics(observed: Observation) -> dict[str, float]:
     """Return the usage metric. A file system that is larger than its PVC is shared, and says nothing about it."""
     totals = {node: total for node, (_, total) in observed.full_disks.space.items()}
-    own = {pvc.name for pvc in observed.claims if 0 < totals.get(pvc.node, 0) * MIN_FILESYSTEM_RATIO <= pvc.capacity}
+    own = {pvc.name for pvc in observed.claims if 0 < totals.get(pvc.node, 0) <= MAX_FILESYSTEM_RATIO * pvc.capacity}
     return usage_metrics([usage for usage in volume_usages(observed) if usage.pvc.name in own])
 
 

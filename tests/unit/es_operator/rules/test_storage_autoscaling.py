@@ -47,3 +47,4 @@ def test_usage_is_exported_as_a_share_of_the_limit_unless_the_file_system_is_sha
         return analyze(replaced(observed, full_disks=space)).metrics.get("volume_usage_ratio")
 
     assert [ratio(filled(8, most=None), 10), ratio(filled(8), 10), ratio(filled(8), 500)] == [0.8, 0.08, None]
+    assert [ratio(filled(8), 12), ratio(filled(8), 13)] == [0.08, None]

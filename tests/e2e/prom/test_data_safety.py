@@ -1,7 +1,5 @@
 """A pruned PVC and an invalid edit cost a running Prometheus neither its data nor its reconciliation."""
 
-import time
-
 from common.control.pvc_protection import PRUNE_PROTECTION
 from deploy.install.waiting import State, eventually
 from tests.e2e.prom.test_prom import ITSELF, STORAGE, up
@@ -34,9 +32,10 @@ def test_pruned_pvc_keeps_its_pod_until_it_is_rescued(server, kubectl):
     server.apply("PodMonitor", "itself", ITSELF)
     server.wait()
     eventually(lambda: State(bool(server.query("up")), "no samples"), TIMEOUT_SECONDS)
-    moment = str(time.time() - 0.1)
+    moment = server.query("timestamp(up)")[0]["value"][1]
     eventually(lambda: State(bool(server.query(f"timestamp(up) > {moment}")), "no later sample"), TIMEOUT_SECONDS)
     samples = server.ask("/api/v1/query", query="up[10m]", time=moment)["result"]
+    assert samples
     (pod,) = server.pods()
     template = get(server, "apps/v1", "StatefulSet", STATEFUL_SET)["spec"]["template"]
     annotations = get(server, "v1", "PersistentVolumeClaim", CLAIM)["metadata"]["annotations"]
@@ -70,7 +69,7 @@ def test_pruned_pvc_keeps_its_pod_until_it_is_rescued(server, kubectl):
         assert backup.bound_volumes(cluster, namespace) == volumes
     await_condition(server, "AtRisk", "False")
     assert server.pods()[0]["metadata"]["labels"]["team"] == "a"
-    assert samples and server.ask("/api/v1/query", query="up[10m]", time=moment)["result"] == samples
+    assert server.ask("/api/v1/query", query="up[10m]", time=moment)["result"] == samples
 
 
 def test_an_invalid_edit_blocks_only_itself(server):

@@ -14,6 +14,7 @@ from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
+from deploy.local.images.mirror import mirrored
 from tests.e2e.prom.conftest import Server
 
 NAMESPACE = "monitoring"
@@ -62,12 +63,12 @@ def stack(cluster: Cluster, operators: tuple[Installation, ...], kubeconfig: str
 
 
 def contains(stored: object, given: object) -> bool:
-    """Whether the stored object has all given fields. The API server may have added others."""
+    """Whether the stored object has all given fields. Admission may add others, and move images to the mirror."""
     if isinstance(given, Mapping):
         return isinstance(stored, Mapping) and all(contains(stored.get(key), value) for key, value in given.items())
     if isinstance(given, list):
         return isinstance(stored, list) and len(stored) == len(given) and all(map(contains, stored, given))
-    return stored == given
+    return stored == given or (isinstance(given, str) and stored == mirrored(given))
 
 
 def found(stack: Server) -> Counter[str]:

@@ -81,10 +81,15 @@ def go_to(server: Server, version: str) -> dict[str, float]:
     return away
 
 
+def running_version(server: Server, pod: str) -> str:
+    """Return a replica's version without build metadata, such as the +ds1 of Debian's build."""
+    return server.ask("/api/v1/status/buildinfo", pod)["version"].partition("+")[0]
+
+
 def runs(server: Server, version: str) -> None:
     """Check that each replica runs this version and has loaded every setting that the version supports."""
     for pod in (p["metadata"]["name"] for p in server.pods()):
-        assert server.ask("/api/v1/status/buildinfo", pod)["version"] == version
+        assert running_version(server, pod) == version
         assert server.ask("/api/v1/status/runtimeinfo", pod)["reloadConfigSuccess"] is True
         result = server.configuration(pod)
         known = {setting for setting, since in SINCE.items() if numbers(version) >= numbers(since)}
@@ -140,5 +145,5 @@ def test_downgrade_from_3_requires_the_intermediate_version_and_loses_no_sample(
     assert server.pods()[0]["metadata"]["uid"] == pod["uid"]
     for version in (BETWEEN, UPGRADE_PATH[1]):
         go_to(server, version)
-        assert server.ask("/api/v1/status/buildinfo")["version"] == version
+        assert running_version(server, pod["name"]) == version
         assert history(server, pod["name"], now) == before

@@ -56,7 +56,7 @@ from prom_operator.server.observe.reports import with_reports
 from prom_operator.server.observe.rule_validation import validating_rules
 from prom_operator.server.observe.versions import with_versions
 from prom_operator.server.observe.workload import Observe
-from prom_operator.server.rules.status import with_required_fields
+from prom_operator.server.rules.status import shape_status
 from prom_operator.watches import affected_keys, workload_owner
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
@@ -112,7 +112,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         analyze=roles.analyze,
         act=roles.act,
         affected=partial(affected_keys, cache=cache),
-        shape_status=with_required_fields,
+        shape_status=shape_status,
         dependents=(*SELECTABLE_KINDS, V1ALPHA1, V1BETA1),
         state=stateful_objects,
         flags=FLAGS,

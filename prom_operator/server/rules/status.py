@@ -8,8 +8,10 @@ from itertools import islice
 
 from msgspec.structs import replace
 
+from common.control.failures import FAILED
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.control.verdict import failing
+from common.kube.json_types import JsonDict
 from common.sdk import Condition, CustomResource, Kind, Plan, SpecFinding, Step
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.config.packing import NEARLY_TOO_LARGE
@@ -46,19 +48,21 @@ def shard_counts(observed: Workload, number: int) -> dict[str, int]:
 def workload_status(observed: Workload) -> dict[str, object]:
     """Return the status fields other than conditions."""
     shards = [shard_counts(observed, number) for number in range(observed.shard_count)]
+    labels = observed.names.pod_selector(observed.name, 0)
     return {
         "paused": observed.spec.paused,
         **{name: sum(s[name] for s in shards) for name in shards[0]},
-        "selector": ",".join(
-            f"{k}={v}" for k, v in observed.names.pod_selector(observed.name, 0).items() if k != SHARD
-        ),
+        "selector": ",".join(f"{k}={v}" for k, v in labels.items() if k != SHARD),
     }
 
 
-def with_required_fields(resource: CustomResource, status: dict[str, object]) -> dict[str, object]:
+def shape_status(resource: CustomResource, status: JsonDict) -> JsonDict:
     """Fill in what the CRDs of prometheus-operator 0.85 require, which a status without an observation lacks."""
     if resource.kind.one_shot is not None:
         return status
+    if not resource.condition(COMPLETE) and any(c.get("type") == FAILED for c in status["conditions"]):
+        # With this condition, a new resource whose records are denied would pass for one that 0.1.0 had deployed.
+        status = {**status, "conditions": [c for c in status["conditions"] if c.get("type") != COMPLETE]}
     counts = dict.fromkeys(("replicas", "updatedReplicas", "availableReplicas", "unavailableReplicas"), 0)
     return {"paused": False, **counts, **status}
 
@@ -111,12 +115,8 @@ def combine_plans(plan: Plan, other: Plan | None) -> Plan:
     if other is None:
         return plan
     dues = [due for due in (plan.requeue_after, other.requeue_after) if due is not None]
-    return replace(
-        plan,
-        steps=(*plan.steps, *other.steps),
-        reasons=(*plan.reasons, *other.reasons),
-        requeue_after=min(dues, default=None),
-    )
+    steps, reasons = (*plan.steps, *other.steps), (*plan.reasons, *other.reasons)
+    return replace(plan, steps=steps, reasons=reasons, requeue_after=min(dues, default=None))
 
 
 def with_status(observed: Workload, plan: Plan, status_: Mapping[str, object]) -> Plan:

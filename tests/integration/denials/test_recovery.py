@@ -4,6 +4,7 @@ import time
 
 import pytest
 
+from prom_operator.api.v1 import DEFAULT_VERSION
 from tests.integration.chart.applications import NODE_SET, SCHEDULES
 from tests.support.denials import is_green
 from tests.support.webhook import Outage, deny, webhook
@@ -99,6 +100,24 @@ def test_new_resource_with_an_invalid_stateful_set(applications):
     assert {c["reason"] for c in applications.conditions("Accepted").values()} == {"Invalid"}
     applications.apply()
     applications.await_recovery()
+
+
+def test_new_prometheus_gets_the_default_version_after_denied_writes(applications):
+    """Without its annotations and StatefulSet, only the status tells it from a resource of release 0.1.0."""
+    cluster, namespace = applications.cluster, applications.namespace
+
+    def review(request):
+        frozen = request["kind"]["kind"] in ("Prometheus", "StatefulSet") and not request.get("subResource")
+        return deny("frozen") if is_operator(request) and frozen else None
+
+    cluster.apply({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "jobs"}, "data": {"jobs": ""}}, namespace)
+    with webhook(cluster, namespace, review):
+        applications.apply(main={"additionalScrapeConfigs": {"name": "jobs", "key": "jobs"}})
+        applications.eventually(lambda: "StatefulSet" in str(applications.conditions("ReconcileFailed")["main"]))
+    applications.await_recovery()
+    server = cluster.get("v1", "Pod", namespace, "prometheus-main-0")["spec"]["containers"][0]
+    assert server["image"].endswith(f":{DEFAULT_VERSION}")
+    applications.eventually(lambda: applications.conditions("ConfigurationComplete")["main"].get("status") == "True")
 
 
 def test_denied_status_is_reported_as_an_event(applications):

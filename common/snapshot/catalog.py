@@ -34,14 +34,15 @@ class OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):
     """The contents of the owner marker."""
 
     predecessors: tuple[str, ...] | msgspec.UnsetType = msgspec.UNSET
-    """The UIDs of the owners that `hand_over_prefix` presumed deleted. One that still runs takes the prefix back."""
+    """The UIDs of the owners that a successor presumed deleted. One that still runs takes the prefix back."""
 
 
-def claim_prefix(bucket: Storage, prefix: str, owner: Owner) -> None:
+def claim_prefix(bucket: Storage, prefix: str, owner: Owner, former_owners: Collection[str] = ()) -> None:
     """Record the owner of a prefix. Raise Failure, without changing anything, if another cluster owns it.
 
     A conditional write (`If-None-Match`) decides between concurrent attempts. The record is stored with the configured
     encryption, so a server that ignores encryption is detected before it gets any data.
+    `former_owners` has each `<UID>/<cluster ID>` that this cluster had before both changed.
     """
     key = f"{prefix}/{OWNER_MARKER}".lstrip("/")
     written = msgspec.json.encode(owner)
@@ -54,6 +55,8 @@ def claim_prefix(bucket: Storage, prefix: str, owner: Owner) -> None:
         found = read_owner(bucket, key)
     if owner.is_same(found):
         written = msgspec.json.encode(msgspec.structs.replace(found, **msgspec.structs.asdict(owner)))
+    elif f"{found.uid}/{found.cluster_id}" in former_owners:
+        written = _successor_record(found, owner)
     elif owner.uid not in (found.predecessors or ()):
         problem = f"{bucket.name}/{prefix} contains snapshots of cluster {found} ({found.uid})"
         raise Failure(failure.PREFIX_TAKEN, f"{problem}; use another prefix, or delete {key} to take this one over")
@@ -72,12 +75,14 @@ def hand_over_prefix(bucket: Storage, prefix: str, successor: Owner) -> None:
     try:
         found = read_owner(bucket, key)
         if (found.namespace, found.name) == (successor.namespace, successor.name) and found.uid != successor.uid:
-            earlier = (*(found.predecessors or ()), found.uid)[-MAX_PREDECESSORS:]
-            bucket.write(
-                key, msgspec.json.encode(OwnerRecord(**msgspec.structs.asdict(successor), predecessors=earlier))
-            )
+            bucket.write(key, _successor_record(found, successor))
     except Failure as refused:
         log.warning("Cannot take over the prefix", extra={"key": key, "error": refused.message})
+
+
+def _successor_record(found: OwnerRecord, successor: Owner) -> bytes:
+    earlier = (*(found.predecessors or ()), found.uid)[-MAX_PREDECESSORS:]
+    return msgspec.json.encode(OwnerRecord(**msgspec.structs.asdict(successor), predecessors=earlier))
 
 
 def read_owner(bucket: Storage, key: str) -> OwnerRecord:

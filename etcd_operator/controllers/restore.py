@@ -10,7 +10,6 @@ from common.control import accepted_spec, failures
 from common.control.one_shot import block
 from common.kube.quantity import to_bytes
 from common.sdk import (
-    CONFIG_MAP,
     POD,
     PVC,
     STATEFUL_SET,
@@ -20,7 +19,6 @@ from common.sdk import (
     CustomResource,
     Key,
     Plan,
-    RawObject,
     Reason,
     StatefulSet,
     Step,
@@ -40,7 +38,7 @@ from common.snapshot.on_demand import (
 )
 from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
 from common.workload import names
-from common.workload.manifests import has_previous_owner, owner_reference, to_unstructured
+from common.workload.manifests import owner_reference, to_unstructured
 from etcd_operator.api import coreos_v1beta2_restore, v1
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -59,6 +57,7 @@ from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.observe.pods import is_stuck_terminating, pod_problem
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import (
+    find_members_config_map,
     find_repeated_restore,
     is_finished,
     legacy_final_status,
@@ -141,9 +140,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         missing = find_missing_secrets(key, world, source.destination.secret_names)
         volumes = await observe_volumes(key.namespace, [source.destination], world)
         unusable = restore_volume_problem(volumes, source, spec.size)
-    members: RawObject | None = world.store(CONFIG_MAP).get(key.namespace, f"{name}-members")
-    if members is not None and has_previous_owner(members.metadata, cluster.metadata):
-        members = None
+    members = find_members_config_map(cluster, world)
     record = read_record(members)
     return replace(
         observed,

@@ -19,6 +19,7 @@ from etcd_operator.observation.tls import TLS_ANNOTATION, TlsObservation, decode
 from etcd_operator.observe.auth import root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 from etcd_operator.observe.resources import effective_spec, find_cluster
+from etcd_operator.observe.restore import find_members_config_map, read_record
 from etcd_operator.observe.tls import TlsAccess, observe_tls
 
 JOB_SUFFIX = "etcdsnapshot"
@@ -39,7 +40,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
     tls = await _observe_cluster_tls(cluster_key, cluster, spec, world)
     owner, uid = owner_reference(KIND.resource, resource.metadata), cluster.metadata.uid
     source = cluster_source(cluster_key, uid, spec, tls.certificates, tls.credentials, job_image(), owner)
-    source = replace(source, password=root_login(cluster_key, spec, tls.certificates, world))
+    former = read_record(find_members_config_map(cluster, world)).recovery.former_owners(uid)
+    source = replace(source, password=root_login(cluster_key, spec, tls.certificates, world), former_owners=former)
     destination = observed.spec.destination or default_destination(spec.snapshots)
     observed = replace(observed, source=source, destination=destination)
     return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_FORMAT)

@@ -87,6 +87,8 @@ def parser() -> argparse.ArgumentParser:
     add("--prefix", required=True, help="key prefix, or the whole key with --style once")
     add("--style", default="plain", choices=("plain", "backup", "once", "2017"), help="key format (default: plain)")
     add("--longest", type=float, default=3600.0, metavar="SECONDS", help="timeout of a run (default: 3600)")
+    text = "owner of the prefix before the cluster was restored and its resource recreated (repeatable)"
+    add("--former-owner", dest="former_owners", action="append", default=[], metavar="UID/CLUSTER_ID", help=text)
     return command
 
 
@@ -99,6 +101,7 @@ class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
     style: KeyStyle = "plain"
     user: str = ROOT
     password_file: str = ""
+    former_owners: tuple[str, ...] = ()
 
 
 def take_snapshot(
@@ -154,7 +157,7 @@ def store_snapshot(
     owner = replace(request.owner, cluster_id=f"{member.cluster_id:x}")
     abort_stale_uploads(bucket, request, clock() - request.longest)
     if request.style in ("plain", "2017"):
-        claim_prefix(bucket, request.prefix, owner)
+        claim_prefix(bucket, request.prefix, owner, request.former_owners)
         delete_incomplete_snapshots(bucket, request, existing, clock() - request.longest)
     moment = clock()
     name = f"{request.schedule}.{tag}" if tag else request.schedule

@@ -57,6 +57,7 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     owner: Mapping[str, object]
     uid: str
     """Identifies the cluster in the bucket."""
+    former_owners: tuple[str, ...] = ()
     endpoints: tuple[str, ...]
     tls_secret: str = ""
     tls_keys: tuple[str, ...] = ()
@@ -120,6 +121,7 @@ def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[s
         **connection_options(options.destination),
         "owner-uid": source.uid,
         "owner": f"{source.key.namespace}/{source.key.name}",
+        "former-owner": list(source.former_owners),
         "schedule": options.schedule or None,
         "keep": options.retention.count,
         "max-age": options.retention.oldest,
@@ -170,7 +172,7 @@ def observed_source(observed: Observation) -> SnapshotSource:
     """Return how a Job reaches the observed cluster."""
     key, uid, image = observed.key, observed.meta.uid, observed.snapshots.image
     source = cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, observed.owner)
-    return replace(source, password=observed.auth.login)
+    return replace(source, password=observed.auth.login, former_owners=observed.recovery_state.former_owners(uid))
 
 
 def cluster_source(

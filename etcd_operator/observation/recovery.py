@@ -88,6 +88,8 @@ class FinishedRecovery(Struct, frozen=True, omit_defaults=True, rename="camel", 
     """When the continuous backup recorded the restored revision."""
     warning: str = ""
     """How the result differs from what was requested."""
+    former_owner: str = ""
+    """`<resource UID>/<cluster ID>` before a restore. A prefix's owner record has them until its next backup."""
 
 
 class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -133,6 +135,10 @@ class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
     def is_finished(self, id_: str) -> bool:
         """Whether the restore or rebuild with this ID has finished."""
         return any(f.id == id_ for f in self.finished)
+
+    def former_owners(self, uid: str) -> tuple[str, ...]:
+        """Return the former owners that the resource's current UID does not identify."""
+        return tuple(f.former_owner for f in self.finished if f.former_owner.partition("/")[0] not in ("", uid))
 
     def with_finished(self, active: FinishedRecovery) -> tuple[FinishedRecovery, ...]:
         """Return the history with this entry appended."""

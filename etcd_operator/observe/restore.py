@@ -21,6 +21,7 @@ from common.snapshot.observe import (
 )
 from common.snapshot.on_demand import FINAL_PHASES
 from common.snapshot.restore import CREATED_BY_RESTORE
+from common.workload.manifests import has_previous_owner
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -133,6 +134,12 @@ def find_repeated_restore(resource: CustomResource, request: RestoreRequest, wor
         make_restore_id(other.metadata.uid) for kind in RESTORE_KINDS for other in world.custom[kind.key].of(namespace)
     }
     return find_earlier_run(resource, request.source, progress, existing)
+
+
+def find_members_config_map(cluster: CustomResource, world: World) -> RawObject | None:
+    """Return a cluster's members ConfigMap, unless it belongs to a deleted cluster of the same name."""
+    found = world.store(CONFIG_MAP).get(cluster.metadata.namespace, f"{cluster.metadata.name}-members")
+    return None if found is None or has_previous_owner(found.metadata, cluster.metadata) else found
 
 
 def read_record(members: RawObject | None) -> ClusterRecord:

@@ -124,7 +124,7 @@ class Maintenance:
         store, now = self._store, time.time()
         with self._reporting("retention"):
             try:
-                claim_prefix(store.bucket, store.prefix, session.owner)
+                claim_prefix(store.bucket, store.prefix, session.owner, self._request.former_owners)
             except Failure as failure:
                 if failure.reason == PREFIX_TAKEN:
                     session.etcd.close(failure)

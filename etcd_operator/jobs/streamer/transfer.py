@@ -151,7 +151,7 @@ class Streamer:
             )
         owner = replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
         self._store.bucket.keyring.recipients()  # an unusable key must not end the timeline
-        claim_prefix(self._store.bucket, self._store.prefix, owner)
+        claim_prefix(self._store.bucket, self._store.prefix, owner, self._request.former_owners)
         try:
             with client.channel(member.url, self._max_message_bytes) as channel:
                 etcd = Connection(channel, member)

@@ -249,6 +249,7 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         timeline=replay.timeline if replay is not None else "",
         revision_time=replay.time if replay is not None else "",
         warning=active.chosen.warning,
+        former_owner=f"{observed.meta.uid}/" + (f"{active.old_cluster:x}" if active.old_cluster else ""),
     )
     state = observed.recovery_state
     ended = replace(

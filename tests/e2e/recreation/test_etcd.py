@@ -11,7 +11,7 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 from tests.e2e.etcd.test_tls import read_secret
 from tests.e2e.recreation.application import REQUEST_SECONDS, SCHEDULE, SCHEDULE_NAME, V1, Application
-from tests.e2e.recreation.scenario import survive_recreation
+from tests.e2e.recreation.scenario import await_scheduled_snapshot, restore_namespace, survive_recreation
 from tests.support.clients.connection import OPTIONS
 from tests.support.clients.watcher import prefix_end
 
@@ -21,6 +21,7 @@ SIZE = 3
 class EtcdApplication(Application):
     api_version, kind, name = V1, "EtcdCluster", "db"
     pod_selector = "etcd_cluster=db"
+    suspended = False
 
     def __init__(self, cluster, namespace, bucket):
         super().__init__(cluster, namespace, bucket)
@@ -29,13 +30,14 @@ class EtcdApplication(Application):
         self.token = ()
 
     def spec(self):
+        schedule = {"name": SCHEDULE_NAME, "schedule": SCHEDULE, "destination": self.bucket.destination()}
         return {
             "size": SIZE,
             "version": "3.6.16",
             "storage": {"size": "512Mi"},
             "tls": {"mode": "Own"},
             "auth": {"enabled": True},
-            "snapshots": [{"name": SCHEDULE_NAME, "schedule": SCHEDULE, "destination": self.bucket.destination()}],
+            "snapshots": [{**schedule, "suspend": self.suspended}],
         }
 
     def log_in(self):
@@ -94,3 +96,17 @@ def test_etcd_is_recreated(cluster, namespace, bucket):
         survive_recreation(application)
     finally:
         application.close()
+
+
+def test_prefix_is_kept_without_a_snapshot_between_restore_and_recreation(cluster, namespace, bucket):
+    application = EtcdApplication(cluster, namespace, bucket)
+    application.suspended = True
+    try:
+        application.prepare()
+    finally:
+        application.close()
+    restore_namespace(application)
+    application.settle()
+    application.suspended = False
+    application.apply_original()
+    await_scheduled_snapshot(application, since=0)

@@ -102,3 +102,11 @@ def test_nothing_is_written_under_the_prefix_of_another_cluster(rig: Rig) -> Non
     rig.store.bucket.write("default/db/.owner.json", b'{"uid": "other"}')
     rig.streamer().wait_for(lambda report: report.reason == "PrefixTaken")
     assert rig.s3.files() == ["default/db/.owner.json"]
+
+
+def test_stream_continues_under_the_prefix_of_a_former_owner(rig):
+    rig.start_etcd()
+    rig.fill(1)
+    rig.store.bucket.write("default/db/.owner.json", b'{"uid": "original", "clusterId": "a1"}')
+    rig.streamer(former_owner="original/a1").wait_until_recoverable(rig.revision)
+    assert b'"predecessors":["original"]' in rig.s3.read("default/db/.owner.json")

@@ -36,3 +36,15 @@ def test_only_a_namesake_succeeds_the_owner_and_a_running_owner_returns(snapshot
     for uid in ("second", "third"):
         with pytest.raises(Failure, match="PrefixTaken"):
             claim("db", uid)
+
+
+@pytest.mark.parametrize("cluster_id", ["a1", ""], ids=["restored in place", "restored as a new cluster"])
+def test_cluster_keeps_the_prefix_after_its_uid_and_cluster_id_changed(snapshots, s3, cluster_id):
+    claim_prefix(client(s3), "default/db", Owner(uid="original", cluster_id=cluster_id))
+    for wrong in ("original/b2", f"other/{cluster_id}"):
+        assert snapshots.take(owner_uid="recreated", former_owner=wrong)["reason"] == "PrefixTaken"
+    assert snapshots.take(owner_uid="recreated", former_owner=f"original/{cluster_id}")["exit"] == 0
+
+    # If the original still runs, it takes the prefix back from its copy, permanently.
+    claim_prefix(client(s3), "default/db", Owner(uid="original", cluster_id="c3"))
+    assert snapshots.take(owner_uid="recreated", former_owner=f"original/{cluster_id}")["reason"] == "PrefixTaken"

@@ -39,7 +39,8 @@ class World:
         self, kinds: Sequence[Kind], watches: Sequence[Watch[Any]], *, clock: Callable[[], float], offline: bool = False
     ) -> None:
         self.custom: dict[str, Store[CustomResource]] = {
-            k.key: Store(_namespace, *((_cluster_of_run, _if_pending) if k.one_shot else ())) for k in kinds
+            k.key: Store(lambda r: r.metadata.namespace, *((_cluster_of_run, _if_pending) if k.one_shot else ()))
+            for k in kinds
         }
         """Custom resources by kind, indexed by namespace."""
         self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of, compact=w.compact) for w in watches}
@@ -172,10 +173,6 @@ class World:
                 candidates.append((other.metadata.creation_timestamp, Key(kind, key.namespace, key.name)))
         oldest = min(candidates)[1]
         return None if oldest == key else oldest
-
-
-def _namespace(resource: CustomResource) -> str:
-    return resource.metadata.namespace
 
 
 def _cluster_of_run(run: CustomResource) -> tuple[str, str] | None:

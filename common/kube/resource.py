@@ -23,6 +23,11 @@ class Resource(msgspec.Struct, frozen=True):
         """The apiVersion of a manifest, such as `apps/v1`, or `v1` for the core group."""
         return f"{self.group}/{self.version}" if self.group else self.version
 
+    @property
+    def qualified_name(self) -> str:
+        """The name that kubectl takes, such as `jobs.batch`, or `pods` for the core group."""
+        return f"{self.plural}.{self.group}".removesuffix(".")
+
     def path(self, namespace: str | None = None, name: str | None = None, subresource: str | None = None) -> str:
         """Return the REST path of a collection or an object. A namespace of None means all namespaces."""
         root = f"/apis/{self.group}/{self.version}" if self.group else f"/api/{self.version}"

@@ -53,24 +53,16 @@ class ValidationRule:
     message: str
 
 
-def _phase(status: JsonMapping) -> str:
-    return str(status.get("phase", ""))
-
-
 @dataclass(frozen=True)
 class OneShot:
     """Marks a kind whose resources run once: snapshots and restores."""
 
-    phase: Callable[[JsonMapping], str] = _phase
+    phase: Callable[[JsonMapping], str] = lambda status: str(status.get("phase", ""))
     """The phase in a stored status. `Succeeded` and `Failed` are final."""
     overwrites: Callable[[CustomResource], str] | None = None
     """For restores: the name of the cluster whose data it replaces. The operator must watch ConfigMaps and PVCs."""
     reuses_name: bool = False
     """Every restore of a cluster must have the same name, so re-creating one manually is a deliberate repeat."""
-
-
-def _never(status: JsonMapping) -> bool:
-    return False
 
 
 @dataclass(frozen=True)
@@ -85,12 +77,8 @@ class Readiness:
     """Reasons of Degraded that do not affect Ready."""
     conditions: tuple[str, ...] = ()
     """The application's own condition types that report what blocks the spec."""
-    scheduled: Callable[[JsonMapping], bool] = _never
+    scheduled: Callable[[JsonMapping], bool] = lambda _: False
     """For snapshots: whether a status is that of a schedule that is in effect."""
-
-
-def _nothing_ignored(spec: object) -> Iterable[str]:
-    return ()
 
 
 @dataclass(frozen=True)
@@ -103,7 +91,7 @@ class LegacyAPI:
     """Paths that an admission policy reads. It sees only the exact key, so no other spelling may take effect."""
     without_rollout: frozenset[str] = frozenset()
     """For clusters: the top-level fields whose edits restart no pod. Their complement is stored as a digest."""
-    ignored_fields: Callable[[Any], Iterable[str]] = _nothing_ignored
+    ignored_fields: Callable[[Any], Iterable[str]] = lambda _: ()
     """For backups and restores: describes the fields of a spec that are set but have no effect."""
 
 

@@ -12,7 +12,7 @@ from common.cli.applications import Application
 from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Check, Finding, count, some
 from common.cli.doctor.permissions import Account
-from common.cli.doctor.survey import Survey, Unreadable, clusters_of, name_of, qualified
+from common.cli.doctor.survey import Survey, Unreadable, clusters_of, name_of
 from common.cli.status.causes import Cause, Events, edit_time, pod_causes
 from common.cli.units import duration
 from common.control.condition import epoch
@@ -128,7 +128,7 @@ def check_kinds(survey: Survey) -> Iterator[Finding]:
         operator = application.operator()
         # The operators read only the storage version, and another project's CRD need not serve the others.
         kinds = (kind.resource for kind in (*operator.kinds, *operator.dependents) if kind.served and kind.storage)
-        if missing := [qualified(resource) for resource in kinds if not survey.serves(resource)]:
+        if missing := [resource.qualified_name for resource in kinds if not survey.serves(resource)]:
             remedy = (
                 f"Restart the operator, or run `python -m {application.package} crds | kubectl create -f -`. "
                 "Both add the missing CRDs and leave those of other projects unchanged."

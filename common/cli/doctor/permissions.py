@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, NamedTuple
 
 from common.cli.doctor.findings import some
-from common.cli.doctor.survey import Unreadable, explain, qualified
+from common.cli.doctor.survey import Unreadable, explain
 from common.kube.errors import ApiError
 from common.kube.resource import Resource
 
@@ -77,7 +77,7 @@ def describe(missing: Iterable[Permission], limit: int = 4) -> str:
     """Return such as `list/watch pods, create jobs.batch`."""
     verbs = defaultdict[str, dict[str, None]](dict)
     for verb, resource, subresource in missing:
-        verbs[f"{qualified(resource)}/{subresource}".removesuffix("/")][verb] = None
+        verbs[f"{resource.qualified_name}/{subresource}".removesuffix("/")][verb] = None
     return some((f"{'/'.join(found)} {name}" for name, found in verbs.items()), limit)
 
 

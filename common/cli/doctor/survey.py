@@ -92,7 +92,7 @@ class Survey:
                     grouped[item["metadata"].get("namespace", "")].append(typed)
                 self._lists[key] = dict(grouped)
             except ApiError as error:
-                self._lists[key] = explain(error, f"list {qualified(resource)}")
+                self._lists[key] = explain(error, f"list {resource.qualified_name}")
         if isinstance(found := self._lists[key], str):
             raise Unreadable(found)
         return found
@@ -102,7 +102,7 @@ class Survey:
         try:
             return self.api.get(resource, namespace, name)
         except ApiError as error:
-            raise Unreadable(explain(error, f"get {qualified(resource)}")) from None
+            raise Unreadable(explain(error, f"get {resource.qualified_name}")) from None
 
 
 @dataclass(frozen=True)
@@ -154,11 +154,6 @@ def explain(error: ApiError, action: str) -> str:
         raise error
     denied = isinstance(error, Forbidden) and " cannot " in error.message  # as opposed to a quota or a policy
     return f"You may not {action}" if denied else f"Cannot {action}: {error.message}"
-
-
-def qualified(resource: Resource) -> str:
-    """Return a kind as `kubectl auth can-i` takes it, such as `jobs.batch`."""
-    return f"{resource.plural}.{resource.group}".removesuffix(".")
 
 
 def owns(cluster: Cluster, found: Object) -> bool:

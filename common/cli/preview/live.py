@@ -145,7 +145,7 @@ def _needed(edit: Edit) -> set[Resource]:
 
 
 def _may_not_list(resources: set[Resource], key: Key) -> str:
-    names = sorted({f"{resource.plural}.{resource.group}".rstrip(".") for resource in resources})
+    names = sorted({resource.qualified_name for resource in resources})
     return f"You may not list {', '.join(names)} in namespace {key.namespace}"
 
 

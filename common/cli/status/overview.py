@@ -41,7 +41,7 @@ class Reader:
         try:
             return self._api.list_(resource, self._namespace, labels)
         except Forbidden:
-            self.forbidden.append(qualified(resource))
+            self.forbidden.append(resource.qualified_name)
             return None
 
     def members(self, cluster: Cluster) -> list[Object] | None:
@@ -49,13 +49,8 @@ class Reader:
         try:
             return member_pods(self._api, cluster)
         except Forbidden:
-            self.forbidden.append(qualified(POD))
+            self.forbidden.append(POD.qualified_name)
             return None
-
-
-def qualified(resource: Resource) -> str:
-    """Return the name of a resource type as RBAC and kubectl write it."""
-    return f"{resource.plural}.{resource.group}".removesuffix(".")
 
 
 def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
@@ -80,7 +75,7 @@ def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
         )
         for cluster in listing.clusters
     ]
-    forbidden = [*(qualified(kind.resource) for kind, _ in listing.forbidden), *sorted(reader.forbidden)]
+    forbidden = [*(kind.resource.qualified_name for kind, _ in listing.forbidden), *sorted(reader.forbidden)]
     return {"items": items, "forbidden": forbidden}
 
 

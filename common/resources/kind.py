@@ -77,7 +77,7 @@ class Readiness:
     """Reasons of Degraded that do not affect Ready."""
     conditions: tuple[str, ...] = ()
     """The application's own condition types that report what blocks the spec."""
-    scheduled: Callable[[JsonMapping], bool] = lambda _: False
+    scheduled: Callable[[JsonMapping], bool] = lambda status: False
     """For snapshots: whether a status is that of a schedule that is in effect."""
 
 
@@ -91,7 +91,7 @@ class LegacyAPI:
     """Paths that an admission policy reads. It sees only the exact key, so no other spelling may take effect."""
     without_rollout: frozenset[str] = frozenset()
     """For clusters: the top-level fields whose edits restart no pod. Their complement is stored as a digest."""
-    ignored_fields: Callable[[Any], Iterable[str]] = lambda _: ()
+    ignored_fields: Callable[[Any], Iterable[str]] = lambda spec: ()
     """For backups and restores: describes the fields of a spec that are set but have no effect."""
 
 

@@ -42,10 +42,10 @@ def validate_streams(observed: Observation) -> None:
 def is_due(observed: Observation, schedule: EtcdSchedule) -> bool:
     """Whether a schedule's streamer should exist by now.
 
-    It starts once the members serve their data, which excludes an initial restore. From then on it outlasts outages
+    It starts once the members serve their data, after any import or initial restore. From then on it outlasts outages
     and restores, and so stores every write up to the last one before them.
     """
-    serving = any(member.alive and member.pod for member in observed.voters)
+    serving = not observed.importing and any(member.alive and member.pod for member in observed.voters)
     may_start = serving and not observed.recovery_state.in_progress and not observed.spec.paused
     return may_start or observed.streams.streamer(schedule.name) is not None
 

@@ -14,6 +14,7 @@ from etcd_operator.analyze import analyze
 from etcd_operator.api.v1_stream import ContinuousBackupStatus
 from etcd_operator.observation.stream import STREAM_CONDITION, ObservedStreams
 from etcd_operator.observation.stream_report import StreamGap, StreamReport
+from tests.support.etcd.imports import importing
 from tests.support.etcd.observations import cluster
 from tests.support.etcd.streams import START, report, schedule, streamer, streaming
 
@@ -40,6 +41,13 @@ def state(result: Plan) -> tuple[str, str]:
 def entry(result: Plan) -> dict[str, Any]:
     (only,) = result.status["continuousBackup"]
     return only
+
+
+def test_no_streamer_is_expected_until_an_import_has_completed():
+    observed = importing("abc", learner="c", snapshots=[schedule()])
+    result = analyze(replace(observed, streams=ObservedStreams(unknown_since=START), now=START + 3600))
+    assert result.status["import"]["phase"] == "ReadyForCutover"
+    assert STREAM_CONDITION not in [c.type for c in result.conditions]
 
 
 def test_a_cluster_without_it_gets_nothing():

@@ -220,6 +220,7 @@ class ClusterObjects:
             mounts=tls_objects.member_mounts(observed.tls),
             volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
             health=flags.health_endpoints(self._version, secured=bool(tls.server)),
+            success_threshold=observed.import_state.success_threshold if observed.import_state else 1,
             resources=spec_resources(observed.spec),
             pod_security=pod_security(names.RUN_AS_USER),
             container_security=container_security(),

@@ -37,6 +37,8 @@ class ImportState(Struct, frozen=True, kw_only=True, omit_defaults=True, rename=
     departures: int = 0
     last_departure: float = 0.0
     """How often one of the new members has left the member list, and the Unix time of the last departure."""
+    success_threshold: int = 1
+    """Of the members' readiness probe. It outlasts the import, because a change would restart them."""
 
     @property
     def active(self) -> bool:

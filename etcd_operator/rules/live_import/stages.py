@@ -74,7 +74,9 @@ def _next_stage(observed: Observation, state: ImportState, requested: ImportFrom
         return None
     left = [m for m in observed.source_members if state.stage != "Removing" or m.url in state.sources]
     if not left:
-        done = ImportState(stage="Completed", snapshot_key=state.snapshot_key)
+        done = ImportState(
+            stage="Completed", snapshot_key=state.snapshot_key, success_threshold=state.success_threshold
+        )
         return save_import_state(observed, done, "CuttingOver", "No member of the source is left")
     if state.stage == "Removing" and not any(m.alive for m in observed.own_voters):
         # In this stage, the source's member list counts only while it has a member of ours, which may need replacing.

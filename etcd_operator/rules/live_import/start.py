@@ -43,6 +43,7 @@ def start_import(observed: Observation, requested: ImportFrom) -> Plan:
         revision=revision,
         snapshot_key=key,
         tokens=observed.source.tokens,
+        success_threshold=2,  # a joining member can pass /readyz once before it knows that it is a learner
     )
     message = f"Importing cluster {observed.cluster_id:x} at revision {revision}"
     if not key and not requested.skip_snapshot:

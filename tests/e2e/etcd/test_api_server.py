@@ -41,6 +41,13 @@ def kill_in_each_phase(etcd: Etcd, operator: Installed | LocalOperator, killed: 
         time.sleep(POLL_SECONDS)
 
 
+def assert_never_ready(etcd: Etcd, pod: str) -> None:
+    status = etcd.pods()[pod]["status"]
+    ready = next(condition for condition in status["conditions"] if condition["type"] == "Ready")
+    assert ready["status"] == "False"
+    assert ready["lastTransitionTime"] <= status["containerStatuses"][0]["state"]["running"]["startedAt"]
+
+
 def await_backup_of_current_revision(etcd: Etcd) -> None:
     with closing(keys_of(etcd)) as keys:
         revision = keys.put("marker", "")
@@ -77,6 +84,7 @@ def test_api_server_loses_nothing_in_an_import_and_recovers_deleted_objects(
             kill_in_each_phase(etcd, operator, killed, until="Checking")
             etcd.edit(importFrom={"endpoints": [source.endpoint]})
             kill_in_each_phase(etcd, operator, killed, until="ReadyForCutover")
+            assert_never_ready(etcd, "db-2")  # the learner, which would reject every request of a connection
 
             # As with any control plane, a server with the new address starts before the old one stops.
             url = f"http://{etcd.address()}:{CLIENT_PORT}"

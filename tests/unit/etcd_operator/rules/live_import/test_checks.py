@@ -71,7 +71,9 @@ def test_unfit_source_is_reported_and_nothing_is_written(observed, advice):
 def test_fit_source_is_recorded_before_anything_is_created(observed):
     assert next_actions(observed) == ["ConfirmNothingLeft"]
     assert [s.action.object["kind"] for s in analyze(observed).steps if isinstance(s.action, Apply)] == ["ConfigMap"]
-    assert recorded(observed) == ImportState(stage="Joining", cluster_id=7, revision=50, tokens=observed.source.tokens)
+    assert recorded(observed) == ImportState(
+        stage="Joining", cluster_id=7, revision=50, tokens=observed.source.tokens, success_threshold=2
+    )
     assert applied(observed, "ConfigMap")["data"]["ETCD_INITIAL_CLUSTER_STATE"] == "existing"
 
 

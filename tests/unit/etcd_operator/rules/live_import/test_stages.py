@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.observation.calls import AddLearner, PromoteMember, RemoveMember
-from etcd_operator.observation.live_import import ImportState, SourceObservation
+from etcd_operator.observation.live_import import ImportState, SourceObservation, decode_import_state
 from etcd_operator.observation.members import NOSPACE, Alarm
 from etcd_operator.observation.state import decode_record
 from etcd_operator.observation.tls import TlsObservation, desired_tls_config
@@ -186,6 +186,27 @@ def test_client_service_never_selects_a_learner_that_counts_as_ready():
     assert selected("abc", "3.5.18", learner="c") == "db-0"
     assert selected("abc", "3.4.34", learner="c", down="a") == "db-1"
     assert selected("a", "3.4.34", learner="a", source="x") == "none"
+
+
+def success_threshold(observed):
+    (container,) = applied(observed, "StatefulSet")["spec"]["template"]["spec"]["containers"]
+    return container["readinessProbe"].get("successThreshold")
+
+
+def test_one_successful_probe_does_not_put_a_joining_learner_into_the_client_service():
+    started = recorded(checking()).importing
+    assert success_threshold(replace(importing("ab"), import_state=started)) == 2
+
+
+@pytest.mark.parametrize(
+    ("stored", "expected"), [('{"stage":"Removing"}', None), ('{"stage":"Removing","successThreshold":2}', 2)]
+)
+def test_readiness_probe_survives_an_operator_upgrade_and_the_end_of_the_import(stored, expected):
+    state = replace(decode_import_state(stored), sources=removing().import_state.sources)
+    assert success_threshold(replace(removing(), import_state=state)) == expected
+    completed = recorded(replace(removing(source=""), import_state=state)).importing
+    assert completed.stage == "Completed"
+    assert success_threshold(replace(cluster(), import_state=completed)) == expected
 
 
 def test_members_accept_the_names_of_the_source_only_during_the_import():

@@ -30,13 +30,13 @@ class Malformed(ValueError):
     """The object has no usable metadata. The API server never returns such an object."""
 
 
-def decode(kind: Kind, raw: bytes | JsonMapping) -> CustomResource:
+def decode(kind: Kind, raw: bytes | msgspec.Raw | JsonMapping) -> CustomResource:
     """Decode a resource, ignoring unknown fields. Raises Malformed if it has no usable metadata.
 
     Defaults and validation are applied again: the resource may predate the schema, or the CRD may be another project's.
     """
     try:
-        manifest = msgspec.json.decode(raw) if isinstance(raw, bytes) else raw
+        manifest = msgspec.json.decode(raw) if isinstance(raw, bytes | msgspec.Raw) else raw
         metadata = _convert(manifest.get("metadata"), ObjectMeta)
     except (msgspec.MsgspecError, AttributeError) as error:
         raise Malformed(format_validation_error(str(error), "metadata")) from None

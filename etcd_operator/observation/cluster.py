@@ -215,7 +215,7 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
 
     @property
     def source_members(self) -> list[Member]:
-        """During a live import, the members of the source."""
+        """The members that the operator did not add. During a live import, they are the source's."""
         return [m for m in self.members if not m.pod]
 
     @property

@@ -25,7 +25,7 @@ from common.kube.resource import SECRET, Resource
 from common.kube.secrets import SecretCache
 from common.kube.store import HasMeta, Store, parse_resource_version
 from common.resources.decode import decode
-from common.resources.kind import CustomResource, Kind
+from common.resources.kind import CustomResource
 
 T = TypeVar("T", bound=HasMeta)
 
@@ -72,7 +72,7 @@ async def load_worlds(operator: Operator, client: Client, overlay: Overlay, name
                 store.put(item)
         worlds.changes += ((watch.resource, *change) for change in _apply(overlay, watch, codec, stores[1]))
 
-    custom = {k.key: Watch(k.resource, CustomResource, decode=partial(_decode, k)) for k in operator.kinds}
+    custom = {k.key: Watch(k.resource, CustomResource, decode=partial(decode, k)) for k in operator.kinds}
     await asyncio.gather(
         *(fill(watch, (before.store(watch.resource), after.store(watch.resource))) for watch in operator.watches),
         *(fill(watch, (before.custom[key], after.custom[key])) for key, watch in custom.items()),
@@ -92,10 +92,6 @@ def is_watched(operator: Operator, outcome: Outcome) -> bool:
     selectors = [watch.label_selector for watch in operator.watches if _type(watch.resource) == _type(outcome.resource)]
     is_own = any(kind.resource == outcome.resource for kind in operator.kinds)
     return is_own or any(_selects(selector, state) for selector in selectors for state in labels)
-
-
-def _decode(kind: Kind, raw: msgspec.Raw | bytes) -> CustomResource:
-    return decode(kind, bytes(raw))
 
 
 async def _list(

@@ -114,7 +114,7 @@ def is_lost(member: Member) -> bool:
 
 def track_unmanaged_members(observed: Observation) -> Plan | None:
     """Record when each unmanaged member was first observed unstarted, which etcd does not report."""
-    state, ids = observed.maintenance_state, {_hex_id(m) for m in _unmanaged_members(observed) if not m.started}
+    state, ids = observed.maintenance_state, {_hex_id(m) for m in observed.source_members if not m.started}
     if not observed.has_quorum or ids == state.unstarted.keys():
         return None
     unstarted = {id_: state.unstarted.get(id_, observed.now) for id_ in sorted(ids)}
@@ -126,7 +126,7 @@ def remove_unstarted_unmanaged_member(observed: Observation) -> Plan | None:
 
     It has no data. One that has started may, so it is never removed (compare coreos/etcd-operator #567).
     """
-    for member in _unmanaged_members(observed):
+    for member in observed.source_members:
         since = observed.maintenance_state.unstarted.get(_hex_id(member))
         if member.started or since is None or observed.now - since < UNSTARTED_TIMEOUT_SECONDS:
             continue
@@ -138,7 +138,7 @@ def remove_unstarted_unmanaged_member(observed: Observation) -> Plan | None:
 
 def warn_unmanaged_members(observed: Observation) -> Reason | None:
     """Report members that the operator did not add."""
-    message = [_describe_unmanaged(observed, m) for m in _unmanaged_members(observed)]
+    message = [_describe_unmanaged(observed, m) for m in observed.source_members]
     return Reason("ForeignMember", "; ".join(message)) if message else None
 
 
@@ -149,10 +149,6 @@ def _describe_unmanaged(observed: Observation, member: Member) -> str:
     since = observed.maintenance_state.unstarted.get(_hex_id(member), observed.now)
     ends = timestamp(since + UNSTARTED_TIMEOUT_SECONDS)
     return f"{who} and has not started, so no other member can join; it will be removed at {ends}"
-
-
-def _unmanaged_members(observed: Observation) -> list[Member]:
-    return [m for m in observed.members if not m.pod]
 
 
 def _hex_id(member: Member) -> str:

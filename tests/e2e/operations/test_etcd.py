@@ -67,7 +67,9 @@ def test_volumes_and_quota_grow_before_they_fill(etcd, kill_after_each_step):
     """Past the threshold, the writes would fill the first quota in about four minutes."""
     etcd.create(size=3, version=VERSION, storage={"size": "400Mi", "maxSize": "2Gi"}, maintenanceWindows=NEVER)
     kills, pods, values = kill_after_each_step("etcd_operator"), pod_uids(etcd), 56 * MEBIBYTE // 200_000
-    with etcd.clients(Mix(writes_per_second=20)), grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
+    # A compaction copies the pages that it changes, with their large values, which can fill the quota at once.
+    mix = Mix(writes_per_second=20, compact_seconds=0)
+    with etcd.clients(mix), grpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}") as channel:
         for number in range(values * 12 // 10):
             put(rpc.KVStub(channel), b"/large/%d" % number)
             if number > values * 0.7 and pods & pod_uids(etcd):

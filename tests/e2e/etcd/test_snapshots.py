@@ -79,6 +79,8 @@ def test_on_demand_snapshot_matches_its_status(etcd: Etcd, bucket: Bucket) -> No
     assert (len(content), hashlib.sha256(content).hexdigest()) == (status["size"], status["hash"])
     assert status["bucket"] == bucket.name
     assert bucket.manifests()[-1]["revision"] == status["revision"] > 1
+    # The cluster is reconciled separately from the EtcdSnapshot.
+    eventually(lambda: State(bool(etcd.read()["status"]["snapshots"]), "the cluster lists no snapshot"), 30)
     assert [s["key"] for s in etcd.read()["status"]["snapshots"]] == [status["key"]]
     etcd.cluster.delete(V1, "EtcdSnapshot", etcd.namespace, "one")
     assert bucket.read(status["key"]) == content, "deleting the resource deletes nothing in S3"

@@ -43,7 +43,8 @@ ip link set lo up
 ip address replace "$2/30" dev eth0
 ip link set eth0 up
 ip route replace default via "$1"
-ip link show kbr0 >/dev/null 2>&1 || ip link add kbr0 type bridge
+# Without its own MAC address, a bridge takes the lowest of its ports, so the gateway's would change with the pods.
+ip link show kbr0 >/dev/null 2>&1 || ip link add kbr0 address 02:00:00:00:00:01 type bridge
 ip address replace "$3/$4" dev kbr0
 ip link set kbr0 up
 bridged=/proc/sys/net/bridge/bridge-nf-call-iptables # else a pod could not reach a Service whose pod is its neighbour

@@ -14,7 +14,9 @@ from deploy.install.cluster import Cluster, pod_is_ready
 from deploy.install.waiting import State, eventually
 from deploy.local import disks, kubectl
 from deploy.local.images.mirror import MIRROR
+from deploy.local.processes import nsenter_command
 from deploy.local.settings import instance_of
+from deploy.local.shell import run
 from tests.e2e.restricted import restricted
 
 NAMESPACE = "profile"
@@ -98,6 +100,26 @@ def test_pod_is_refused(cluster, pods, secure, memory, cpu, refusal):
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "x"}, "spec": restricted(spec) if secure else spec}
     with pytest.raises(ApiException, match=refusal):
         cluster.apply(pod, NAMESPACE)
+
+
+def test_gateway_keeps_its_mac_address_when_a_port_is_added(instance, pods):
+    def ip_link(arguments):
+        return run([*nsenter_command(instance), "ip", "-json", "link", *arguments.split()])
+
+    (before,) = json.loads(ip_link("show kbr0"))
+    ip_link("add lowest address 02:00:00:00:00:00 master kbr0 type veth")
+    try:
+        (after,) = json.loads(ip_link("show kbr0"))
+    finally:
+        ip_link("delete lowest")
+    assert after["address"] == before["address"]
+
+
+def test_enforcer_does_not_reload_its_rules_when_pods_start(instance, pods):
+    """A reload drops the packets that await a verdict."""
+    log = run(kubectl.words(instance, "--namespace=kube-system", "logs", "deployment/kube-network-policies"))
+    reloads = log.count('"Syncing nftables rules"')
+    assert reloads == 1, "only at startup"
 
 
 def test_only_documented_traffic_passes(instance, pods):

@@ -35,9 +35,8 @@ spec:
         image: localhost/kube-network-policies:v0.8.0
         imagePullPolicy: IfNotPresent
         # At this verbosity, the log has each connection and its verdict.
-        args: ["--hostname-override=$$(NODE)", --disable-nri, --netfilter-bug-1766-fix=false, -v=2]
-        env:
-        - name: NODE
-          valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+        # The program reloads its unused nftables rules whenever a pod on its node changes, and the kernel then drops
+        # the packets that await a verdict. So it gets a node name that no pod has. Verdicts do not depend on the name.
+        args: [--hostname-override=no-such-node, --disable-nri, --netfilter-bug-1766-fix=false, -v=2]
         securityContext:
           capabilities: {add: [NET_ADMIN]}

@@ -25,7 +25,7 @@ NAMESPACE = "databases"
 QUIET_SECONDS = 300
 SETTLE_SECONDS = 60  # for what follows Ready, such as the first check of each pod's volume
 SYNC_SECONDS = 600
-YEARLY = "@yearly"
+YEARLY = f"0 0 1 {(time.gmtime().tm_mon + 5) % 12 + 1} *"  # in half a year, so that no snapshot starts during the test
 ITEMS = set(range(20))
 OVERLAY = {
     "apiVersion": "kustomize.config.k8s.io/v1beta1",

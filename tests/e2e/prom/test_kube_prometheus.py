@@ -15,6 +15,8 @@ from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from deploy.local.images.mirror import mirrored
+from tests.e2e.conftest import FAILED
+from tests.e2e.dump import dump
 from tests.e2e.prom.conftest import Server
 
 NAMESPACE = "monitoring"
@@ -46,6 +48,8 @@ def stack(cluster: Cluster, operators: tuple[Installation, ...], kubeconfig: str
     labels = {"pod-security.kubernetes.io/enforce": "privileged"}  # for node-exporter
     cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE, "labels": labels}})
     manifests = [manifest for file in FILES for manifest in manifests_of(file)]
+    # Create the rules first: Prometheus can exit if the kubelet replaces its rule files while it starts.
+    manifests.sort(key=lambda manifest: manifest["kind"] != "PrometheusRule")
     for manifest in manifests:
         assert contains(cluster.apply(manifest), manifest), f"fields of {manifest['metadata']['name']} were pruned"
     for kind, spec in (
@@ -60,6 +64,13 @@ def stack(cluster: Cluster, operators: tuple[Installation, ...], kubeconfig: str
     eventually(
         lambda: State(cluster.get("v1", "Namespace", None, NAMESPACE) is None, "the namespace still exists"), 180
     )
+
+
+@pytest.fixture(autouse=True)
+def dump_after_failure(cluster, operators, request):
+    yield
+    if request.node.stash.get(FAILED, False):
+        dump(cluster, operators, (NAMESPACE,), request.node.nodeid)
 
 
 def contains(stored: object, given: object) -> bool:

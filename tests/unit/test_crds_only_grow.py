@@ -3,14 +3,13 @@
 New CRDs and fields need no change here: they enter the baseline of the next release (tests/upgrade/baseline.py).
 """
 
-import importlib
 from re import _parser
 
 import pytest
 
 from common.resources.compatibility import breaking_changes
 from common.resources.crd import build_crds
-from tests.upgrade.baseline import CRDS, OPERATORS, read_lines
+from tests.upgrade.baseline import CRDS, load_operator, read_lines
 
 # The operator keeps a server at the version that it runs. A stored default would pin new servers to 3.5, and a newer
 # one would upgrade a server whenever its manifest is applied again. Stored resources keep their value.
@@ -41,12 +40,11 @@ def widened(node, name=""):
     return node
 
 
-@pytest.mark.parametrize("package", OPERATORS)
-@pytest.mark.parametrize("release", sorted(folder.name for folder in CRDS.iterdir()))
-def test_crds_have_no_breaking_changes(release, package):
-    operator = importlib.import_module(f"{package}.operator").OPERATOR
+@pytest.mark.parametrize("path", sorted(CRDS.glob("*/*.jsonl")), ids=lambda path: f"{path.parent.name}/{path.stem}")
+def test_crds_have_no_breaking_changes(path):
+    operator = load_operator(path.stem)
     today = {crd["metadata"]["name"]: crd for crd in build_crds((*operator.kinds, *operator.dependents))}
-    released = read_lines(CRDS / release / f"{package}.jsonl")
+    released = read_lines(path)
     assert released
     for before in released:
         name = before["metadata"]["name"]

@@ -33,9 +33,10 @@ def incompatibility(function, released):
     fields = ALIASES["members"].get(function.__module__, {}).get(function.__name__, {})
     now = parameters(function)
     by_name = {each.strip("*="): (index, each) for index, each in enumerate(now)}
+    released_names = {each.strip("*=") for each in released}
     for position, old in enumerate(released):
         name = old.strip("*=")
-        if name in by_name and name in fields and f"{fields[name]}=" not in released:
+        if name in by_name and name in fields and fields[name] not in released_names:
             name = fields[name]
         index, new = by_name.pop(renamed.get(name, name), (None, None))
         if new is None:

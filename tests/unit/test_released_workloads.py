@@ -4,7 +4,6 @@ A failure means that upgrading the operator would restart pods. Make the change 
 to the next rollout. Leave the baseline (tests/upgrade/baseline.py) as it is.
 """
 
-import importlib
 import json
 from types import SimpleNamespace
 
@@ -14,7 +13,15 @@ import yaml
 from common.control.cli import main
 from common.kube.objects import ObjectMeta
 from es_operator.objects.keystore import secure_settings_entries
-from tests.upgrade.baseline import ANNOTATION_PREFIX, PODS, RELEASED_IMAGE, read_cases, read_lines, workloads
+from tests.upgrade.baseline import (
+    ANNOTATION_PREFIX,
+    PODS,
+    RELEASED_IMAGE,
+    load_operator,
+    read_cases,
+    read_lines,
+    workloads,
+)
 
 NEW_IMAGE = "localhost/triad:upgraded"
 CASES = [
@@ -51,7 +58,7 @@ def existing_workloads(plan, released):
 @pytest.mark.parametrize(("path", "case", "manifests"), CASES)
 def test_an_upgrade_leaves_the_workloads_unchanged(path, case, manifests, tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("TRIAD_IMAGE", NEW_IMAGE)
-    operator = importlib.import_module(f"{path.stem}.operator").OPERATOR
+    operator = load_operator(path.stem)
 
     def plan(objects):
         (tmp_path / "input").write_text(yaml.safe_dump_all(objects))

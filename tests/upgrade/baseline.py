@@ -5,8 +5,10 @@ defaults and its new features, and run `python -m tests.upgrade.baseline COMMIT`
 """
 
 import argparse
+import importlib
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -16,12 +18,18 @@ import yaml
 from tests.upgrade.release import ROOT, extract
 
 CRDS, PODS, PYTHON = (ROOT / "tests/golden" / folder for folder in ("crds", "pods", "python"))
-OPERATORS = ("etcd_operator", "es_operator", "prom_operator")
+OPERATORS = ("etcd_operator", "es_operator", "prom_operator", "sdk_operator")
 RELEASED_IMAGE = "localhost/triad:released"
 # Operators compare these with the live workload to decide on a rollout or a recreation.
 ANNOTATION_PREFIX = "triad.dev/"
 # Pods adopted from prometheus-operator are replaced when these Secrets change.
 WEB_SECRETS = ("-web-config", "-cluster-tls-config")
+
+
+def load_operator(name):
+    """The working tree's operator for a baseline file."""
+    module = "tests.upgrade.sdk_operator" if name == "sdk_operator" else f"{name}.operator"
+    return importlib.import_module(module).OPERATOR
 
 
 def read_lines(path):
@@ -101,5 +109,6 @@ if __name__ == "__main__":
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         extract(options.commit, folder)
+        shutil.copy(ROOT / "tests/upgrade/sdk_operator.py", folder)
         for part in options.only:
             recorders[part](options.commit, folder)

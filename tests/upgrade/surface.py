@@ -14,7 +14,8 @@ import msgspec
 
 # The modules of docs/reference/python.md.
 PUBLIC = re.compile(
-    r"common/(?!cli/).*|\w+/(api/.*|operator|analyze|server/act(/.*)?|(observation|observe|act|client)/cluster"
+    r"common/(?!(cli|replicated|testing)/).*"
+    r"|\w+/(api/.*|operator|analyze|server/act(/.*)?|(observation|observe|act|client)/cluster"
     r"|controllers/prometheus/(observation|observe|analyze)(/.*)?)"
 )
 
@@ -75,7 +76,8 @@ def surface():
         parts = path.with_suffix("").parts
         if PUBLIC.fullmatch("/".join(parts)):
             module = importlib.import_module(".".join(parts).removesuffix(".__init__"))
-            public = {name: getattr(module, name) for name in _defined(path) if not name.startswith("_")}
+            defined = module.__all__ if module.__name__ == "common.sdk" else _defined(path)
+            public = {name: getattr(module, name) for name in defined if not name.startswith("_")}
             names = {name: describe(value) for name, value in public.items() if not isinstance(value, TypeVar)}
             yield [module.__name__, names]
 

@@ -1,0 +1,47 @@
+# Frozen inputs by case. prom_operator.jsonl is what this release planned for them.
+prometheus:
+- apiVersion: v1
+  kind: Secret
+  metadata: {name: keys}
+  stringData: {key.txt: unused}
+- apiVersion: monitoring.coreos.com/v1
+  kind: Prometheus
+  metadata:
+    name: main
+    annotations: {triad.dev/storage-max-size: 200Gi}
+  spec:
+    replicas: 2
+    enableAdminAPI: true
+    persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}
+    storage:
+      volumeClaimTemplate:
+        spec:
+          resources:
+            requests: {storage: 50Gi}
+- apiVersion: data.triad.dev/v1
+  kind: PrometheusSnapshot
+  metadata: {name: nightly}
+  spec:
+    prometheusName: main
+    schedule: '@daily'
+    destination:
+      gcs: {bucket: backups}
+      clientEncryption: {secretName: keys}
+agent:
+- apiVersion: monitoring.coreos.com/v1alpha1
+  kind: PrometheusAgent
+  metadata: {name: edge}
+  spec:
+    remoteWrite:
+    - url: https://metrics.example.com/write
+alertmanager:
+- apiVersion: monitoring.coreos.com/v1
+  kind: Alertmanager
+  metadata: {name: main}
+  spec: {replicas: 2}
+thanos-ruler:
+- apiVersion: monitoring.coreos.com/v1
+  kind: ThanosRuler
+  metadata: {name: main}
+  spec:
+    queryEndpoints: ['query.example.com:10902']

@@ -1,23 +1,17 @@
-"""Prints the public Python names of the tree in the current directory, as JSON lines. baseline.py records them."""
+"""Prints the names of `common.sdk` in the current directory, as a JSON line. baseline.py records them.
+
+The other public names are a closed set, which the baselines up to 53ca8b5c hold (docs/reference/python.md).
+"""
 
 import ast
 import dataclasses
 import importlib
 import inspect
 import json
-import re
 import sys
 from pathlib import Path
-from typing import TypeVar
 
 import msgspec
-
-# The modules of docs/reference/python.md.
-PUBLIC = re.compile(
-    r"common/(?!(cli|replicated|testing)/).*"
-    r"|\w+/(api/.*|operator|analyze|server/act(/.*)?|(observation|observe|act|client)/cluster"
-    r"|controllers/prometheus/(observation|observe|analyze)(/.*)?)"
-)
 
 
 def parameters(function):
@@ -62,27 +56,7 @@ def describe(value):
     return {"parameters": parameters(value)} if inspect.isfunction(value) else {}
 
 
-def _defined(path):
-    for node in ast.parse(path.read_text()).body:
-        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef):
-            yield node.name
-        elif isinstance(node, ast.Assign | ast.AnnAssign):
-            targets = node.targets if isinstance(node, ast.Assign) else [node.target]
-            yield from (each.id for target in targets for each in ast.walk(target) if isinstance(each, ast.Name))
-
-
-def surface():
-    for path in sorted([*Path().glob("common/**/*.py"), *Path().glob("*_operator/**/*.py")]):
-        parts = path.with_suffix("").parts
-        if PUBLIC.fullmatch("/".join(parts)):
-            module = importlib.import_module(".".join(parts).removesuffix(".__init__"))
-            defined = module.__all__ if module.__name__ == "common.sdk" else _defined(path)
-            public = {name: getattr(module, name) for name in defined if not name.startswith("_")}
-            names = {name: describe(value) for name, value in public.items() if not isinstance(value, TypeVar)}
-            yield [module.__name__, names]
-
-
 if __name__ == "__main__":
     sys.path[0] = "."
-    for line in surface():
-        print(json.dumps(line))
+    sdk = importlib.import_module("common.sdk")
+    print(json.dumps([sdk.__name__, {name: describe(getattr(sdk, name)) for name in sdk.__all__}]))

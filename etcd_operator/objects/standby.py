@@ -30,7 +30,7 @@ def follower_pod(
     added = TEMPLATES.render(
         "standby_container",
         name=FOLLOWER_CONTAINER,
-        image=observed.restores.image,
+        image=_follower_image(observed),
         arguments=["etcd_operator", "standby", *bucket_args(standby.destination), *options],
         port=METRICS_PORT,
         s3_secret=standby.destination.secret_name or "",
@@ -43,3 +43,13 @@ def follower_pod(
     pod = with_job_access(pod, FOLLOWER_CONTAINER, observed.spec.jobs, standby.destination)
     moved = {"containers": pod["spec"]["initContainers"], "initContainers": spec.get("initContainers")}
     return {**pod, "spec": {name: value for name, value in (pod["spec"] | moved).items() if value not in (None, [])}}
+
+
+def _follower_image(observed: Observation) -> str:
+    """Working followers keep their image until the next rollout, so that an operator upgrade does not restart them."""
+    live = observed.stateful_set
+    if live is None or not live.follows:
+        return observed.restores.image
+    restarting = any(pod.outdated or pod.complaint for pod in observed.pods)
+    failing = any(report.failing for report in observed.followers.values())
+    return observed.restores.image if restarting or failing else live.follower_image

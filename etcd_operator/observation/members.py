@@ -185,6 +185,7 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     """The derived quota that it was deployed with, if any."""
     follows: bool = False
     """True if its pods are those of a standby."""
+    follower_image: str = ""
 
 
 class ClusterProtocol(Struct, frozen=True):

@@ -10,6 +10,7 @@ FOLLOWER_CONTAINER = "standby"
 STANDBY_FIELD = "spec.standby"
 FRESH_PATH = "/status/fresh"
 FRESH_TIMEOUT_SECONDS = 3.0
+MAX_LAG_SECONDS = 30
 
 
 class FollowerReport(Struct, frozen=True, rename="camel", kw_only=True):
@@ -29,3 +30,8 @@ class FollowerReport(Struct, frozen=True, rename="camel", kw_only=True):
     reason: str = ""
     """The reason of its last attempt, if that failed."""
     message: str = ""
+
+    @property
+    def failing(self) -> bool:
+        """Whether a failure keeps the copy from being current."""
+        return bool(self.reason) and (self.lag_seconds is None or self.lag_seconds >= MAX_LAG_SECONDS)

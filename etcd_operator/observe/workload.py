@@ -55,6 +55,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
         asked=decode_or_none(annotations.get(PVC_SPEC_ANNOTATION, ""), JsonDict),
         pvc_annotations=template_annotations(found),
         follows=_runs_follower(c["name"] for c in containers),
+        follower_image=next((c.get("image", "") for c in containers if c["name"] == FOLLOWER_CONTAINER), ""),
         token=_cluster_token(containers),
         settled=_has_observed_template(found),
         service_name=spec.get("serviceName", ""),

@@ -13,6 +13,7 @@ from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.sdk import Plan, Refused, Step, proceed, wait
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
+from common.snapshot.failure import KEY_INVALID, KEY_MISSING
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.restore import ensure_job, notification_job
 from etcd_operator.objects.standby import source_prefix
@@ -27,6 +28,7 @@ from etcd_operator.rules.membership.bootstrap import delete_pod
 from etcd_operator.rules.restore.stages import start_members
 
 PROMOTING = "Promoting"
+PROMOTE_AT_REVISION = "triad.dev/promote-at-revision"
 UNREACHABLE_SECONDS = 30.0
 """How long the members must have been unable to read the backup before they are promoted with what they have."""
 POLL_SECONDS = 10.0
@@ -77,6 +79,8 @@ def plan_standby(observed: Observation) -> Plan:
         problems = "".join(f"; {pod}: {r.message}" for pod, r in sorted(observed.followers.items()) if r.message)
         message = f"Waiting for a majority of the members to reach the end of the backup{problems}"
         return wait(PROMOTING, message[:1000] + observed.pod_problems, REQUEUE_SOON_SECONDS)
+    if blocker := _missing_key_blocker(observed, selected):
+        return wait(PROMOTING, blocker, REQUEUE_SOON_SECONDS)
     members = tuple(map(observed.pod_name, range(observed.spec.size)))
     active = ActiveRestore(
         id=make_restore_id(observed.meta.uid),
@@ -107,6 +111,21 @@ def promotion_point(observed: Observation) -> SelectedSnapshot | None:
     warning = f"The backup could not be read to its end, so it may have later revisions: {cause}"
     selected = common_point(reports, observed.spec.size)
     return None if selected is None else replace(selected, warning=warning)
+
+
+def _missing_key_blocker(observed: Observation, selected: SelectedSnapshot) -> str:
+    """A promotion cannot be undone, so it does not give up writes that the members can fetch but not yet decrypt."""
+    reports = observed.followers.values()
+    cause = next((report.message for report in reports if report.reason in (KEY_MISSING, KEY_INVALID)), "")
+    revision = str(selected.restored_revision)
+    if not cause or any(report.fresh for report in reports):
+        return ""
+    if observed.meta.annotations.get(PROMOTE_AT_REVISION) == revision:
+        return ""
+    return (
+        f"The members cannot decrypt the backup after revision {revision}: {cause}. "
+        f"To promote without the later writes, annotate the cluster with {PROMOTE_AT_REVISION}={revision}"
+    )
 
 
 def common_point(reports: Sequence[FollowerReport], size: int) -> SelectedSnapshot | None:

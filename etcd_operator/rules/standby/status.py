@@ -9,10 +9,9 @@ from common.control.verdict import STANDBY
 from common.sdk import Condition, Plan
 from etcd_operator.api.v1_standby import StandbyStatus
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.standby import STANDBY_FIELD
+from etcd_operator.observation.standby import MAX_LAG_SECONDS, STANDBY_FIELD
 from etcd_operator.rules.standby.promotion import common_point
 
-MAX_LAG_SECONDS = 30
 IGNORE_PROMOTION = "triad.dev/ignore-promotion"
 STANDBY_METRIC_HELP = {
     "etcd_standby_lag_seconds": "Seconds since a majority of a standby's members had everything in the backup.",
@@ -58,7 +57,7 @@ def _state(observed: Observation, plan: Plan, status: StandbyStatus | None) -> t
         return "Progressing", plan.reasons[0].code, plan.reasons[0].message
     reports = {pod: observed.followers.get(pod) for pod in map(observed.pod_name, range(observed.spec.size))}
     for pod, report in reports.items():
-        if report is not None and report.reason and (report.lag_seconds or MAX_LAG_SECONDS) >= MAX_LAG_SECONDS:
+        if report is not None and report.failing:
             return "Degraded", report.reason, f"{pod} cannot follow the backup: {report.message}"
     for pod, report in reports.items():
         if report is None:

@@ -1,15 +1,18 @@
 """What makes a cluster a standby, and at which revision it is promoted."""
 
+import msgspec
 import pytest
 from msgspec.structs import replace
 
 from common.control.plan import Apply, Refused
+from common.kube.objects import StatefulSet
 from etcd_operator.analyze import analyze
 from etcd_operator.observation.members import ObservedPod
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState
 from etcd_operator.observation.restore_result import Replay, SelectedSnapshot
 from etcd_operator.observation.standby import FollowerReport
 from etcd_operator.observation.state import ClusterRecord, decode_record
+from etcd_operator.observe.workload import observe_stateful_set
 from etcd_operator.rules.standby.promotion import promotion_point
 from tests.support.etcd.observations import applied, cluster, new, next_actions
 
@@ -147,3 +150,45 @@ def test_primary_is_notified_after_the_promotion(notify):
     )
     applies = (step.action.object for step in analyze(observed).steps if isinstance(step.action, Apply))
     assert [m["metadata"]["name"] for m in applies if m["kind"] == "Job"] == ["db-notify-p"] * notify
+
+
+@pytest.mark.parametrize("reason", ["EncryptionKeyMissing", "EncryptionKeyInvalid"])
+@pytest.mark.parametrize(("accepted", "promoted"), [("", False), ("8", False), ("9", True)])
+def test_promotion_waits_for_a_key_unless_the_user_gives_up_the_later_writes(reason, accepted, promoted):
+    observed = standby(*[replace(cut_off(9), reason=reason)] * 3, standby=PROMOTE)
+    observed = replace(observed, meta=replace(observed.meta, annotations={"triad.dev/promote-at-revision": accepted}))
+    assert last_record(observed).recovery.standby != promoted
+    assert ("triad.dev/promote-at-revision=9" in analyze(observed).reasons[0].message) != promoted
+
+
+def test_follower_and_promotion_mount_the_encryption_keys():
+    destination = {**SOURCE["destination"], "clientEncryption": {"secretName": "age"}}
+    following = standby(report(9), report(9), standby={"destination": destination, "promote": True})
+    promoted = replace(following, record=last_record(following))
+    for observed, field in ((following, "containers"), (promoted, "initContainers")):
+        pod = applied(observed, "StatefulSet")["spec"]["template"]["spec"]
+        volume = next(v["name"] for v in pod["volumes"] if v.get("secret", {}).get("secretName") == "age")
+        path = next(mount["mountPath"] for mount in pod[field][0]["volumeMounts"] if mount["name"] == volume)
+        assert f"--encryption-keys={path}" in pod[field][0]["args"]
+
+
+@pytest.mark.parametrize(
+    ("reports", "pod", "image"),
+    [
+        ([report(9)] * 3, {}, "triad:old"),
+        ([], {}, "triad:old"),
+        ([cut_off(9, seconds=5)], {}, "triad:old"),
+        ([FollowerReport(reason="ChecksumMismatch")], {}, "triad:new"),
+        ([], {"complaint": "ImagePullBackOff"}, "triad:new"),
+        ([report(9)] * 3, {"outdated": True}, "triad:new"),
+    ],
+)
+def test_operator_upgrade_restarts_no_working_follower(reports, pod, image):
+    def stateful_set(observed, operator_image):
+        return applied(replace(observed, restores=replace(observed.restores, image=operator_image)), "StatefulSet")
+
+    live = msgspec.json.decode(msgspec.json.encode(stateful_set(standby(), "triad:old")), type=StatefulSet)
+    observed = standby(*reports)
+    pods = (replace(observed.pods[0], **pod), *observed.pods[1:])
+    upgraded = stateful_set(replace(observed, stateful_set=observe_stateful_set(live), pods=pods), "triad:new")
+    assert upgraded["spec"]["template"]["spec"]["containers"][0]["image"] == image

@@ -88,7 +88,7 @@ def _download_and_replay(volume: MemberDataDir, snapshot: SnapshotObject) -> Non
         remove(volume.snapshot.with_suffix(".part"))
         ensure_free_space(volume, snapshot.size + (snapshot.replay.size if snapshot.replay else 0))
         log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
-        download_verified(open_storage(snapshot.place), snapshot.key, (snapshot.sha256, snapshot.size), volume.snapshot)
+        download_verified(open_storage(snapshot.place), snapshot.key, snapshot.sha256, volume.snapshot)
     if snapshot.replay is not None:
         from etcd_operator.jobs.replay.database import replay_stream  # only a replay needs to load gRPC
 

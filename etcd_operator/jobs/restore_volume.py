@@ -154,9 +154,9 @@ def remove_old_data(folder: Path) -> list[str]:
 
 
 def download_verified(
-    bucket: Storage, key: str, expected: tuple[str, int], file: Path, on_chunk: Callable[[], None] = lambda: None
+    bucket: Storage, key: str, sha256: str, file: Path, on_chunk: Callable[[], None] = lambda: None
 ) -> None:
-    """Write an object to a file if it has the expected SHA-256 and size. Raises Failure."""
+    """Write an object to a file, decrypted, if the result has the expected SHA-256. Raises Failure."""
     part, stream = file.with_suffix(".part"), HashingStream(bucket.contents(key))
 
     def chunks() -> Iterator[bytes]:
@@ -165,7 +165,7 @@ def download_verified(
             yield chunk
 
     write_file(part, chunks())
-    if (stream.sha256, stream.size) != expected:
+    if stream.sha256 != sha256:
         remove(part)
         message = f"{bucket.name}/{key} has changed since it was selected"
         raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {stream.size} bytes, SHA-256 {stream.sha256}")

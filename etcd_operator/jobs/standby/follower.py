@@ -12,6 +12,8 @@ from msgspec.structs import replace
 
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
+from common.snapshot.failure import KEY_MISSING
+from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.result import shorten
 from common.snapshot.storage import BucketConfig
 from common.snapshot.volume_errors import translate_volume_errors
@@ -19,10 +21,10 @@ from etcd_operator.jobs.replay.target import format_time
 from etcd_operator.jobs.restore_select import version_conflict
 from etcd_operator.jobs.restore_volume import DATA_FOLDER
 from etcd_operator.jobs.standby.local_copy import Head, LocalCopy
-from etcd_operator.jobs.stream.chain import ChainBroken
 from etcd_operator.jobs.stream.store import Base, StreamStore
 from etcd_operator.observation.restore_result import STREAM_MISSING, Replay, SelectedSnapshot
 from etcd_operator.observation.standby import FRESH_TIMEOUT_SECONDS, FollowerReport
+from etcd_operator.observation.stream_report import CHAIN_BROKEN
 
 log = logging.getLogger(__name__)
 POLL_SECONDS = 1.0
@@ -43,7 +45,8 @@ class Follower:
         self._newest: tuple[Base, str] | Failure = Failure(STREAM_MISSING, "")
         """The newest base with its cluster ID, or why there is none."""
         self._failure: Failure | None = None
-        self._failed_load: tuple[str, float, Failure] | None = None
+        self._failed_load: tuple[tuple[str, bytes], float, Failure] | None = None
+        """The snapshot and the digest of the encryption keys with which a load failed, and when and why."""
         self._floor: tuple[float, Head] | None = None
         self._loading = False
         self._started = self._progressed = time.monotonic()
@@ -73,7 +76,9 @@ class Follower:
             self._survey(store)
         try:
             self._poll(store)
-        except ChainBroken as error:
+        except Failure as error:
+            if error.reason not in (CHAIN_BROKEN, KEY_MISSING):
+                raise
             broken = error  # a later snapshot gets past it
         if isinstance(self._newest, Failure):
             raise Failure(self._newest.reason, self._newest.message)
@@ -126,14 +131,17 @@ class Follower:
     def _load(self, store: StreamStore, base: Base, cluster_id: str) -> None:
         self._check_version(base)
         key, failed = base.manifest.key, self._failed_load
-        if failed is not None and failed[0] == key and time.monotonic() - failed[1] < RELOAD_BACKOFF_SECONDS:
+        attempt = key, MountedSecret(self._place.encryption_keys).digest()
+        if failed is not None and failed[0] == attempt and time.monotonic() - failed[1] < RELOAD_BACKOFF_SECONDS:
             raise Failure(failed[2].reason, failed[2].message)
         log.info("Loading a snapshot", extra={"key": key, "timeline": base.timeline, "bytes": base.manifest.size})
-        self._loading, self._failure, self._floor = True, None, None
+        self._loading = True
+        self._floor = None
         continues = self._copy.state is not None and self._copy.state[0].base.timeline == base.timeline
 
         def tick() -> None:
             self._progress()
+            self._failure = None  # not earlier, or a retry would hide a missing key from a promotion
             if continues:
                 self._keep_up(store, complete=self._copy.current()[1].revision >= base.revision)
 
@@ -141,7 +149,7 @@ class Follower:
             with translate_volume_errors(self._volume):
                 self._copy.load(store.bucket, base, cluster_id, tick)
         except Failure as failure:
-            self._failed_load, self._listed = (key, time.monotonic(), failure), None
+            self._failed_load, self._listed = (attempt, time.monotonic(), failure), None
             raise
 
     def _compact(self, store: StreamStore) -> None:

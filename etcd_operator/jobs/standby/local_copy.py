@@ -133,7 +133,7 @@ class LocalCopy:
         """Replace the copy with a snapshot. Until that has succeeded, the copy stays, and `tick` may extend it."""
         number, file = self._next_generation(), self._folder / "snapshot.db"
         try:
-            download_verified(bucket, base.manifest.key, (base.manifest.sha256, base.manifest.size), file, tick)
+            download_verified(bucket, base.manifest.key, base.manifest.sha256, file, tick)
             with file.open("rb") as opened, translate_format_errors():
                 reader = BoltReader(lambda first, length: os.pread(opened.fileno(), length, first))
                 empty = KeyLog(self._file(number, "keys"), reader.page_bytes)

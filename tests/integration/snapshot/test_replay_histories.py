@@ -108,9 +108,10 @@ class Scenario:
 class Restores:
     """Runs what the selection Job and a member's init containers run."""
 
-    def __init__(self, folder: Path, s3: Store) -> None:
+    def __init__(self, folder: Path, s3: Store, keys: Path | None = None) -> None:
         self.volume, self._message = folder / "volume", folder / "message"
         self.place = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys, "path-style": True}
+        self.place["encryption-keys"] = keys
 
     def run(self, step: str, options: dict[str, Any], *, bucket: bool = True) -> dict[str, Any]:
         words = format_args((self.place if bucket else {}) | options | {"termination-log": self._message})

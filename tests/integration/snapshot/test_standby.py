@@ -31,8 +31,8 @@ pytestmark = [pytest.mark.timeout(300), pytest.mark.parametrize("s3", ["versityg
 class Member(Process):
     """A standby's pod: the follower, and the init containers of the promotion."""
 
-    def __init__(self, folder, s3, module):
-        self.restores, self.module, port = Restores(folder, s3), module, free_port()
+    def __init__(self, folder, s3, module, keys):
+        self.restores, self.module, port = Restores(folder, s3, keys), module, free_port()
         self.volume = self.restores.volume
         self.volume.mkdir(parents=True)
         options = {"prefix": PREFIX, "folder": self.volume, "etcd-version": module.removeprefix("etcd-")}
@@ -71,12 +71,12 @@ class Member(Process):
 
 
 class Primary:
-    def __init__(self, folder, s3, module, stack):
+    def __init__(self, folder, s3, module, stack, keys=None):
         self.folder, self.s3, self.module, self.stack = folder, s3, module, stack
         self.etcd = Etcd(folder / "source", module)
         self.client = stack.enter_context(running(self.etcd))
         self.history = RandomHistory(self.client, seed=1)
-        self.streamer = Streamer(folder, self.etcd.url, s3, **QUICK, merge_interval=1)
+        self.streamer = Streamer(folder, self.etcd.url, s3, **QUICK, merge_interval=1, encryption_keys=keys)
         stack.callback(self.streamer.stop)
 
     def stream(self):
@@ -89,8 +89,8 @@ class Primary:
         self.streamer.wait_until_recoverable(revision := self.client.revision())
         return revision
 
-    def member(self, name):
-        member = Member(self.folder / name, self.s3, self.module)
+    def member(self, name, keys=None):
+        member = Member(self.folder / name, self.s3, self.module, keys)
         self.stack.callback(member.stop)
         member.start()
         return member

@@ -91,11 +91,9 @@ def _info(certificate: x509.Certificate) -> CertificateInfo:
     constraints = find_extension(certificate, x509.BasicConstraints)
     own = find_extension(certificate, x509.SubjectKeyIdentifier)
     issuer = find_extension(certificate, x509.AuthorityKeyIdentifier)
-    alternatives = find_extension(certificate, x509.SubjectAlternativeName) or x509.SubjectAlternativeName([])
-    addresses = map(str, alternatives.get_values_for_type(x509.IPAddress))
     return CertificateInfo(
         common_name=str(common[0].value) if common else "",
-        names=(*alternatives.get_values_for_type(x509.DNSName), *addresses),
+        names=_alternative_names(certificate),
         not_before=certificate.not_valid_before_utc.timestamp(),
         not_after=certificate.not_valid_after_utc.timestamp(),
         fingerprint=_fingerprint(certificate),
@@ -103,6 +101,16 @@ def _info(certificate: x509.Certificate) -> CertificateInfo:
         issuer_key_id=(issuer.key_identifier or b"").hex() if issuer is not None else "",
         certifies=constraints is not None and constraints.ca,
     )
+
+
+def _alternative_names(certificate: x509.Certificate) -> tuple[str, ...]:
+    from cryptography import x509
+
+    extension = find_extension(certificate, x509.SubjectAlternativeName)
+    if extension is None:
+        return ()
+    addresses = map(str, extension.get_values_for_type(x509.IPAddress))
+    return (*extension.get_values_for_type(x509.DNSName), *addresses)
 
 
 def find_extension(certificate: x509.Certificate, type_: type[E]) -> E | None:

@@ -4,7 +4,7 @@ After a failure, objects and logs are in .out/.
 """
 
 import os
-from contextlib import nullcontext
+from contextlib import ExitStack
 
 import pytest
 
@@ -13,6 +13,7 @@ from deploy.install.operators import operators
 from tests.e2e.bucket import Bucket
 from tests.e2e.conftest import cluster, kubeconfig, kubectl
 from tests.e2e.dump import dump
+from tests.upgrade.operations import Operations
 from tests.upgrade.release import RELEASES, ROOT, extract
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, Scenario, install
 from tests.upgrade.stream import Stream
@@ -25,7 +26,16 @@ if COMMIT not in RELEASES:
     raise pytest.UsageError(f"{COMMIT} is not a release. Choose from {', '.join(RELEASES)}.")
 RELEASE = RELEASES[COMMIT]
 
-collect_ignore = [] if RELEASE.continuous_backup else ["test_stream.py"]
+collect_ignore = []
+if not RELEASE.continuous_backup:
+    collect_ignore.append("test_stream.py")
+if not RELEASE.operations:
+    collect_ignore.append("test_operations.py")
+
+
+@pytest.fixture(params=["plain", "encrypted"] if RELEASE.operations else ["plain"])
+def stream(upgraded, request):
+    return upgraded.streams[request.param]
 
 
 @pytest.fixture(scope="session")
@@ -47,7 +57,14 @@ def upgraded(cluster, kubectl, tmp_path_factory, request):
     bucket.give_access(cluster, NAMESPACE)
     scenario = Scenario(cluster, NAMESPACE, bucket, RELEASE)
     scenario.create()
-    scenario.stream = Stream(scenario.applications["etcd"])
-    with scenario.stream.across_upgrade() if RELEASE.continuous_backup else nullcontext():
+    if RELEASE.continuous_backup:
+        scenario.streams["plain"] = Stream(scenario.applications["etcd"], bucket.destination("scheduled/etcd"))
+    if RELEASE.operations:
+        scenario.operations = Operations(scenario)
+        scenario.operations.create()
+    scenario.record()
+    with ExitStack() as writers:
+        for stream in scenario.streams.values():
+            writers.enter_context(stream.across_upgrade())
         install(cluster, kubectl, ROOT, NEW_IMAGE)
     return scenario

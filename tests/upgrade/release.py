@@ -1,4 +1,4 @@
-"""The released commits, and their source from git history. Both call themselves 0.1.0."""
+"""The released commits, and their source from git history."""
 
 import subprocess
 from dataclasses import dataclass
@@ -16,6 +16,8 @@ class Release:
     continuous_backup: bool
     retains_credentials: bool
     """Whether generated credentials have no owner, so that they are retained with the PVCs."""
+    operations: bool = False
+    """Whether it has encrypted backups, standbys, hibernation and ElasticsearchConfig."""
 
 
 # The Makefile's FROM lists them too.
@@ -28,6 +30,13 @@ RELEASES = {
     ),
     "76570d8": Release(
         "v3.14.0", ("prometheus", "alertmanager", "config-reloader"), continuous_backup=True, retains_credentials=True
+    ),
+    "53ca8b5c": Release(
+        "v3.14.0",
+        ("prometheus", "alertmanager", "config-reloader"),
+        continuous_backup=True,
+        retains_credentials=True,
+        operations=True,
     ),
 }
 

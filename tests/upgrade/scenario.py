@@ -74,11 +74,14 @@ class Scenario:
         # Its pods keep the init containers of the restore, which run the operator's image.
         self.applications["ephemeral-etcd"] = replace(self.applications["etcd"], name="ephemeral")
         self.applications["alertmanager"] = Alertmanager.of(cluster, ALERTMANAGER, namespace)
+        self.streams = {}
 
     def create(self):
         self.cluster.apply(ALERTMANAGER, self.namespace)
         list(THREADS.map(self._create_with_snapshots, self.tours))
         wait("the Alertmanager", self.applications["alertmanager"].state)
+
+    def record(self):
         self.old_cron_jobs = {name: self.cron_job(name) for name in (*self.tours, "etcd-drill")}
         self.old_workloads = {name: self.workload(name) for name in self.applications}
         self.old_owners = self.owners()

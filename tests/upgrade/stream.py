@@ -14,8 +14,9 @@ WRITE_INTERVAL_SECONDS = 0.2
 
 
 class Stream:
-    def __init__(self, etcd):
+    def __init__(self, etcd, destination):
         self.etcd = etcd
+        self.destination = destination
         self.revisions = {}
         """The revision of each key that was written, oldest first."""
 

@@ -1,4 +1,4 @@
-"""A continuous backup outlasts the upgrade. These tests run first, so that no later snapshot shortens their replay."""
+"""A continuous backup outlasts the upgrade. These tests precede the snapshots that would shorten their replay."""
 
 import pytest
 
@@ -10,8 +10,7 @@ from tests.upgrade.stream import PREFIX
 pytestmark = pytest.mark.timeout(1800)  # the first test includes the whole setup
 
 
-def test_the_stream_continues_without_a_gap(upgraded):
-    stream = upgraded.stream
+def test_the_stream_continues_without_a_gap(upgraded, stream):
     last = max(stream.revisions.values())
 
     def reported():
@@ -29,10 +28,9 @@ def test_the_stream_continues_without_a_gap(upgraded):
 
 
 @pytest.mark.parametrize("written", ["before", "after"])
-def test_a_revision_from_before_or_after_the_upgrade_restores(upgraded, written):
+def test_a_revision_from_before_or_after_the_upgrade_restores(upgraded, stream, written):
     """No snapshot has either revision. The later one needs the segments of both streamers."""
-    stream = upgraded.stream
     target = stream.old_revisions[-2] if written == "before" else max(stream.revisions.values())
-    source = {"destination": upgraded.bucket.destination("scheduled/etcd"), "toRevision": target}
-    copy = upgraded.restore_ephemeral_etcd(written, source, size=1)
+    source = {"destination": stream.destination, "toRevision": target}
+    copy = upgraded.restore_ephemeral_etcd(f"{stream.etcd.name}-{written}", source, size=1)
     assert copy.keys(PREFIX) == {key for key, revision in stream.revisions.items() if revision <= target}

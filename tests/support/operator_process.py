@@ -9,6 +9,7 @@ import os
 import subprocess
 import sys
 import urllib.request
+from pathlib import Path
 from urllib.error import URLError
 
 from deploy.install.kubeconfig import ROOT
@@ -27,12 +28,15 @@ def outside_requested() -> bool:
 class OutsideOperator:
     """Runs `python -m <module> run --namespace <namespace>`. A test can start and stop it repeatedly."""
 
-    def __init__(self, module: str, kubeconfig: str, namespace: str) -> None:
+    def __init__(
+        self, module: str, kubeconfig: str, namespace: str, python: Path | str = sys.executable, folder: Path = ROOT
+    ) -> None:
         self.module = module
+        self._folder = folder
         self.log = ROOT / ".out" / "outside" / f"{namespace}.{module}.log"
         self._address = f"127.0.0.1:{free_port()}"
         self._command = [
-            sys.executable, "-m", module, "run", "--kubeconfig", kubeconfig, "--namespace", namespace,
+            python, "-m", module, "run", "--kubeconfig", kubeconfig, "--namespace", namespace,
             "--metrics-bind-address", self._address,
         ]  # fmt: skip
         self._process: subprocess.Popen[bytes] | None = None
@@ -48,7 +52,7 @@ class OutsideOperator:
             self.log.parent.mkdir(parents=True, exist_ok=True)
             with self.log.open("ab") as log:
                 self._process = subprocess.Popen(
-                    self._command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=log, stderr=log
+                    self._command, cwd=self._folder, stdin=subprocess.DEVNULL, stdout=log, stderr=log
                 )
 
     def state(self) -> State:

@@ -23,7 +23,7 @@ ARGS ?=
 # The port of `make site-serve`.
 PORT ?= 8000
 # The released commits that `make upgrade-test` starts from (tests/upgrade/release.py).
-FROM := 41a4e2e 76570d8
+FROM := 41a4e2e 76570d8 53ca8b5c
 DURATION ?= 600
 # Number of end-to-end tests that run in parallel. On two cores, three etcd clusters under load miss their heartbeats.
 E2E_WORKERS ?= 2
@@ -216,6 +216,10 @@ gitops-test: venv ## Install everything with Argo CD, or with GITOPS=flux, on a 
 install-test: venv ## Follow docs/installation.md on a new local cluster, with a registry
 	@$(call on_fresh_cluster,versitygw,tests/installation)
 
+.PHONY: package-test
+package-test: venv ## Back up and restore etcd with triad installed from a wheel and from Git, on a new local cluster
+	@$(call on_fresh_cluster,etcd-3.6.16 versitygw,tests/package/test_etcd.py)
+
 .PHONY: openshift-test
 openshift-test: export ADMISSION = strict
 openshift-test: venv ## Snapshot and restore each application under assigned UIDs, on a new local cluster
@@ -234,9 +238,17 @@ upgrade-from-%: venv
 handover-test: venv ## Hand a running Prometheus over from prometheus-operator and back, on a new local cluster
 	@$(call on_fresh_cluster,none,tests/handover)
 
+.PHONY: release-gate
+release-gate: venv ## Run the most important tests that CI skips, within two hours; resumes unless AGAIN=1
+	@$(BIN)/python -m tests.stages gate $(if $(AGAIN),--again)
+
 .PHONY: release-check
 release-check: venv ## Run all tests that CI skips; SLICE="name ..." selects slices (docs/development/testing.md)
-	@$(BIN)/python -m tests.stages release $(SLICE)
+	@$(BIN)/python -m tests.stages release $(SLICE) $(if $(AGAIN),--again)
+
+.PHONY: release-status
+release-status: venv ## Show the last result of each release slice, with its commit
+	@$(BIN)/python -m tests.stages status
 
 .PHONY: e2e
 e2e: venv ## Run the end-to-end tests in the production profile, or with PROFILE=plain; SHORT=1 skips the long ones

@@ -78,6 +78,13 @@ CI = (
 
 RELEASE = (
     Stage("installation", "make install-test", ("tests/installation",)),
+    Stage("package", "make package-test", _files("package", "etcd")),
+    Stage(
+        "dependencies",
+        ".venv/bin/python -m pytest -s tests/package/test_dependencies.py",
+        _files("package", "dependencies"),
+        builds=("fake-gcs-server",),
+    ),
     Stage("upgrade", "make upgrade-test", ("tests/upgrade",), builds=RELEASED_BUILDS),
     Stage("handover", "make handover-test", ("tests/handover",), builds=(*UPSTREAM_BUILDS, OLDER_RELOADER)),
     Stage("openshift", "make openshift-test", ("tests/openshift",)),
@@ -157,3 +164,19 @@ RELEASE = (
     _simulations("es-simulations", 5000, "es"),
     *(Stage(f"storm-{number}", "make storms RUNS=1", output=('after each fault": "held"',)) for number in (1, 2, 3)),
 )
+
+GATE = (
+    "package",
+    "dependencies",
+    "upgrade",
+    "full-disks",
+    "lost-namespace",
+    "etcd-standby",
+    "etcd-operations",
+    "prom-operations",
+    "es-config",
+    "sdk-example",
+    "prom-rollouts",
+    "watched-namespaces",
+)
+"""The slices of `make release-gate`, which has two hours on two cores. docs/development/testing.md has the reasons."""

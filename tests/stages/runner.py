@@ -44,9 +44,10 @@ class Result:
     seconds: float = 0
     tests_passed: int = 0
 
-    def summary(self, name: str) -> str:
+    def summary(self, name: str, note: str = "") -> str:
         count = f", {self.tests_passed} tests passed" if self.tests_passed else ""
-        lines = [f"{name:<20} {'FAILED' if self.problems else 'passed'} in {self.seconds:.0f} s{count}"]
+        suffix = f" ({note})" if note else ""
+        lines = [f"{name:<20} {'FAILED' if self.problems else 'passed'} in {self.seconds:.0f} s{count}{suffix}"]
         lines += self.problems[:SHOWN_PROBLEMS]
         if len(self.problems) > SHOWN_PROBLEMS:
             lines.append(f"and {len(self.problems) - SHOWN_PROBLEMS} more")

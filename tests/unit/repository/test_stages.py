@@ -1,6 +1,7 @@
 """A stage passes only if all of it ran and passed. These tests run real commands and a real pytest."""
 
 import os
+import re
 import shlex
 import sys
 
@@ -8,7 +9,7 @@ import pytest
 
 from deploy.local.builds import BUILDS
 from deploy.local.settings import TREE
-from tests.stages.catalog import CI, RELEASE
+from tests.stages.catalog import CI, GATE, RELEASE
 from tests.stages.runner import SHOWN_PROBLEMS, Result, Stage, run
 
 PYTEST = f"{shlex.quote(sys.executable)} -m pytest -q -p tests.conftest"
@@ -104,3 +105,9 @@ def test_stage_demands_evidence_and_is_documented(stage):
     assert stage.tests or stage.output
     assert set(stage.builds) <= set(BUILDS)
     assert f"`{stage.name}`" in (TREE / "docs/development/testing.md").read_text()
+
+
+def test_gate_runs_the_release_slices_that_the_manual_lists():
+    section = (TREE / "docs/development/testing.md").read_text().split("## Release gate")[1].split("\n## ")[0]
+    assert sorted(re.findall(r"`([a-z-]+)`", section)) == sorted(GATE)
+    assert set(GATE) <= {stage.name for stage in RELEASE}

@@ -26,7 +26,7 @@ def manifest(instance: Instance, images: Collection[str]) -> str:
     if instance.multi_node:
         names.append("network-storage")
     if instance.production:
-        names.append("network-policies")
+        names += ("ext4-storage", "network-policies")
     texts = [(FOLDER / f"{name}.yaml").read_text() for name in names]
     text = "---\n".join(texts)
     if instance.multi_node:

@@ -1,6 +1,6 @@
-"""Volumes with a real size: an XFS file system on a loop device over a sparse file.
+"""Volumes with a real size: an XFS or ext4 file system on a loop device over a sparse file.
 
-ext4 would need CAP_SYS_RESOURCE to grow while it is mounted, and the local cluster must work without that capability.
+Only XFS grows: ext4 would need CAP_SYS_RESOURCE for that, and the local cluster must work without that capability.
 The mounts are in the cluster's mount namespace, and the kernel frees a loop device with its last mount.
 """
 
@@ -17,7 +17,9 @@ from .settings import Instance
 from .shell import Trouble, run
 
 SMALLEST = "300Mi"  # mkfs.xfs refuses less
-PACKAGES = {"mkfs.xfs": "xfsprogs"}
+PACKAGES = {"mkfs.xfs": "xfsprogs", "mkfs.ext4": "e2fsprogs"}
+# Like a cloud disk, ext4 reserves no blocks for root, and has the block size of a large volume.
+FORMAT = {"xfs": ("mkfs.xfs", "-q", "-f"), "ext4": ("mkfs.ext4", "-q", "-F", "-m0", "-b4096")}
 # Most production volumes are ext4, whose root is never empty.
 MOUNT = 'mountpoint -q "$2" || mount -o loop "$1" "$2" && mkdir -p -m 700 "$2/lost+found"'
 GROW = 'losetup --set-capacity "$(findmnt --noheadings --output SOURCE "$1")" && xfs_growfs "$1"'
@@ -34,13 +36,13 @@ def image(folder: Path) -> Path:
     return folder.with_suffix(".img")
 
 
-def create(instance: Instance, folder: Path, size: str) -> None:
+def create(instance: Instance, folder: Path, size: str, file_system: str) -> None:
     """Format a disk and mount it at the folder. This is idempotent."""
     if not image(folder).exists():
         blank = folder.with_suffix(".new")
         blank.touch()
         os.truncate(blank, int(parse(size)))
-        run(["mkfs.xfs", "-q", "-f", blank])
+        run([*FORMAT[file_system], blank])
         blank.rename(image(folder))
     _script(instance, MOUNT, image(folder), folder)
 

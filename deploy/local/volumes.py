@@ -133,7 +133,8 @@ def provision(api: Api, instance: Instance, claim: Body) -> None:
             if instance.production:
                 capacity = volume["spec"]["capacity"]
                 capacity["storage"] = disks.capacity(capacity["storage"])
-                disks.create(instance, path, capacity["storage"])
+                file_system = "ext4" if storage_class.get("parameters", {}).get("fsType") == "ext4" else "xfs"
+                disks.create(instance, path, capacity["storage"], file_system)
             else:
                 path.chmod(0o777)  # for non-root pods without an fsGroup
             api.request("POST", VOLUMES, volume)

@@ -43,3 +43,4 @@ spec:
         - port: 9090 # Prometheus
         - port: 9200 # Elasticsearch
         - port: 9300 # its transport port, on which a CA rotation checks that a node trusts the new CA
+        - port: 10902 # Thanos Ruler

@@ -46,6 +46,7 @@ KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
     | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
     | calls.ResumeRollout | calls.CreateRestore | calls.ScaleShard | calls.MoveCall | CreateClaim | GrowClaim
+    | calls.ConfirmReplicas
 )  # fmt: skip
 """The effects of these follow from the desired objects and the observation."""
 

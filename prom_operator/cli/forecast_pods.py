@@ -22,6 +22,7 @@ from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
 from prom_operator.server.objects.moves import MAX_SHARE
 from prom_operator.server.observation.workload import Shard, Workload, data_volume_name
+from prom_operator.server.rules.full_rollouts import full_stateful_sets, rollout_blocker
 from prom_operator.server.rules.moves import replicas_to_move
 from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, is_on_delete, rollout_order
 from prom_operator.server.rules.shard_retention import retention_seconds
@@ -71,13 +72,15 @@ def predict_pods(running: Running, before: Desired | None, after: Desired) -> Fo
     )
     blocked = ", ".join(sorted(observed.blocked_stateful_sets))
     message = f"StatefulSet {blocked} is not changed while one of its PVCs is being deleted"
+    full = full_stateful_sets(observed) & {restart.pod.rpartition("-")[0] for restart in prediction.restarts}
+    waiting = rollout_blocker(full) if full else None
     return Forecast(
         restarts=tuple(prediction.restarts),
         added=tuple(added),
         removed=tuple(prediction.removed),
         data_loss=tuple(prediction.losses),
         messages=tuple(prediction.messages),
-        blocked=Reason(PVC_TERMINATING, message) if blocked else None,
+        blocked=Reason(PVC_TERMINATING, message) if blocked else waiting,
     )
 
 
@@ -202,7 +205,7 @@ class _Prediction:
         rolling = as_mapping(strategy.get("rollingUpdate"))
         partition = _number(rolling.get("partition"))
         latest = self.running.stateful_set(shard.name).status.update_revision
-        pinned = [n for n in pods if is_on_delete(shard.update_strategy) or n < shard.partition]
+        pinned = [n for n in pods if is_on_delete(shard.update_strategy) or n < shard.own_partition]
         due = [n for n, pod in pods.items() if changed or (n in pinned and pod.revision != latest)]
         replaced = [] if is_on_delete(strategy) else [n for n in due if n >= partition]
         if changed and (waiting := [pods[n].metadata.name for n in due if n not in replaced]):

@@ -60,13 +60,15 @@
     NothingLeftOut: Every selected resource is part of the configuration.
     SomeLeftOut: Selected resources were skipped for different reasons. | See the message, and the events of those
       resources.
-    VolumeFull: A server cannot write to its volume, or has exited because it is full. Its data is kept. | Raise the
-      size in `spec.storage`. See [Full volumes](../prometheus/failure-modes.md#full-volumes).
+    VolumeFull: A server cannot write to its volume, or has exited because it is full. Its data is kept, and
+      rollouts wait. | Raise the size in `spec.storage`. See [Full volumes](../prometheus/failure-modes.md#full-volumes).
     NoWriteFails: No pod reports failing writes any longer.
-    WritesNotChecked: The operator cannot read a Prometheus's metrics, so a full volume would go unnoticed. | Allow it
-      to connect to port 9090 of the pods.
+    WritesNotChecked: The operator cannot read a server's metrics, so a full volume would go unnoticed. | Allow it
+      to connect to port 9090 of the pods, or 10902 for a ThanosRuler.
     WALDamaged: Writes have failed, and Prometheus may discard the samples that followed when it next starts. | Delete
-      the pod soon, if its data is on a PVC.
+      the pod once its volume has room, if its data is on a PVC.
+    WALRepairPending: A pod writes again after a failure, and has yet to restart to repair its write-ahead log. | Wait,
+      or follow the message. See [Full volumes](../prometheus/failure-modes.md#full-volumes).
     BudgetApplied: Each StatefulSet has a PodDisruptionBudget.
     OtherBudgetExists: Another PodDisruptionBudget selects the pods or has the same name, so the operator creates none. |
       Delete that budget, or remove the annotation `triad.dev/disruption-budget`.
@@ -178,6 +180,7 @@
     RefreshPods: Updates pods so that the kubelet refreshes their mounted files at once.
     CreateClaim: Creates a PVC for a restore.
     ConfirmClaims: Checks with the API server that no PVC is being deleted.
+    ConfirmReplicas: Checks that no further write has failed in the pods, and that the other replicas are ready.
     PauseRollout: Raises the partition of a StatefulSet so that no pod is replaced.
     ResumeRollout: Sets the partition of a StatefulSet so that a paused or stuck rollout continues.
     KeepPods: Records that an adopted StatefulSet keeps its pod template.

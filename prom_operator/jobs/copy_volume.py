@@ -16,6 +16,7 @@ from common.snapshot.entrypoint import add_termination_log_option, run_restore_j
 from common.snapshot.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
 from common.snapshot.result import BaseResult
 from common.snapshot.volume_errors import fsync_path, remove, translate_volume_errors
+from prom_operator.jobs.check_room import segment_sizes
 
 MARKER_FILE = ".triad-move"
 """Identifies the move that writes to a volume. A volume with other files and without it is never cleared."""
@@ -62,14 +63,20 @@ def prepare_target(target: Path, move: str) -> None:
     fsync_path(target)
 
 
-def check_fit(entries: Sequence[Entry], target: Path, capacity: int, share: float) -> None:
-    """Raise Failure unless the files take at most `share` of the target. Some volumes do not enforce `capacity`."""
+def check_fit(entries: Sequence[Entry], target: Path, capacity: int, share: float, spare: int = 0) -> None:
+    """Raise Failure unless the files take at most `share` of the target, and leave `spare` bytes for a WAL repair.
+
+    Some volumes do not enforce `capacity`.
+    """
     size = sum({entry.inode: entry.size for entry in entries if stat.S_ISREG(entry.mode)}.values())
     room = min(capacity, shutil.disk_usage(target).free)
     if size > room * share:
         problem = (
             f"The data takes {-(-size >> 20)}Mi, which is over {share:.0%} of the {room >> 20}Mi of the new volume"
         )
+        raise Failure(VOLUME_TOO_SMALL, problem)
+    if size + spare > room:
+        problem = f"The data and a repair of its write-ahead log need over the {room >> 20}Mi of the new volume"
         raise Failure(VOLUME_TOO_SMALL, problem)
 
 
@@ -123,7 +130,9 @@ def main(arguments: Sequence[str]) -> int:
             prepare_target(options.target, options.move)
             if options.source is not None:
                 entries = list(list_entries(options.source))
-                check_fit(entries, options.target, options.capacity, options.share)
+                # The second copy may take the whole volume, because the old one is gone by then.
+                spare = max(segment_sizes(options.source), default=0) if options.share < 1 else 0
+                check_fit(entries, options.target, options.capacity, options.share, spare)
                 if not options.check_only:
                     copy_entries(entries, options.source, options.target)
         return BaseResult()

@@ -14,7 +14,7 @@ from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Plan, Refused, St
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Observed, Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
-from prom_operator.server.rules.disks import restart_failing_pods
+from prom_operator.server.rules.full_rollouts import pause_full_rollouts
 from prom_operator.server.rules.growth import grow_full_volumes
 from prom_operator.server.rules.hibernation import hibernate
 from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
@@ -30,6 +30,7 @@ from prom_operator.server.rules.storage import (
 )
 from prom_operator.server.rules.stuck_pods import replace_stuck_pods
 from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
+from prom_operator.server.rules.wal_repair import repair_wals
 from prom_operator.server.rules.windows import deferred_rollouts, edit_must_wait, pending
 
 
@@ -50,7 +51,7 @@ def analyze_workload(
 def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, object]]) -> Plan:
     reason = refused.reason
     rejected = (Condition(type_, "False", reason.code, reason.message) for type_ in ("Accepted", "Reconciled"))
-    protection = protect_terminating_pvcs(observed, Plan())
+    protection = _protect(observed, Plan())
     return Plan(
         steps=protection.steps,
         conditions=(
@@ -108,13 +109,18 @@ def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], P
         annotations = {VERSIONS_ANNOTATION: observed.versions_record, **moves_annotation(desired_moves(observed))}
         plan = replace(_apply_or_recreate(observed, apply), annotations=annotations)
         if not any(reason.code == RECREATING for reason in plan.reasons):
-            deletions = combine_plans(replace_stuck_pods(observed), restart_failing_pods(observed))
+            deletions = combine_plans(replace_stuck_pods(observed), repair_wals(observed))
         move = _with_successors(observed, move_volumes(observed), apply)
     expansion = expand_pvcs(submitted)
     growth = None if expansion is not None and expansion.steps else grow_full_volumes(submitted)
     # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
     plan = reduce(combine_plans, (expansion, growth, deletions), plan)
-    return combine_plans(_leave_to_move(observed, protect_terminating_pvcs(observed, plan)), move)
+    return combine_plans(_leave_to_move(observed, _protect(observed, plan)), move)
+
+
+def _protect(observed: Workload, plan: Plan) -> Plan:
+    """Keep the pods running that would lose data if they stopped."""
+    return pause_full_rollouts(observed, protect_terminating_pvcs(observed, plan))
 
 
 def _leave_to_move(observed: Workload, plan: Plan) -> Plan:

@@ -36,6 +36,7 @@ from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
 from prom_operator.server import names
 from prom_operator.server.act.moves import act_on_move
+from prom_operator.server.act.restarts import confirm_restart
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.bindings import Binding, BindingState, binding_state, with_binding
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
@@ -70,8 +71,8 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             await _patch(resource, name, dropped, key, world, client)
         case calls.RemoveFinalizer(finalizer=finalizer):
             await _remove_finalizer(finalizer, key, world, client)
-        case calls.ConfirmClaims(claims=pvcs):
-            await _confirm_pvcs(pvcs, key, client)
+        case calls.ConfirmClaims() | calls.ConfirmReplicas():
+            await confirm_restart(call, key.namespace, client)
         case calls.KeepPods() | calls.RetainShard() | calls.ScaleShard() | calls.PauseRollout() | calls.ResumeRollout():
             await _patch(STATEFUL_SET, call.stateful_set, _stateful_set_patch(call), key, world, client)
         case _ if isinstance(call, calls.MoveCall):
@@ -91,12 +92,6 @@ async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Clie
             await client.merge_patch(cached.kind.resource, key.namespace, key.name, patch)
         except Forbidden as error:  # the role of 0.1.0; adoption does not depend on this
             raise Tolerated from error
-
-
-async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None:
-    for live in await asyncio.gather(*(client.get_as(PVC, key.namespace, name, Object) for name in pvcs)):
-        if live is not None and live.metadata.deletion_timestamp is not None:
-            raise Conflict(409, "Changed", f"PVC {live.metadata.name} is being deleted, so its pod is not restarted")
 
 
 def _stateful_set_patch(

@@ -9,8 +9,9 @@ from common.sdk import POD, PVC, STATEFUL_SET, Client, Conflict, Object, World
 from common.workload.names import APPLICATION, MANAGED_BY
 from prom_operator.server import names
 from prom_operator.server.observation import calls, moves
+from prom_operator.server.observation.writes import ROOM_APPLICATION
 
-_JOB_APPLICATIONS = (names.SNAPSHOT_APPLICATION, names.RESTORE_APPLICATION, moves.APPLICATION)
+_JOB_APPLICATIONS = (names.SNAPSHOT_APPLICATION, names.RESTORE_APPLICATION, moves.APPLICATION, ROOM_APPLICATION)
 _NO_UID = "00000000-0000-0000-0000-000000000000"
 
 

@@ -2,13 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from common.kube.json_types import JsonMapping
+from common.sdk import Manifest
 from common.snapshot.job_pods import with_container_user
+from common.snapshot.jobs import JobTemplate, build_job
 from common.workload.assigned_uids import ID_FIELDS
-from common.workload.manifests import pod_security
-from prom_operator.server.names import RULER
+from common.workload.manifests import owner_reference, pod_security
+from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
+from prom_operator.server.names import OPERATOR, RULER
 from prom_operator.server.objects.pod import GROUP, USER, is_distroless, pod_overrides
-from prom_operator.server.observation.workload import ServerSpec
+from prom_operator.server.observation.moves import KIND_LABEL
+from prom_operator.server.observation.workload import ServerSpec, Workload
 
 NOBODY_UID, DISTROLESS_UID, THANOS_UID = 65534, 65532, 1001
 """The users of the upstream images, which apply if a custom securityContext has no runAsUser."""
@@ -37,3 +43,24 @@ def next_to_pod(pod: str) -> dict[str, object]:
         "labelSelector": {"matchLabels": {"statefulset.kubernetes.io/pod-name": pod}},
     }
     return {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+
+
+def volume_job(
+    observed: Workload, name: str, application: str, command: Sequence[str], pod_spec: JsonMapping, seconds: float
+) -> Manifest:
+    """Build a Job of a server that runs one of the operator's commands for at most `seconds`."""
+    kind = observed.key.kind
+    labels = {MANAGED_BY: OPERATOR, APPLICATION: application, INSTANCE: observed.name, KIND_LABEL: kind}
+    job = JobTemplate(
+        program=command[0],
+        namespace=observed.meta.namespace,
+        labels=labels,
+        owner=owner_reference(observed.names.resource, observed.meta),
+        image=observed.move_jobs.image,
+        arguments=["prom_operator", *command],
+        longest=seconds,
+        pod_template=job_pod_template(observed.spec, observed.names.container, assigned_uids=observed.assigned_uids),
+        more={"spec": pod_spec},
+    )
+    manifest = build_job(name, job)
+    return {**manifest, "metadata": {**manifest["metadata"], "labels": {**labels, KIND: kind}}}

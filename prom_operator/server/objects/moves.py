@@ -7,11 +7,9 @@ from typing import Literal
 
 from common.sdk import Manifest
 from common.snapshot.arguments import format_args
-from common.snapshot.jobs import JobTemplate, build_job, job_name
-from common.workload.manifests import json_digest, owner_reference
-from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
-from prom_operator.server.names import OPERATOR
-from prom_operator.server.objects.job_pod import job_pod_template, next_to_pod
+from common.snapshot.jobs import job_name
+from common.workload.manifests import json_digest
+from prom_operator.server.objects.job_pod import next_to_pod, volume_job
 from prom_operator.server.objects.manifests import pvc_from_template
 from prom_operator.server.observation import moves
 from prom_operator.server.observation.moves import MoveRecord, ReplicaMove
@@ -84,18 +82,6 @@ def move_job(observed: Workload, move: ReplicaMove, task: Task) -> Manifest:
         "containers": [{"name": PROGRAM, "volumeMounts": mounts}],
         **({"affinity": next_to_pod(record.pod)} if task == "check" else {}),
     }
-    kind = observed.key.kind
-    labels = {MANAGED_BY: OPERATOR, APPLICATION: moves.APPLICATION, INSTANCE: observed.name, moves.KIND_LABEL: kind}
-    job = JobTemplate(
-        program=PROGRAM,
-        namespace=observed.meta.namespace,
-        labels=labels,
-        owner=owner_reference(observed.names.resource, observed.meta),
-        image=observed.move_jobs.image,
-        arguments=["prom_operator", PROGRAM, *format_args(options)],
-        longest=CHECK_DEADLINE_SECONDS if task == "check" else COPY_DEADLINE_SECONDS,
-        pod_template=job_pod_template(observed.spec, observed.names.container, assigned_uids=observed.assigned_uids),
-        more={"spec": pod},
-    )
-    manifest = build_job(move_job_name(move, task), job)
-    return {**manifest, "metadata": {**manifest["metadata"], "labels": {**labels, KIND: kind}}}
+    deadline = CHECK_DEADLINE_SECONDS if task == "check" else COPY_DEADLINE_SECONDS
+    command = [PROGRAM, *format_args(options)]
+    return volume_job(observed, move_job_name(move, task), moves.APPLICATION, command, pod, deadline)

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from typing import NamedTuple
+
 from common.sdk import Call, Manifest
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
 from prom_operator.server.observation.bindings import BindingState
+from prom_operator.server.observation.writes import MetricsEndpoint, PodWrites
 
 
 class ReadReferences(Call, frozen=True):
@@ -85,6 +89,27 @@ class ConfirmClaims(Call, frozen=True):
     """Read PVCs from the API server, and stop the plan if one of them is being deleted."""
 
     claims: tuple[str, ...]
+
+
+class KnownFailures(NamedTuple):
+    """How many writes of a pod had failed when a plan was made."""
+
+    pod: str
+    endpoint: MetricsEndpoint
+    failed: float
+
+
+def known_failures(writes: Iterable[PodWrites]) -> tuple[KnownFailures, ...]:
+    """Return the counts of the pods that can be checked."""
+    return tuple(KnownFailures(w.pod, w.endpoint, w.failures) for w in writes if w.endpoint and not w.problem)
+
+
+class ConfirmReplicas(Call, frozen=True):
+    """Read the metrics of pods, and stop the plan if more of their writes have failed."""
+
+    writes: tuple[KnownFailures, ...]
+    ready: tuple[str, ...] = ()
+    """Other pods, which the API server must report as ready."""
 
 
 class PauseRollout(Call, frozen=True):

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Annotated, Literal
 
 import msgspec
-from msgspec import Meta, Struct
+from msgspec import UNSET, Meta, Struct, UnsetType
 
 from common.snapshot.observation import ObservedJob
 from common.snapshot.result import BaseResult
@@ -44,6 +44,8 @@ class MoveRecord(Struct, frozen=True, kw_only=True, rename="camel"):
     be gone. Restored: the new PVC has a verified copy, and the pod may run."""
     attempt: int = 0
     """Counts the times that the pod was stopped. A copy is outdated once the pod has run again."""
+    source_full: bool | UnsetType = UNSET
+    """True if the pod was stopped on a full volume, where it must not start again. Otherwise it is not stored."""
 
     @property
     def stateful_set(self) -> str:
@@ -100,10 +102,12 @@ class MoveJob(Struct, frozen=True):
 
     uid: str
     state: ObservedJob[BaseResult]
+    ended_at: float = 0.0
+    """In seconds since the epoch."""
 
 
 class MoveJobs(Struct, frozen=True, kw_only=True):
-    """The Jobs of a server's moves."""
+    """The Jobs of a server's moves, or those that measure its volumes."""
 
     jobs: tuple[MoveJob, ...] = ()
     with_pods: frozenset[str] = frozenset()

@@ -14,7 +14,6 @@ from common.operations.balance import Imbalance
 from common.operations.hibernation import stop_blocker
 from common.operations.settings import Operations
 from common.sdk import Condition, Key, Manifest, ObjectMeta, Reason, Version
-from common.workload.names import KIND
 from common.workload.pvc import ObservedPVC
 from common.workload.registry import Registry
 from common.workload.volume_refresh import VolumeRefresh
@@ -27,8 +26,9 @@ from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
 from prom_operator.server.observation.budgets import Budgets
 from prom_operator.server.observation.moves import MoveJobs, ReplicaMove
+from prom_operator.server.observation.owned import GoverningService, OwnedFile
 from prom_operator.server.observation.reloads import PodReload
-from prom_operator.server.observation.writes import PodWrites
+from prom_operator.server.observation.writes import PodWrites, reports_full_volume
 
 INPUT_HASH = "prometheus-operator-input-hash"
 """prometheus-operator's annotation: a digest of its inputs. It rewrites the pod template when the digest changes."""
@@ -104,6 +104,16 @@ class Shard(Struct, frozen=True, kw_only=True):
         return int((self.update_strategy.get("rollingUpdate") or {}).get("partition") or 0)
 
     @property
+    def own_partition(self) -> int:
+        """The partition that it has when its rollouts are not paused."""
+        return self.partition if self.partition_before_pause is None else self.partition_before_pause
+
+    @property
+    def has_starting_pod(self) -> bool:
+        """Whether a desired pod is not ready, and has not failed to start either."""
+        return sum(pod.ready or pod.failing for pod in self.pods) < self.desired
+
+    @property
     def replaced(self) -> bool:
         """Whether every desired pod has the current template."""
         return self.generation_observed and self.updated >= self.desired
@@ -130,25 +140,6 @@ class RunningVersion(Struct, frozen=True):
 
     version: str
     adopted: bool
-
-
-class OwnedFile(Struct, frozen=True):
-    """An owned ConfigMap or Secret."""
-
-    api_version: str
-    kind: str
-    name: str
-    uid: str
-    keys: frozenset[str] = frozenset()
-    """Its data keys, if prometheus-operator created it, or its pods read rules or TLS files from it."""
-
-
-class GoverningService(Struct, frozen=True):
-    """The Service that all resources of a kind in a namespace share. Entries are (name, UID) pairs."""
-
-    sharers: tuple[tuple[str, str], ...] = ()
-    owners: tuple[tuple[str, str], ...] = ()
-    """The owner references of the live Service."""
 
 
 class Workload(Struct, frozen=True, kw_only=True, dict=True):
@@ -207,9 +198,10 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     reloads: tuple[PodReload, ...] | None = None
     """The last reload of each pod that has been ready; None if pods are not checked, as under `plan`."""
     writes: tuple[PodWrites, ...] | None = None
-    """The WAL writes of each ready Prometheus pod; None if pods are not checked."""
+    """The WAL writes of each ready pod; None if pods are not checked."""
     out_of_space: tuple[str, ...] = ()
     """The pods whose server last exited on a full volume, and is not ready again."""
+    room_jobs: MoveJobs = MoveJobs()
     versions_record: str | None = None
     """The desired value of VERSIONS_ANNOTATION; None if the submitted spec names all versions."""
     status_of_0_1_0: bool = False
@@ -271,11 +263,22 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         return frozenset(name for name in names if any(stem.endswith(f"-{name}") for stem in stems))
 
     @cached_property
+    def pods_needing_room(self) -> tuple[str, ...]:
+        """The pods that would lose samples if they restarted on a full PVC. Under `plan`, only the status is known."""
+        if self.pvc_template is None:
+            return ()
+        writes = [PodWrites(pod.name) for pod in self.pods if pod.ready] if self.writes is None else self.writes
+        reported_full = reports_full_volume(self.reported)
+        return tuple(item.pod for item in writes if item.needs_room(reported_full=reported_full))
+
+    @cached_property
     def stop_blocker(self) -> Reason | None:
         """Why hibernation must not stop the pods."""
         persistent = self.pvc_template is not None and all(shard.claim_templates for shard in self.shards)
         terminating = (ObservedPVC(name=name, uid="", terminating=True) for name in self.terminating_claims)
         busy = f"the move of the volume of {self.move.record.pod}" if self.move and self.move.stops_pod else ""
+        if self.pods_needing_room and not self.operations.hibernation.stopped:
+            busy = busy or f"room on the volume of {self.pods_needing_room[0]}, and the repair of its write-ahead log"
         return stop_blocker(
             () if self.operations.hibernation.stopped else terminating, persistent=persistent, busy=busy
         )
@@ -329,15 +332,6 @@ class AdoptedTemplate(Struct, frozen=True):
     def annotation(self, valid_for: str) -> str:
         """Return the value of ADOPTION_ANNOTATION."""
         return f"{self.input_hash} {valid_for}"
-
-
-def adopted_template(annotations: Mapping[str, str], template: Manifest) -> AdoptedTemplate | None:
-    """Return None if the template is ours. Its labels decide, because StatefulSet annotations survive a takeover."""
-    input_hash = annotations.get(INPUT_HASH)
-    if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
-        return None
-    recorded, _, valid_for = annotations.get(ADOPTION_ANNOTATION, "").partition(" ")
-    return AdoptedTemplate(input_hash, valid_for if recorded == input_hash else "", mounted_objects(template))
 
 
 def mounted_objects(template: Manifest) -> frozenset[tuple[str, str]]:

@@ -8,6 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control import accepted_spec
+from common.control.condition import epoch
 from common.sdk import JOB, POD, PVC, CustomResource, Key, PersistentVolumeClaim, Pod, World
 from common.snapshot.observe import JOB_NAME, job_image, observe_job
 from common.snapshot.result import BaseResult
@@ -30,7 +31,7 @@ def observe_moves(observed: Workload, resource: CustomResource, world: World) ->
     return replace(
         observed,
         move=move,
-        move_jobs=_observe_jobs(key, world, moving=move is not None),
+        move_jobs=observe_jobs(key, world, moves.APPLICATION, with_pods=move is not None),
         owned_claims=tuple(observe_pvc(pvc) for pvc in pvcs if pvc.metadata.deletion_timestamp is None),
         terminating_claims=tuple(name for name in observed.terminating_claims if name not in replaced),
         accepted_pvc_template=template if accepted_spec.stored_spec(resource) else None,
@@ -58,12 +59,21 @@ def _observe_move(staging: PersistentVolumeClaim, world: World) -> ReplicaMove |
     )
 
 
-def _observe_jobs(key: Key, world: World, *, moving: bool) -> MoveJobs:
-    jobs = [job for job in world.owned(key, JOB) if job.metadata.labels.get(names.APPLICATION) == moves.APPLICATION]
+def observe_jobs(key: Key, world: World, application: str, *, with_pods: bool) -> MoveJobs:
+    """Observe the Jobs of a server that have this application label. Finding their pods takes a scan of all pods."""
     pods: dict[str, list[Pod]] = defaultdict(list)
-    for pod in world.store(POD).all() if moving else ():
-        meta = pod.metadata
-        if Key(meta.labels.get(moves.KIND_LABEL, ""), meta.namespace, meta.labels.get(names.INSTANCE, "")) == key:
-            pods[meta.labels.get(JOB_NAME, "")].append(pod)
-    found = (MoveJob(job.metadata.uid, observe_job(job, pods.get(job.metadata.name, ()), BaseResult)) for job in jobs)
-    return MoveJobs(jobs=tuple(found), with_pods=frozenset(pods), image=job_image())
+    for pod in world.store(POD).all() if with_pods else ():
+        labels = pod.metadata.labels
+        owner = Key(labels.get(moves.KIND_LABEL, ""), pod.metadata.namespace, labels.get(names.INSTANCE, ""))
+        if owner == key and labels.get(names.APPLICATION) == application:
+            pods[labels.get(JOB_NAME, "")].append(pod)
+    jobs = (
+        MoveJob(
+            job.metadata.uid,
+            observe_job(job, pods.get(job.metadata.name, ()), BaseResult),
+            epoch(job.end and job.end.last_transition_time),
+        )
+        for job in world.owned(key, JOB)
+        if job.metadata.labels.get(names.APPLICATION) == application
+    )
+    return MoveJobs(jobs=tuple(jobs), with_pods=frozenset(pods), image=job_image())

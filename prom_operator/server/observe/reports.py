@@ -11,9 +11,12 @@ from common.control import accepted_spec
 from common.sdk import POD, CustomResource, Key, Kind, World
 from common.workload.full_volumes import exited_on_full_volume
 from prom_operator.api.ignored import ignored_fields
+from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observation.writes import ROOM_APPLICATION
 from prom_operator.server.observe.budgets import observe_budgets
 from prom_operator.server.observe.managed_pods import MANAGED_PODS
+from prom_operator.server.observe.moves import observe_jobs
 from prom_operator.server.observe.reloads import ReloadChecks
 from prom_operator.server.observe.workload import Observe
 from prom_operator.server.observe.writes import WriteChecks
@@ -33,13 +36,17 @@ def with_reports(observe: Observe) -> Observe:
         tls = observed.spec.web is not None and observed.spec.web.tls_config is not None
         server = observed.names.container
         unready = (pod for pod in world.owned(key, POD) if not pod.ready)
+        out_of_space = tuple(pod.metadata.name for pod in unready if exited_on_full_volume(pod, server))
+        pod_writes = () if observed.names is ALERTMANAGER else writes.observe(observed, world, tls=tls)
+        measured = bool(out_of_space) or any(item.has_failed for item in pod_writes or ())
         return replace(
             observed,
             ignored_fields=(*(path for path in always if path not in explained), *observed.ignored_fields),
             budgets=observe_budgets(observed, world),
             reloads=checks.observe(key, world, tls=tls),
-            writes=writes.observe(observed, world, tls=tls) if server == "prometheus" else (),
-            out_of_space=tuple(pod.metadata.name for pod in unready if exited_on_full_volume(pod, server)),
+            writes=pod_writes,
+            out_of_space=out_of_space,
+            room_jobs=observe_jobs(key, world, ROOM_APPLICATION, with_pods=measured),
         )
 
     return observe_all

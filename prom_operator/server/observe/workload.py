@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
+from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Mapping
 
 from msgspec import Raw
 from msgspec.structs import replace
@@ -37,7 +37,14 @@ from common.workload.pvc_expansion import can_expand_to
 from prom_operator.config.references import NOT_READ, Reference, Value, reloader_variables
 from prom_operator.server import names
 from prom_operator.server.observation import workload
-from prom_operator.server.observation.workload import Observed
+from prom_operator.server.observation.owned import GoverningService, OwnedFile
+from prom_operator.server.observation.workload import (
+    ADOPTION_ANNOTATION,
+    INPUT_HASH,
+    AdoptedTemplate,
+    Observed,
+    mounted_objects,
+)
 from prom_operator.server.observe.references import ReferenceCache, value_in_file
 from prom_operator.server.observe.views import find_referenced
 
@@ -153,7 +160,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
         status, annotations_ = item.status, item.metadata.annotations
         template = spec.get("template") or {}
         labels = template.get("metadata", {}).get("labels") or {}
-        adopted = workload.adopted_template(annotations_, template)
+        adopted = _adopted_template(annotations_, template)
         partition = annotations_.get(names.PAUSED_ROLLOUT, "")
         yield workload.Shard(
             number=int(number),
@@ -181,9 +188,18 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             corrected_digest=annotations_.get(names.CORRECTED_ANNOTATION, ""),
             retained=annotations_.get(names.RETAINED_ANNOTATION, ""),
             has_zone="TOPOLOGY_ZONE" in reloader_variables((template.get("spec") or {}).get("containers") or ()),
-            mounts=workload.mounted_objects(template),
+            mounts=mounted_objects(template),
             resumed_replicas=item.resumed_replicas if HIBERNATED_REPLICAS in annotations_ else None,
         )
+
+
+def _adopted_template(annotations: Mapping[str, str], template: JsonDict) -> AdoptedTemplate | None:
+    """Return None if the template is ours. Its labels decide, because StatefulSet annotations survive a takeover."""
+    input_hash = annotations.get(INPUT_HASH)
+    if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
+        return None
+    recorded, _, valid_for = annotations.get(ADOPTION_ANNOTATION, "").partition(" ")
+    return AdoptedTemplate(input_hash, valid_for if recorded == input_hash else "", mounted_objects(template))
 
 
 def _shard_pods(pods: Iterable[Pod], revision: str) -> Iterator[workload.ShardPod]:
@@ -229,7 +245,7 @@ async def _with_pvcs(observed: Observed, world: World) -> Observed:
     return replace(observed, claims=pvcs, expandable=expandable)
 
 
-def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] = ()) -> Iterator[workload.OwnedFile]:
+def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] = ()) -> Iterator[OwnedFile]:
     """Yield the ConfigMaps and Secrets that a resource owns.
 
     Those that only prometheus-operator has written lack our labels. Its rule and TLS files are found among the kinds
@@ -243,10 +259,10 @@ def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] =
         for item in (*world.owned(key, resource), *unlabeled):
             meta = item.metadata
             keys = frozenset(stored_data(item) if names.MANAGED_BY_LABEL in meta.labels or meta.name in files else ())
-            yield workload.OwnedFile(resource.api_version, resource.kind, meta.name, meta.uid, keys)
+            yield OwnedFile(resource.api_version, resource.kind, meta.name, meta.uid, keys)
 
 
-def observe_service(key: Key, world: World, name: str) -> workload.GoverningService:
+def observe_service(key: Key, world: World, name: str) -> GoverningService:
     """Observe the Service that all resources of this kind in the namespace share."""
     sharers = [
         (item.metadata.name, item.metadata.uid)
@@ -255,4 +271,4 @@ def observe_service(key: Key, world: World, name: str) -> workload.GoverningServ
     ]
     live = world.store(SERVICE).get(key.namespace, name)
     owners = live.metadata.owner_references if live is not None else ()
-    return workload.GoverningService(tuple(sorted(sharers)), tuple((o.name, o.uid) for o in owners))
+    return GoverningService(tuple(sorted(sharers)), tuple((o.name, o.uid) for o in owners))

@@ -1,4 +1,4 @@
-"""Read the WAL counters and the data size of ready Prometheus pods in the background, so that no reconcile waits."""
+"""Read the WAL counters and the data size of the pods in the background, so that no reconcile waits."""
 
 from __future__ import annotations
 
@@ -7,16 +7,28 @@ import math
 import re
 from urllib.parse import quote, urlencode
 
+from msgspec.structs import replace
+
+from common.kube.objects import ContainerStatus
 from common.sdk import POD, Key, Pod, World
+from prom_operator.server.names import ALL_SERVERS, RULER
 from prom_operator.server.objects.pod import route_prefix
 from prom_operator.server.observation.workload import Workload
-from prom_operator.server.observation.writes import DATA_METRICS, WAL_SIZE, PodWrites, WalCounters
+from prom_operator.server.observation.writes import (
+    DATA_METRICS,
+    WAL_SIZE,
+    MetricsEndpoint,
+    PodWrites,
+    WalCounters,
+    metrics_port,
+)
 from prom_operator.server.observe.reloader import Listener, Unreachable, read_metrics
 
 INTERVAL_SECONDS = 20.0
-PORT = 9090
+FAILING_INTERVAL_SECONDS = 2.0
+"""The samples that a pod accepts between the end of a failure and its restart are lost."""
 _COUNTERS = ("prometheus_tsdb_wal_writes_failed_total", "prometheus_tsdb_wal_page_flushes_total")
-"""Agents export them too."""
+"""Agents and Thanos Ruler export them too."""
 _METRICS = (*_COUNTERS, *DATA_METRICS)
 _FILTER = urlencode([("name[]", name) for name in _METRICS])  # older releases ignore it
 _SAMPLE = re.compile(rf"^({'|'.join(_METRICS)}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$".encode(), re.MULTILINE)
@@ -29,55 +41,74 @@ class WriteChecks:
 
     def __init__(self) -> None:
         self._tasks: dict[Key, asyncio.Task[None]] = {}
-        self._targets: dict[Key, tuple[Listener, str]] = {}
-        self._results: dict[Key, dict[str, PodWrites]] = {}
-        """By the UID of the pod."""
+        self._targets: dict[Key, MetricsEndpoint] = {}
+        self._results: dict[Key, dict[tuple[str, int], PodWrites]] = {}
+        """By the UID of the pod and the restart count of its server."""
 
     def observe(self, observed: Workload, world: World, *, tls: bool) -> tuple[PodWrites, ...] | None:
         """Return the latest results. Returns None outside a running operator."""
-        key, pods = observed.key, _ready_pods(observed.key, world)
+        key = observed.key
         if world.enqueue is None:
             return None
-        if observed.spec.listen_local:
+        pods = self._pods(key, world)
+        if observed.spec.listen_local and not any(self._has_failed(key, pod) for pod in pods):
             self._targets.pop(key, None)
             return tuple(PodWrites(pod.metadata.name, problem="spec.listenLocal is set") for pod in pods)
         if pods:
-            self._targets[key] = Listener(PORT, tls), f"{quote(route_prefix(observed.spec))}/metrics?{_FILTER}"
+            prefix = "" if observed.names is RULER else quote(route_prefix(observed.spec))
+            self._targets[key] = MetricsEndpoint("", metrics_port(observed.names), tls, f"{prefix}/metrics?{_FILTER}")
             if key not in self._tasks:
                 self._tasks[key] = asyncio.create_task(self._check_forever(key, world))
         return tuple(self._known(key, pod) for pod in pods)
 
+    def _pods(self, key: Key, world: World) -> list[Pod]:
+        """Return the ready pods. One whose writes have failed is followed for as long as its server runs."""
+        pods: list[Pod] = world.owned(key, POD)
+        reachable = (pod for pod in pods if pod.status.pod_ip and pod.metadata.deletion_timestamp is None)
+        return [
+            pod for pod in reachable if pod.ready or (_server(key, pod).state.running and self._has_failed(key, pod))
+        ]
+
+    def _has_failed(self, key: Key, pod: Pod) -> bool:
+        known = self._results.get(key, {}).get(_process(key, pod))
+        return known is not None and known.has_failed
+
     def _known(self, key: Key, pod: Pod) -> PodWrites:
-        return self._results.get(key, {}).get(pod.metadata.uid) or PodWrites(pod.metadata.name)
+        """A pod that has answered keeps its endpoint, because an edit of the spec applies only to the next one."""
+        known = self._results.get(key, {}).get(_process(key, pod)) or PodWrites(pod.metadata.name)
+        return (
+            known if known.counters else replace(known, endpoint=self._targets[key]._replace(address=pod.status.pod_ip))
+        )
 
     async def _check_forever(self, key: Key, world: World) -> None:
         try:
-            while key in self._targets and world.resource(key) is not None and (pods := _ready_pods(key, world)):
+            while key in self._targets and world.resource(key) is not None and (pods := self._pods(key, world)):
                 before = [self._known(key, pod) for pod in pods]
-                target = self._targets[key]
-                after = await asyncio.gather(*(_check(p, b, *target) for p, b in zip(pods, before, strict=True)))
-                self._results[key] = {pod.metadata.uid: new for pod, new in zip(pods, after, strict=True)}
+                after = await asyncio.gather(*map(_check, before))
+                self._results[key] = {_process(key, pod): new for pod, new in zip(pods, after, strict=True)}
                 if list(map(_verdict, before)) != list(map(_verdict, after)):
                     world.requeue(key)
-                await asyncio.sleep(INTERVAL_SECONDS)
+                failing = any(writes.has_failed and not writes.has_resumed for writes in after)
+                await asyncio.sleep(FAILING_INTERVAL_SECONDS if failing else INTERVAL_SECONDS)
         finally:
             for known in (self._tasks, self._targets, self._results):
                 known.pop(key, None)
 
 
-async def _check(pod: Pod, known: PodWrites, listener: Listener, path: str) -> PodWrites:
+async def _check(known: PodWrites) -> PodWrites:
+    assert known.endpoint is not None  # noqa: S101 - set for every pod that is checked
     try:
-        return known.answered(await read_wal_counters(pod.status.pod_ip, listener, path))
+        return known.answered(await read_wal_counters(known.endpoint))
     except Unreachable as error:
         return known.unanswered(str(error))
 
 
-async def read_wal_counters(address: str, listener: Listener, path: str) -> WalCounters:
-    """Return the counters of the Prometheus at a pod's IP address, or raise Unreachable."""
-    body = await read_metrics(address, listener, path)
+async def read_wal_counters(endpoint: MetricsEndpoint) -> WalCounters:
+    """Return the counters of a server, or raise Unreachable."""
+    body = await read_metrics(endpoint.address, Listener(endpoint.port, endpoint.tls), endpoint.path)
     values = {name.decode(): float(value) for name, value in _SAMPLE.findall(body)}
     if not values.keys() >= set(_COUNTERS):
-        raise Unreachable(f"no WAL metrics on port {listener.port}")
+        raise Unreachable(f"no WAL metrics on port {endpoint.port}")
     failed, attempted = (values[name] for name in _COUNTERS)
     used = sum(values.get(name, 0) for name in DATA_METRICS)
     return WalCounters(failed, attempted, int(used) if WAL_SIZE in values and math.isfinite(used) else None)
@@ -88,6 +119,9 @@ def _verdict(writes: PodWrites) -> tuple[bool | None, bool, str, int | None]:
     return writes.failing, writes.has_failed, writes.problem, used
 
 
-def _ready_pods(key: Key, world: World) -> list[Pod]:
-    pods: list[Pod] = world.owned(key, POD)
-    return [pod for pod in pods if pod.ready and pod.status.pod_ip and pod.metadata.deletion_timestamp is None]
+def _server(key: Key, pod: Pod) -> ContainerStatus:
+    return pod.container(ALL_SERVERS[key.kind].container)
+
+
+def _process(key: Key, pod: Pod) -> tuple[str, int]:
+    return pod.metadata.uid, _server(key, pod).restart_count

@@ -11,6 +11,7 @@ from common.sdk import Apply, Condition, Delete, Manifest, Plan, SpecFinding, St
 from common.workload.manifests import disruption_budget, owner_reference
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.full_rollouts import full_stateful_sets
 
 BUDGETED = "DisruptionBudgetApplied"
 _FIELD = f"metadata.annotations[{BUDGET_ANNOTATION}]"
@@ -42,7 +43,8 @@ def _budget(observed: Workload, name: str, shard: int) -> Manifest:
         "ownerReferences": [owner_reference(observed.names.resource, observed.meta)],
     }
     budget = disruption_budget(metadata, observed.names.pod_selector(observed.name, shard), 1)
-    if name in observed.blocked_stateful_sets:  # an eviction would delete the Terminating PVC
+    # An eviction would delete the Terminating PVC, or restart a pod on its full volume.
+    if name in observed.blocked_stateful_sets or name in full_stateful_sets(observed):
         budget["spec"] |= {"maxUnavailable": 0, "unhealthyPodEvictionPolicy": "IfHealthyBudget"}
     return budget
 

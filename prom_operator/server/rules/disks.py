@@ -1,13 +1,16 @@
-"""The conditions for full volumes, and the restart of a pod that cannot write."""
+"""The conditions for full volumes, and for the write-ahead logs that they damage."""
 
 from __future__ import annotations
 
-from common.sdk import POD, Condition, Delete, Plan, Step, format_names
+from common.sdk import Condition, format_names
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from prom_operator.server.observation.workload import Shard, Workload
+from prom_operator.server.observation.writes import DISKS, REPAIR_PENDING, metrics_port
+from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
 
-DISKS = "DisksHaveRoom"
 WAL_DAMAGED = "WALDamaged"
+_ENOUGH_ROOM = "200Mi"
+"""More than a complete WAL segment and the margin of the Job that measures the room."""
 
 
 def disk_condition(observed: Workload) -> Condition | None:
@@ -21,7 +24,8 @@ def disk_condition(observed: Workload) -> Condition | None:
     if unchecked := [writes for writes in observed.writes or () if writes.problem]:
         message = (
             f"A full volume of pod {format_names([writes.pod for writes in unchecked])} would go unnoticed: "
-            f"{unchecked[0].problem}. Allow the operator to read /metrics on port 9090 without credentials"
+            f"{unchecked[0].problem}. Allow the operator to read /metrics on port {metrics_port(observed.names)} "
+            "without credentials"
         )
         return Condition(DISKS, "Unknown", "WritesNotChecked", message)
     if reported is not None and observed.writes is not None and not any(pod.ready for pod in observed.pods):
@@ -37,36 +41,33 @@ def damaged_wal(observed: Workload) -> Condition | None:
     A failed write leaves a partial record. At its next start, Prometheus deletes everything in the WAL that follows it,
     and until then it cannot truncate the WAL. Source: Prometheus, tsdb/wlog, WL.Repair.
     """
-    pods = [writes.pod for writes in observed.writes or () if writes.has_failed and writes.failing is False]
+    if repairable := repairable_pods(observed):
+        return Condition("AtRisk", "True", REPAIR_PENDING, _repair_message(observed, repairable))
+    reported = _reported(observed, "AtRisk")
+    starting = any(shard.has_starting_pod for shard in observed.shards)
+    if reported and reported.reason == REPAIR_PENDING and (starting or _is_undecided(observed)):
+        return reported
+    pods = [writes.pod for writes in observed.writes or () if writes.has_resumed]
     if not pods:
-        reported = _reported(observed, "AtRisk")
         return reported if reported and reported.reason == WAL_DAMAGED and _is_undecided(observed) else None
     message = (
         f"Writes have failed in pod {format_names(pods)}, which can damage its write-ahead log. Prometheus then "
         "discards the later samples that are not in a block yet when it next starts. To limit the loss, delete the pod "
-        "now, unless its data is in an emptyDir"
+        f"once its volume has {_ENOUGH_ROOM} free, unless its data is in an emptyDir"
     )
     return Condition("AtRisk", "True", WAL_DAMAGED, message)
 
 
-def restart_failing_pods(observed: Workload) -> Plan:
-    """Delete the pods whose writes fail now, so that they repair their WAL before they accept samples again.
-
-    They store nothing meanwhile, so all restart at once. An outdated pod is skipped: it would get another template, and
-    its data may not be on a PVC.
-    """
-    failing = {writes.pod for writes in observed.writes or () if writes.failing}
-    return Plan(
-        tuple(
-            Step(
-                Delete(POD.api_version, POD.kind, observed.meta.namespace, name, pod.uid),
-                f"Restarting pod {name}: its writes fail, and it must repair its write-ahead log before it resumes",
-            )
-            for shard in observed.shards
-            if shard.claim_templates and shard.generation_observed and not shard.deleting
-            for pod in shard.pods
-            if (name := f"{shard.name}-{pod.ordinal}") in failing and not pod.outdated
-        )
+def _repair_message(observed: Workload, pods: list[str]) -> str:
+    message = (
+        f"Pod {format_names(pods)} writes again, but must restart to repair its write-ahead log, which can discard the "
+        "samples that it accepts until then"
+    )
+    if not (blocker := restart_blocker(observed, pods[0])):
+        return message
+    return (
+        f"{message}. The restart of {pods[0]} waits: {blocker}. If this lasts, make sure that its volume has "
+        f"{_ENOUGH_ROOM} free, for example by increasing spec.storage, and delete the pod"
     )
 
 
@@ -93,5 +94,5 @@ def _full_message(observed: Workload, failing: list[str]) -> str:
     if not failing:
         return message
     if template is not None and not observed.terminating_claims:
-        message += ". The pod must restart before it writes again, so that it repairs its write-ahead log"
+        message += ". Do not delete the pod before there is room: a restart on a full volume loses stored samples"
     return f"Pod {format_names(failing)} stores no samples; its log has the error. {message}"

@@ -9,6 +9,7 @@ from common.operations.growth import VolumeUsage, grow_volumes, growth_condition
 from common.sdk import Condition, Plan, format_names
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.wal_repair import pods_without_room
 
 ROOM = "VolumesHaveRoom"
 NEARLY_FULL = 0.7
@@ -50,10 +51,15 @@ def _why_unmeasured(observed: Workload) -> str:
 
 
 def _usages(observed: Workload) -> Iterator[VolumeUsage]:
+    """A volume can also be full of files that the server does not count, such as TSDB snapshots."""
+    if observed.key.kind not in BY_KIND:
+        return
     pvcs = {pvc.name: pvc for pvc in observed.claims}
-    for writes in observed.writes or ():
-        pvc, used = pvcs.get(observed.pvc_name(writes.pod)), writes.counters and writes.counters.used
-        if pvc is not None and used:
+    reported = {writes.pod: writes.counters.used for writes in observed.writes or () if writes.counters}
+    full = pods_without_room(observed)
+    for pod in dict.fromkeys((*reported, *full)):
+        pvc = pvcs.get(observed.pvc_name(pod))
+        if pvc is not None and (used := pvc.capacity if pod in full else reported[pod]):
             yield VolumeUsage(
                 pvc=pvc,
                 used=used,

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_WAIT_SECONDS
@@ -22,9 +23,11 @@ from prom_operator.server.objects.moves import Task, move_job_name
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMove
 from prom_operator.server.observation.workload import ShardPod, Workload
+from prom_operator.server.rules.full_rollouts import confirm_writes
 from prom_operator.server.rules.rollout import immutable_changes, is_on_delete
 from prom_operator.server.rules.status import combine_plans
 from prom_operator.server.rules.storage import replaced_pvcs
+from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
 from prom_operator.server.rules.windows import pending
 
 MOVE_FAILED = "VolumeMoveFailed"
@@ -95,7 +98,8 @@ def _start(observed: Workload) -> Plan | None:
 def _check(observed: Workload, move: ReplicaMove) -> Plan:
     pod = move.record.pod
     first = next((name for name, _ in replicas_to_move(observed)), pod)
-    gives_way = first != pod and _is_failing(observed, first) and pod in _ready_pods(observed)
+    healthy = pod in _ready_pods(observed) and not _is_failing(observed, pod)
+    gives_way = first != pod and _is_failing(observed, first) and healthy
     if gives_way or not _is_desired(observed, move):
         return _delete_staging(observed, move, f"The volume of {pod} is not moved now")
     if (failed := _failure(observed, move, "copy")) is not None:
@@ -104,15 +108,22 @@ def _check(observed: Workload, move: ReplicaMove) -> Plan:
         return combine_plans(_await_window(pod), _delete_jobs(observed))
     waiting = _run(observed, move, "check") or _await_stateful_set(observed, pod) or _await_others(observed, pod)
     unused = calls.ConfirmUnused(move.record.pvc, except_pod=pod)
-    return waiting or _record(move, "Copying", f"Stopping {pod} to move its volume", unused)
+    checks = (step.action for step in confirm_writes(observed, move.record.stateful_set))
+    record = replace(move.record, source_full=True if pod in observed.pods_needing_room else UNSET)
+    why = f"Stopping {pod} to move its volume"
+    return waiting or _record(replace(move, record=record), "Copying", why, unused, *checks)
 
 
 def _copy(observed: Workload, move: ReplicaMove) -> Plan:
-    """Go back whenever the pod should run again, or has run. Only its StatefulSet can replace another, lost pod."""
+    """Go back whenever the pod should run again, or has run. Only its StatefulSet can replace another, lost pod.
+
+    A start on a full volume loses samples, so only an edit sends a pod back there.
+    """
     pod, started = move.record.pod, observed.move_jobs.get(move_job_name(move, "copy")) is not None
     stopping = _stop(observed, move)
     lost = set(_other_pods(observed, pod)) - {other.name for other in observed.pods}
-    if lost or not _is_desired(observed, move) or _failure(observed, move, "copy") or (started and stopping):
+    interrupted = (lost or _failure(observed, move, "copy")) and move.record.source_full is not True
+    if interrupted or not _is_desired(observed, move) or (started and stopping):
         return _record(move, "Checking", f"Starting {pod} on its old volume")
     verified = f"The copy of the data of {pod} is verified"
     return stopping or _run(observed, move, "copy") or _record(move, "Copied", verified, _confirm_stopped(move))
@@ -192,6 +203,10 @@ def _failure(observed: Workload, move: ReplicaMove, task: Task) -> Plan | None:
     state = f"stays stopped, with its data on PVC {move.staging.name}" if task == "restore" else "keeps its old volume"
     remedy = "Raise the size in spec.storage" if too_small else "Change spec.storage"
     message = f"{pod} {state}: {job.result.message or job.result.reason}. {remedy}, or delete Job {job.name} to retry"
+    if move.record.phase == "Copying" and move.record.source_full is True:
+        message += (
+            ". It stays stopped because that volume is full: an edit starts it there, which can lose recent samples"
+        )
     return wait(DATA_DOES_NOT_FIT if too_small else MOVE_FAILED, message, None)
 
 
@@ -219,6 +234,8 @@ def _await_stateful_set(observed: Workload, pod: str) -> Plan | None:
 
 def _await_others(observed: Workload, pod: str) -> Plan | None:
     """The other replicas must be ready, unless stopping this one makes nothing worse."""
+    if restarting := [other for other in repairable_pods(observed) if not restart_blocker(observed, other)]:
+        return _moving(f"Waiting for {restarting[0]} to restart before moving the volume of {pod}")
     ready = _ready_pods(observed)
     usable = ready if pod in ready else {other.name for other in observed.pods}
     down = next((other for other in _other_pods(observed, pod) if other not in usable), None)
@@ -242,7 +259,7 @@ def _pending_pod_uid(observed: Workload, pod: str) -> str:
 
 def _is_failing(observed: Workload, pod: str) -> bool:
     found = _shard_pod(observed, pod)
-    return found is not None and found.failing
+    return pod in observed.pods_needing_room or (found is not None and found.failing)
 
 
 def _shard_pod(observed: Workload, pod: str) -> ShardPod | None:

@@ -10,6 +10,7 @@ from common.operations.balance import REBALANCING, attempt_annotation, pod_to_mo
 from common.sdk import POD, Delete, Plan, Reason, Step
 from prom_operator.server.observation.calls import ConfirmClaims
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.full_rollouts import confirm_writes
 from prom_operator.server.rules.status import PODS_KEPT, combine_plans
 from prom_operator.server.rules.windows import pending
 
@@ -29,7 +30,7 @@ def with_rebalancing(observed: Workload, plan: Plan) -> Plan:
     plan = with_balance(plan, observed.imbalance, settled=settled, moves=moves, setting=setting)
     if observed.crowded:
         plan = combine_plans(plan, Plan(requeue_after=REQUEUE_CROWDED_SECONDS))
-    if not (moves and idle) or (restart := _restart(observed)) is None:
+    if not (moves and idle) or observed.pods_needing_room or (restart := _restart(observed)) is None:
         return plan
     return replace(combine_plans(plan, restart), annotations={**plan.annotations, **restart.annotations})
 
@@ -48,6 +49,7 @@ def _restart(observed: Workload) -> Plan | None:
         Step(
             ConfirmClaims((observed.pvc_name(pod),)), f"Checking that the PVC of {pod} is not being deleted", quiet=True
         ),
+        *confirm_writes(observed, pod.rpartition("-")[0]),
         Step(Delete(POD.api_version, POD.kind, observed.meta.namespace, pod, imbalance.movable[pod]), why),
     )
     return Plan(steps, reasons=(Reason(REBALANCING, why),), annotations=attempt)

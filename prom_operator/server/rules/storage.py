@@ -15,6 +15,7 @@ from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason,
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Shard, Workload, requested_bytes
+from prom_operator.server.rules.full_rollouts import confirm_writes, full_stateful_sets
 from prom_operator.server.rules.rollout import is_on_delete
 
 EXPANSION_POLL_SECONDS = 15.0
@@ -55,13 +56,19 @@ def refuse_shrinking(observed: Workload) -> None:
 
 
 def expand_pvcs(observed: Workload) -> Plan | None:
-    """Expand the PVCs one at a time while the pods run. prometheus-operator never expands them."""
+    """Expand the PVCs one at a time while the pods run. prometheus-operator never expands them.
+
+    A full one waits for no other, whose expansion may need a restart to complete.
+    """
     replaced = replaced_pvcs(observed)
     pvcs = [pvc for pvc in observed.claims if pvc.uid not in replaced]
-    if growing := [c for c in pvcs if c.growing]:
-        return await_expansion(growing, EXPANSION_POLL_SECONDS)
     desired = requested_bytes(observed.pvc_template)
-    small = next((c for c in pvcs if desired is not None and c.may_grow(desired)), None)
+    undersized = [c for c in pvcs if desired is not None and c.may_grow(desired)]
+    full = {observed.pvc_name(pod) for pod in (*observed.pods_needing_room, *observed.out_of_space)}
+    urgent = [c for c in undersized if c.name in full and not c.growing]
+    if not urgent and (growing := [c for c in pvcs if c.growing]):
+        return await_expansion(growing, EXPANSION_POLL_SECONDS)
+    small = next(iter(urgent or undersized), None)
     if small is None:
         return None
     if observed.expandable is False:
@@ -106,6 +113,7 @@ def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:
         if name in blocked:
             continue
         if name and _may_stop_pods(observed, name, step) and (pvcs := _pvc_names(observed, name)):
+            steps += confirm_writes(observed, name)
             steps.append(Step(ConfirmClaims(pvcs), f"Checking that no PVC of {name} is being deleted", quiet=True))
         steps.append(step)
     message = f"StatefulSet {', '.join(sorted(blocked))} is not changed while a PVC is being deleted; see AtRisk"
@@ -119,14 +127,14 @@ def _pause_rollouts(observed: Workload) -> Iterator[Step]:
         pods = max(shard.desired, shard.replicas)
         rolls = not is_on_delete(shard.update_strategy) and not shard.deleting
         if shard.name in observed.blocked_stateful_sets and rolls and shard.partition < pods:
-            previous = shard.partition if shard.partition_before_pause is None else shard.partition_before_pause
-            call = PauseRollout(shard.name, shard.uid, shard.resource_version, pods, previous)
+            call = PauseRollout(shard.name, shard.uid, shard.resource_version, pods, shard.own_partition)
             yield Step(call, f"Pausing rollouts of StatefulSet {shard.name}: one of its PVCs is being deleted")
 
 
 def _resume_rollouts(observed: Workload) -> Iterator[Step]:
+    full = full_stateful_sets(observed)
     for shard in observed.shards:
-        if shard.partition_before_pause is not None and not shard.deleting:
+        if shard.partition_before_pause is not None and not shard.deleting and shard.name not in full:
             partition = None if is_on_delete(shard.update_strategy) else shard.partition_before_pause
             call = ResumeRollout(shard.name, shard.uid, shard.resource_version, partition)
             yield Step(call, f"Resuming rollouts of StatefulSet {shard.name}")

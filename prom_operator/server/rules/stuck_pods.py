@@ -9,14 +9,16 @@ from __future__ import annotations
 from common.sdk import POD, Delete, Plan, Reason, Step
 from prom_operator.server.observation.calls import ResumeRollout
 from prom_operator.server.observation.workload import Shard, ShardPod, Workload
+from prom_operator.server.rules.full_rollouts import full_stateful_sets
 from prom_operator.server.rules.rollout import is_on_delete
 
 
 def replace_stuck_pods(observed: Workload) -> Plan:
     """Delete at most one pod of each shard: one that is not ready, is outdated, and blocks the rollout."""
     steps, reasons = [], []
+    full = full_stateful_sets(observed)
     for shard in observed.shards:
-        if shard.number >= observed.shard_count or (pod := _stuck_pod(shard)) is None:
+        if shard.number >= observed.shard_count or shard.name in full or (pod := _stuck_pod(shard)) is None:
             continue
         name = f"{shard.name}-{pod.ordinal}"
         why = f"Deleting pod {name}: it has an outdated template and is not ready, which blocks the rollout"

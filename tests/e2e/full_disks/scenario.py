@@ -41,6 +41,10 @@ class Volume:
                     if error.errno != errno.ENOSPC:
                         raise
 
+    def release(self, size):
+        """Give this many bytes back."""
+        os.truncate(self._ballast, self._ballast.stat().st_size - size)
+
     def free(self):
         self._ballast.unlink(missing_ok=True)
 

@@ -1,20 +1,24 @@
 """Prometheus on full volumes. Samples are pushed with remote write: its OTLP receiver acknowledges failed writes."""
 
-from contextlib import closing
+from contextlib import closing, suppress
 from http.client import HTTPConnection
 
 import pytest
 
+from common.operations.api import MAX_SIZE_ANNOTATION
+from deploy.install.cluster import pod_is_ready
 from deploy.install.waiting import State, eventually
 from tests.e2e.full_disks import scenario
 from tests.e2e.nodes.remote_write import HEADERS, request_body
 from tests.e2e.prom.conftest import GROUP, PORT, Server, account
 
+SAMPLES = 200
 PADDING_SERIES = 300  # so that each write needs new blocks in the write-ahead log
 
 
-def storage(size):
-    return {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": size}}}}}
+def storage(size, storage_class):
+    spec = {"storageClassName": storage_class, "resources": {"requests": {"storage": size}}}
+    return {"volumeClaimTemplate": {"spec": spec}}
 
 
 class PrometheusApplication(scenario.Application):
@@ -23,12 +27,13 @@ class PrometheusApplication(scenario.Application):
     api_version, kind, name = GROUP, "Prometheus", "p"
     errors = (OSError,)
 
-    def __init__(self, cluster, namespace):
+    def __init__(self, cluster, namespace, storage_class="standard"):
         super().__init__(cluster, namespace)
+        self.storage_class = storage_class
         self.pvcs = {f"prometheus-p-{n}": f"prometheus-p-db-prometheus-p-{n}" for n in range(2)}
         self.server = Server(cluster, namespace)
         account(cluster, namespace)
-        self.server.create(replicas=2, storage=storage("300Mi"), enableRemoteWriteReceiver=True)
+        self.server.create(replicas=2, storage=storage("300Mi", storage_class), enableRemoteWriteReceiver=True)
         self.server.wait(2)
 
     def write(self, number):
@@ -52,7 +57,35 @@ class PrometheusApplication(scenario.Application):
         return set.intersection(*({int(value) for one in found for _, value in one["values"]} for found in replicas))
 
     def expand(self):
-        self.server.edit(storage=storage(scenario.LARGER))
+        self.server.edit(storage=storage(scenario.LARGER, self.storage_class))
+
+    def samples(self):
+        """The times and values that each replica has."""
+        found = {pod: self.server.query("item[1h]", pod) for pod in self.pvcs}
+        return {pod: {tuple(sample) for one in series for sample in one["values"]} for pod, series in found.items()}
+
+    def ready_pods(self):
+        pods = (pod["metadata"] for pod in self.server.pods() if pod_is_ready(pod))
+        return {pod["name"]: pod["uid"] for pod in pods if "deletionTimestamp" not in pod}
+
+    def probe(self):
+        """Write a sample that may be lost: the repair of a write-ahead log discards what follows the damage."""
+        with suppress(OSError):
+            self.write(0)
+
+    def await_repair(self, damaged):
+        """Wait until these pods, by UID, are replaced. Return the lowest number of ready pods meanwhile."""
+        counts = []
+
+        def replaced():
+            self.probe()
+            ready = self.ready_pods()
+            counts.append(len(ready))
+            settled = self.server.resource()["status"]["updatedReplicas"] == len(ready) == len(self.pvcs)
+            return State(settled and set(damaged).isdisjoint(ready.values()), str(self.conditions()))
+
+        eventually(replaced, scenario.RECOVERED_WITHIN_SECONDS, "the repair of the write-ahead logs")
+        return min(counts)
 
 
 @pytest.fixture
@@ -61,7 +94,15 @@ def application(cluster, namespace):
 
 
 def test_one_prometheus_replica(application):
-    scenario.one_volume_fills_until_a_file_is_deleted(application, "prometheus-p-1")
+    application.recover()
+    uids = application.pvc_uids()
+    pods = application.ready_pods()
+    application.fill("prometheus-p-1")
+    application.volume("prometheus-p-1").free()
+    application.await_repair([pods["prometheus-p-1"]])
+    application.recover()
+    assert application.pvc_uids() == uids
+    assert application.ready_pods()["prometheus-p-0"] == pods["prometheus-p-0"]
     assert all(application.try_write() for _ in range(5))
     assert application.conditions().get("AtRisk", {}).get("status") != "True"
     # A damaged write-ahead log shows only when it is read.
@@ -72,3 +113,50 @@ def test_one_prometheus_replica(application):
 
 def test_all_prometheus_replicas(application):
     scenario.all_volumes_fill_until_they_are_expanded(application)
+
+
+def test_samples_from_before_the_disks_filled_survive_on_ext4(cluster, namespace):
+    application = PrometheusApplication(cluster, namespace, "ext4")
+    volumes = [application.volume(pod) for pod in application.pvcs]
+    application.recover()
+    assert all(application.try_write() for _ in range(SAMPLES))
+    before = application.samples()
+    pods = application.ready_pods()
+
+    def reported_or_crashed(type_, text):
+        application.probe()
+        message = application.conditions().get(type_, {}).get("message", "")
+        return State(text in message or application.server.restarts() > 0, message)
+
+    application.fill(*application.pvcs)
+    application.server.edit(logLevel="warn")
+    eventually(lambda: reported_or_crashed("Reconciled", "full volume"), 120, "the rollout to wait")
+    for volume in volumes:
+        volume.release(8 << 20)
+    eventually(lambda: reported_or_crashed("AtRisk", "the repair needs"), 120, "the restart to wait for more room")
+    served = application.ready_pods() == pods and application.samples()
+    for volume in volumes:
+        volume.free()
+    fewest_ready = application.await_repair(pods.values())
+
+    after = application.samples()
+    assert {pod: len(before[pod] & after[pod]) for pod in pods} == {pod: len(before[pod]) for pod in pods}
+    assert served and all(before[pod] <= served[pod] for pod in pods), (
+        "no queries were served while the disks were full"
+    )
+    assert fewest_ready == 1
+    assert all("--log.level=warn" in pod["spec"]["containers"][0]["args"] for pod in application.server.pods())
+    application.recover()
+
+
+@pytest.mark.parametrize("automatically", [True, False], ids=["annotation", "spec"])
+def test_full_volumes_grow_before_the_replicas_restart(application, automatically):
+    application.recover()
+    pods = application.ready_pods()
+    application.fill(*application.pvcs)
+    if automatically:
+        application.server.annotate({MAX_SIZE_ANNOTATION: scenario.LARGER})
+    else:
+        application.expand()
+    assert application.await_repair(pods.values()) == 1
+    application.recover()

@@ -37,17 +37,18 @@ def conditions(**fields):
 
 
 @pytest.mark.parametrize(
-    ("pods", "storage", "readings", "expected"),
+    ("pods", "storage", "readings"),
     [
-        ("CC", STORAGE, ((0, 5), (2, 7)), [0]),
-        ("CC", STORAGE, ((2, 7), (2, 9)), []),  # it failed before the operator started
-        ("AC", STORAGE, ((0, 5), (2, 7)), []),
-        ("CC", {"emptyDir": {}}, ((0, 5), (2, 7)), []),
-        ("CC", {"ephemeral": STORAGE}, ((0, 5), (2, 7)), []),
+        ("CC", STORAGE, ((0, 5), (2, 7))),
+        ("CC", STORAGE, ((2, 7), (2, 9))),  # it failed before the operator started
+        ("AC", STORAGE, ((0, 5), (2, 7))),
+        ("bC", STORAGE, ((0, 5), (2, 7))),  # it blocks the rollout
+        ("CC", {"emptyDir": {}}, ((0, 5), (2, 7), (2, 9))),
+        ("CC", {"ephemeral": STORAGE}, ((0, 5), (2, 7), (2, 9))),
     ],
 )
-def test_pod_is_restarted_while_its_writes_fail_if_its_volume_outlives_it(pods, storage, readings, expected):
-    assert deleted(plan(rolling(pods, storage=storage), writes=after(*readings))) == expected
+def test_failed_writes_alone_restart_no_pod(pods, storage, readings):
+    assert deleted(plan(rolling(pods, storage=storage), writes=after(*readings))) == []
 
 
 @pytest.mark.parametrize(
@@ -67,7 +68,7 @@ def test_server_that_cannot_write_is_not_available(fields):
 
 def test_successful_writes_end_the_report_and_warn_of_the_damaged_log():
     found = conditions(writes=after((0, 5), (2, 7), (2, 9)), reported=(FULL,))
-    assert (found["DisksHaveRoom"].status, found["AtRisk"].reason) == ("True", "WALDamaged")
+    assert (found["DisksHaveRoom"].status, found["AtRisk"].reason) == ("True", "WALRepairPending")
     restarted = conditions(writes=after((0, 1)), reported=tuple(found.values()))
     assert restarted["AtRisk"].status == "False"
 

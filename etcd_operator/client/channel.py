@@ -9,6 +9,8 @@ BASE_CHANNEL_OPTIONS = (
 """Retries are left to the caller. gRPC's transparent retries (gRFC A6) have no limit or delay and keep each attempt's
 memory: one call to a member that sends GOAWAY during the handshake can allocate 300 MB per second.
 """
+HEALTH_KEY = b"health"
+"""The key that `etcdctl endpoint health` reads. It need not exist."""
 EMPTY_USER_ERROR = "user name is empty"
 """etcd's error for a request without credentials while authentication is enabled."""
 PERMISSION_DENIED_ERROR = "etcdserver: permission denied"

@@ -13,16 +13,24 @@ from contextlib import asynccontextmanager, suppress
 from types import ModuleType
 from typing import Any
 
-from msgspec import Struct
 from msgspec.structs import replace
 
 from common.certificates.handshake_error import HandshakeError, parse_handshake_error
 from common.kube.address import endpoint, timeout_for
 from etcd_operator.api.ports import CLIENT_PORT
-from etcd_operator.client.channel import AUTH_DISABLED_ERROR, BASE_CHANNEL_OPTIONS, WRONG_PASSWORD_ERROR, is_denial
+from etcd_operator.client.channel import (
+    AUTH_DISABLED_ERROR,
+    BASE_CHANNEL_OPTIONS,
+    HEALTH_KEY,
+    WRONG_PASSWORD_ERROR,
+    is_denial,
+)
 from etcd_operator.client.handshake import diagnose, needs_probe
+from etcd_operator.client.http import fails_health_check
 from etcd_operator.client.login import LoginChannel, token_of
 from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe_that_excludes_3_4
+from etcd_operator.client.responses import MemberListEntry as MemberListEntry
+from etcd_operator.client.responses import MemberStatus as MemberStatus
 from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials
@@ -33,6 +41,7 @@ READ_TIMEOUT_SECONDS = 2.0
 WRITE_TIMEOUT_SECONDS = 5.0
 _LOG_BATCH_SIZE = 50
 _MAX_LOGIN_ATTEMPTS = 3
+_MAX_READ_ATTEMPTS = 2
 _STORAGE_VERSION, _DOWNGRADE_INFO = 11, 13
 """Field numbers that 3.6 added to StatusResponse (rpc.proto)."""
 MAINTENANCE_TIMEOUT_SECONDS = 240.0
@@ -53,42 +62,6 @@ class UnhealthyClusterError(EtcdError):
 
 class ClusterVersionError(EtcdError):
     """The request was not sent, because a member may be too old to apply it."""
-
-
-class MemberStatus(Struct, frozen=True, kw_only=True):
-    """The status that a member reports."""
-
-    address: str
-    member_id: int
-    cluster_id: int
-    leader_id: int
-    version: str
-    raft_index: int
-    learner: bool
-    revision: int = 0
-    db_size: int = 0
-    db_size_in_use: int = 0
-    errors: tuple[str, ...] = ()
-    storage_version: str = ""
-    """Reported since 3.6."""
-    downgrade_to: str = ""
-    """The target version of a downgrade in progress. Reported since 3.6."""
-    denied: bool = False
-    """True if the member denied the request, in which case the other fields are empty."""
-    handshake_error: HandshakeError | None = None
-    """Set if the TLS handshake failed, in which case the other fields are empty."""
-
-
-class MemberListEntry(Struct, frozen=True):
-    """An entry of the member list."""
-
-    id: int
-    peer_urls: tuple[str, ...]
-    learner: bool
-    started: bool
-    """True once the member has published its client URLs. Its name is no evidence: initial members always have one."""
-    name: str = ""
-    client_urls: tuple[str, ...] = ()
 
 
 class Session:
@@ -135,6 +108,19 @@ class Session:
         # DowngradeInfo has the wire format of DowngradeRequest: a number (here `enabled`) and a version.
         job = self._rpc.DowngradeRequest.FromString(added.get(_DOWNGRADE_INFO, b""))
         return added.get(_STORAGE_VERSION, b"").decode(), job.version if job.action else ""
+
+    async def reaches_leader(self) -> bool:
+        """Whether a voter completes a linearizable read, which takes a round trip to the leader. Alarms allow it."""
+        request = self._rpc.RangeRequest(key=HEALTH_KEY, count_only=True)
+        for _ in range(_MAX_READ_ATTEMPTS):
+            try:
+                await self._call(self._kv.Range(request, timeout=self._read_timeout))
+            except EtcdError as error:
+                if "leader changed" not in str(error):
+                    return isinstance(error, PermissionDeniedError)  # etcd checks permissions after the round trip
+            else:
+                return True
+        return False
 
     async def members(self) -> tuple[MemberListEntry, ...]:
         """Return the member list by a linearizable read. Before 3.5, the read is local."""
@@ -376,7 +362,13 @@ async def _fetch_statuses(targets: list[str], port: int, credentials: Credential
 async def _fetch_status(address: str, port: int, credentials: Credentials | None) -> MemberStatus | None:
     try:
         async with session(address, port, credentials) as member:
-            return await member.status()
+            status = await member.status()
+            if status.leader_id and not status.learner:
+                return replace(status, cut_off=not await member.reaches_leader())
+            if status.leader_id and not status.errors:
+                failed_read = await fails_health_check(address, port, READ_TIMEOUT_SECONDS, credentials)
+                return replace(status, cut_off=failed_read)
+            return status
     except PermissionDeniedError:
         return _empty_status(address, denied=True)
     except EtcdError as error:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ssl
 from collections.abc import Mapping
+from functools import partial
 from typing import NamedTuple
 
 import aiohttp
@@ -13,6 +14,9 @@ from common.certificates.handshake import load_key_pair
 from common.certificates.spec import KeyPair
 from common.kube.address import endpoint, timeout_for
 from etcd_operator.observation.tls import Credentials
+
+MAX_METRICS_BYTES = 8 << 20
+"""With --metrics=extensive, a member reports less than 1 MB."""
 
 
 class Response(NamedTuple):
@@ -45,6 +49,15 @@ async def http_get(
     except (aiohttp.ClientError, OSError, ValueError):
         return None
     return Response(response.headers, bytes(body))
+
+
+async def fails_health_check(address: str, port: int, seconds: float, credentials: Credentials | None = None) -> bool:
+    """Whether a member fails /health, which is the only linearizable read that every learner serves.
+
+    An alarm also fails it. The result is False for a port that serves no HTTP, as with --listen-client-http-urls.
+    """
+    get = partial(http_get, address, port, seconds=seconds, max_bytes=MAX_METRICS_BYTES, credentials=credentials)
+    return await get("/health") is None and await get("/metrics") is not None
 
 
 def _context(credentials: Credentials) -> ssl.SSLContext:

@@ -112,7 +112,7 @@ async def _query_quorum(
 ) -> ClusterReport:
     """Query the leader, or else a member that has a leader. Learners do not serve these requests."""
     led = [a for a in statuses.values() if a.leader_id and not a.learner]
-    for member_status in sorted(led, key=lambda a: a.member_id != a.leader_id)[:2]:
+    for member_status in sorted(led, key=lambda a: (a.cut_off, a.member_id != a.leader_id))[:2]:
         try:
             async with session(member_status.address, port, credentials) as member:
                 # Status reports alarms only as free text.

@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from common.certificates.handshake_error import HandshakeError, describe_handshake_errors
 from common.sdk import Failure
-from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, is_denial
+from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, HEALTH_KEY, is_denial
 from etcd_operator.client.handshake import diagnose
 from etcd_operator.jobs.login import ETCD_REFUSED, BlockingLoginChannel, Login
 from etcd_operator.observation.auth import ROOT
@@ -51,17 +51,19 @@ class Candidate(Struct, frozen=True, kw_only=True):
     version: str
     learner: bool = False
     corrupt: bool = False
+    cut_off: bool = False
+    """True if it names a leader, but failed a linearizable read."""
 
 
 def select_member(members: Iterable[Candidate]) -> Candidate:
     """Return the most up-to-date follower, to spare the leader, or the leader if all followers lag. Raises Failure.
 
-    A member without a leader may lack acknowledged writes, and a learner does not serve snapshots.
+    A member that does not reach a leader may lack acknowledged writes, and a learner does not serve snapshots.
     """
     answered = list(members)
     if not answered:
         raise Failure(UNREACHABLE, "No member of the cluster responds")
-    fit = [m for m in answered if m.leader and not m.learner and not m.corrupt]
+    fit = [m for m in answered if m.leader and not (m.cut_off or m.learner or m.corrupt)]
     if not fit:
         raise Failure(NO_QUORUM, "No reachable member has a leader, so a snapshot might lack acknowledged writes")
     most = max(m.raft_index for m in fit)
@@ -122,6 +124,7 @@ class SnapshotClient:
                 stub = rpc.MaintenanceStub(channel)
                 response = stub.Status(rpc.StatusRequest(), timeout=READ_TIMEOUT_SECONDS)
                 alarms = stub.Alarm(rpc.AlarmRequest(), timeout=READ_TIMEOUT_SECONDS).alarms if response.errors else ()
+                cut_off = bool(response.leader) and not response.isLearner and not _reaches_leader(channel)
         except grpc.RpcError as error:
             if is_denial(error.details() or ""):
                 raise Failure(ETCD_REFUSED, f"{url}: {error.details()}") from None
@@ -137,6 +140,7 @@ class SnapshotClient:
             version=response.version,
             learner=response.isLearner,
             corrupt=any(a.memberID == response.header.member_id and a.alarm == rpc.CORRUPT for a in alarms),
+            cut_off=cut_off,
         )
 
     def _record_handshake_error(self, url: str, details: str) -> None:
@@ -168,6 +172,15 @@ class SnapshotClient:
         return grpc.secure_channel(
             address, grpc.ssl_channel_credentials(*self._tls), options=(*self._tls_options, limit)
         )
+
+
+def _reaches_leader(channel: grpc.Channel) -> bool:
+    """Whether a voter completes a linearizable read, after which it has every write that was acknowledged before."""
+    try:
+        rpc.KVStub(channel).Range(rpc.RangeRequest(key=HEALTH_KEY, count_only=True), timeout=READ_TIMEOUT_SECONDS)
+    except grpc.RpcError as error:
+        return is_denial(error.details() or "")  # etcd checks permissions after the round trip
+    return True
 
 
 def _tls_files(folder: Path) -> tuple[bytes, bytes | None, bytes | None]:

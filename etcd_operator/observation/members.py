@@ -69,7 +69,7 @@ class Member(Struct, frozen=True, kw_only=True):
     started: bool = True
     """True once the member has joined and published its client URLs."""
     alive: bool = False
-    """True if the member responds with this ID and has a leader."""
+    """True if the member responds with this ID and has a leader, unless it is a voter that is cut off."""
     leader: bool = False
     raft_index: int = 0
     revision: int = 0
@@ -85,6 +85,11 @@ class Member(Struct, frozen=True, kw_only=True):
     """Further peer URLs. A member has two while peer TLS is being turned on."""
     name: str = ""
     """The name that it has published."""
+    cut_off: bool = False
+    """True if it names a leader but fails a linearizable read, as when it hears the leader and cannot send to it.
+
+    A learner also fails that read until it has the data, so it stays alive and only counts as not caught up.
+    """
 
     @property
     def label(self) -> str:

@@ -308,7 +308,9 @@ def _observe_members(
         )
         if member_status is not None:  # which may be that of another member in the same pod
             member, storage = with_status(member, member_status), parse_version(member_status.storage_version)
-            member = replace(member, alive=alive, leader=member.leader and alive, storage=storage)
+            member = replace(member, storage=storage)
+            if not alive:
+                member = replace(member, alive=False, leader=False, cut_off=False)
         members.append(member)
     return tuple(members)
 

@@ -13,7 +13,8 @@ from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import parse_version
-from etcd_operator.client.cluster import MemberStatus
+from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS, MemberStatus
+from etcd_operator.client.http import fails_health_check
 from etcd_operator.client.members import ClusterReport
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import ImportState, SourceObservation, annotated_import_state
@@ -81,7 +82,7 @@ async def with_source(
     learner = next((m for m in to_members(report) if m.pod in running and m.learner), None)
     metrics = None if learner is None else await read_metrics(running[learner.pod], METRICS_PORT)
     if learner is not None and metrics is not None and metrics.id == learner.id:
-        report = _with_learner_status(report, learner.pod, metrics)
+        report = await _with_learner_status(report, learner.pod, running[learner.pod], metrics)
         source = await _with_links(source, metrics, answers)
     elif learner is not None:
         source = replace(source, unreached=tuple(answers))
@@ -117,7 +118,7 @@ def _with_known_stage(observed: Observation) -> Observation:
     return replace(observed, import_state=resumed if observed.source_members else None)
 
 
-def _with_learner_status(report: ClusterReport, pod: str, metrics: MemberMetrics) -> ClusterReport:
+async def _with_learner_status(report: ClusterReport, pod: str, address: str, metrics: MemberMetrics) -> ClusterReport:
     """Take the learner's status from its metrics, which were read after the leader's.
 
     With authentication, a learner may not report it otherwise: it accepts no login, and may reject the source's tokens.
@@ -127,6 +128,8 @@ def _with_learner_status(report: ClusterReport, pod: str, metrics: MemberMetrics
         version=metrics.version, raft_index=0, learner=True,
     )  # fmt: skip
     status = replace(status, raft_index=max(status.raft_index, metrics.applied_index))
+    if pod not in report.answers and metrics.has_leader and not report.alarms:
+        status = replace(status, cut_off=await fails_health_check(address, METRICS_PORT, READ_TIMEOUT_SECONDS))
     denying = tuple(other for other in report.denying if other != pod)
     return replace(report, answers={**report.answers, pod: status}, denying=denying)
 
@@ -153,7 +156,8 @@ def with_status(member: Member, status: MemberStatus) -> Member:
     """Return the member with the status that it has reported."""
     return replace(
         member,
-        alive=status.leader_id != 0,
+        alive=status.leader_id != 0 and (member.learner or not status.cut_off),
+        cut_off=status.cut_off,
         leader=status.leader_id == member.id,
         raft_index=status.raft_index,
         revision=status.revision,

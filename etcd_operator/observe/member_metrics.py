@@ -7,11 +7,9 @@ import re
 from msgspec import Struct
 
 from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS
-from etcd_operator.client.http import http_get
+from etcd_operator.client.http import MAX_METRICS_BYTES, http_get
 from etcd_operator.observation.tls import Credentials
 
-MAX_METRICS_BYTES = 8 << 20
-"""With --metrics=extensive, a member reports less than 1 MB."""
 _SAMPLE = re.compile(r'^etcd_(\w+)(?:\{\w+="([^"]*)"\})? ([0-9]+(?:\.[0-9]+)?(?:e[-+][0-9]{1,2})?)$', re.MULTILINE)
 
 

@@ -9,6 +9,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import unverified_voters
 from etcd_operator.rules.security.auth import warn_operator_denied
 from etcd_operator.rules.security.tls import handshake_failure
+from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.quorum import count_lost_voters, quorum_is_lost
 
 HEALTH_CHECK_SECONDS = 30.0
@@ -24,10 +25,10 @@ def await_members(observed: Observation) -> Plan | None:
     starting = [m.pod for m in observed.joining if not m.alive and m.pod]
     if starting:
         return wait("Creating", f"Waiting for {join_names(starting)} to start for the first time")
-    down = [m.pod for m in observed.members if not m.alive and m.pod]
+    down = [m for m in observed.members if not m.alive and m.pod]
     if not down:
         return None
-    return wait("MembersDown", f"No response from {join_names(down)}{observed.pod_problems}")
+    return wait("MembersDown", describe_down(down) + observed.pod_problems)
 
 
 def steady_state(observed: Observation) -> Plan:

@@ -33,6 +33,7 @@ from etcd_operator.rules.restore.report import recovery_status
 from etcd_operator.rules.security.auth import auth_blocker
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
+from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.volume_space import warn_quota_exceeds_volume, warn_volume_full
 from etcd_operator.rules.storage.growth import volume_usages
 
@@ -119,9 +120,9 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
 
 
 def _member_health(observed: Observation) -> Condition:
-    sources = [m.label for m in observed.source_members if not m.alive] if observed.importing else []
-    if down := [*(m.pod for m in observed.own_members if _is_down(m)), *sources]:
-        return Condition("Degraded", "True", "MembersDown", f"No response from {', '.join(down)}")
+    sources = [m for m in observed.source_members if not m.alive] if observed.importing else []
+    if down := [*filter(_is_down, observed.own_members), *sources]:
+        return Condition("Degraded", "True", "MembersDown", describe_down(down))
     voters = len(observed.voters if observed.importing else observed.own_voters)
     short = f"Only {voters} of {observed.spec.size} members vote" if voters < observed.spec.size else ""
     if short and not observed.importing and _has_lost_voter(observed):

@@ -26,6 +26,8 @@ class Relay:
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.port = self._listener.getsockname()[1]
         self.cuts = 0
+        self.discards_request = self.discards_response = lambda data: False
+        """Each decides about a chunk. After the first that it discards, that direction of the connection is dead."""
         self._allowance = math.inf
         self._accepting, self._discarding = True, False
         threading.Thread(target=self._accept, daemon=True).start()
@@ -79,25 +81,27 @@ class Relay:
                 if not self._accepting:
                     return
                 self._sockets |= {client, server}
-            upstream = threading.Thread(target=self._forward, args=(client, server), daemon=True)
+            upstream = threading.Thread(target=self._forward, args=(client, server, True), daemon=True)
             upstream.start()
-            self._forward(server, client)
+            self._forward(server, client, False)
             upstream.join()
             with self._lock:
                 self._sockets -= {client, server}
 
-    def _forward(self, source, target):
+    def _forward(self, source, target, is_request):
         """Reading does not wait for delivery, so the delay does not limit bandwidth."""
         in_flight = SimpleQueue()
         delivery = threading.Thread(target=_deliver, args=(in_flight, target), daemon=True)
         delivery.start()
+        dead = False
         with suppress(OSError):
             while data := source.recv(1 << 20):
+                dead = dead or (self.discards_request if is_request else self.discards_response)(data)
                 self._allowance -= len(data)
                 if self._allowance < 0:
                     self._allowance = math.inf
                     self.cut()
-                elif not self._discarding:
+                elif not (self._discarding or dead):
                     in_flight.put((time.monotonic() + self._delay, data))
         in_flight.put(None)
         delivery.join()

@@ -214,7 +214,9 @@ class Model:
         leader = observed.leader or min((m for m in observed.voters if m.alive), key=lambda m: m.ordinal, default=None)
         index = max((m.raft_index for m in observed.members), default=0)
         members = tuple(
-            replace(m, leader=m is leader, raft_index=index, storage=None, pod_seconds=MIN_CONNECTED_SECONDS)
+            replace(
+                m, leader=m is leader, raft_index=index, cut_off=False, storage=None, pod_seconds=MIN_CONNECTED_SECONDS
+            )
             if m.alive
             else m
             for m in observed.members

@@ -10,6 +10,7 @@ from etcd_operator.objects.live_import import snapshot_destination
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MAX_QUOTA_USE
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
+from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.recovery_progress import WAL_RESERVE_BYTES
 from etcd_operator.rules.state.volume_space import quota_in_effect
 from etcd_operator.rules.validation import requested_bytes
@@ -78,6 +79,8 @@ def health_problem(observed: Observation) -> str:
         remove = f"etcdctl member remove {member.id:x}"
         if member.learner:
             return f"Source member {member.label} is a learner, and etcd allows only one. Promote it, or run {remove}"
+        if member.cut_off:
+            return f"Source member {describe_down([member])}"
         if not member.alive:
             return (
                 f"No response from source member {member.label}. Start it, or run {remove} if it is gone. If it is "

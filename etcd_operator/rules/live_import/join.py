@@ -71,7 +71,7 @@ def join_members(observed: Observation, state: ImportState) -> Plan | None:
             return wait("Joining", f"Checking the peer connections: {problem} yet", 2 * REQUEUE_SOON_SECONDS)
         return blocked(f"{problem}. {_PEER_ADVICE}")
     if not scaling.is_caught_up(observed, learner):
-        return wait("Joining", f"Waiting for learner {learner.pod} to catch up", REQUEUE_SOON_SECONDS)
+        return scaling.await_catch_up(learner)
     return scaling.promote_learner(observed) if state.stage != "Joining" or has_spare_vote(observed) else None
 
 

@@ -13,6 +13,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import voters_at_risk
 from etcd_operator.observation.members import Member
 from etcd_operator.rules.membership.bootstrap import delete_pod
+from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.move_checks import desired_size
 from etcd_operator.rules.state.record import holds_removed_member_data, save_attempt
 from etcd_operator.rules.state.volume_space import is_out_of_space
@@ -69,8 +70,14 @@ def promote_learner(observed: Observation) -> Plan | None:
         if learner.pod_seconds >= catch_up_timeout(observed):
             message = f"Removing learner {learner.pod}: it did not catch up in {learner.pod_seconds:.0f} seconds"
             return _remove_learner_for_retry(observed, learner, message)
-        return wait("Joining", f"Waiting for learner {learner.pod} to catch up", REQUEUE_SOON_SECONDS)
+        return await_catch_up(learner)
     return proceed("Joining", f"Promoting {learner.pod}: it has caught up", PromoteMember(learner.pod, learner.id))
+
+
+def await_catch_up(learner: Member) -> Plan:
+    """Wait for a learner that responds, but is behind the leader or cut off from it."""
+    detail = f": {describe_down([learner])}" if learner.cut_off else ""
+    return wait("Joining", f"Waiting for learner {learner.pod} to catch up{detail}", REQUEUE_SOON_SECONDS)
 
 
 def _remove_learner_for_retry(observed: Observation, learner: Member, message: str) -> Plan:
@@ -83,9 +90,9 @@ def catch_up_timeout(observed: Observation) -> float:
 
 
 def is_caught_up(observed: Observation, learner: Member) -> bool:
-    """Whether the member's raft index is close to the leader's."""
+    """Whether the member reaches the leader, and its raft index is close to the leader's."""
     leader = observed.leader
-    return leader is not None and leader.raft_index - learner.raft_index <= MAX_LAG_ENTRIES
+    return leader is not None and not learner.cut_off and leader.raft_index - learner.raft_index <= MAX_LAG_ENTRIES
 
 
 def add_member(observed: Observation) -> Plan | None:
@@ -142,7 +149,7 @@ def members_blocking_join(observed: Observation) -> list[str]:
     leader may reach it even if the operator cannot. Source: etcd-io/etcd #10738, #16798, #21640.
     """
     ready = {p.name for p in observed.pods if p.ready}
-    down = [m.pod for m in observed.voters if m.pod and not m.alive and m.pod not in ready]
+    down = [m.pod for m in observed.voters if m.pod and not m.alive and (m.cut_off or m.pod not in ready)]
     up = len(observed.voters) - len(down)
     version = observed.leader.version if observed.leader is not None else None
     enough = (

@@ -25,10 +25,19 @@ class Ensemble:
         """Return a member's client URL."""
         return f"http://{address}:{self.port}"
 
+    def peer_url(self, address: str) -> str:
+        """Return the URL at which the others reach a member."""
+        return f"http://{address}:{self.peer_port}"
+
+    def member_id(self, address: str) -> str:
+        """Return a member's ID in hexadecimal."""
+        listed = self.ctl("member", "list").splitlines()
+        return next(line for line in listed if f"{self.peer_url(address)}," in line).partition(",")[0]
+
     def start(self, module: str = "") -> str:
         """Start the first member, or add and start a learner, by default of the same release. Return its address."""
         address, state = f"127.0.0.{len(self.members) + 1}", "existing" if self.members else "new"
-        peers = {a: f"http://{a}:{self.peer_port}" for a in (*self.members, address)}
+        peers = {a: self.peer_url(a) for a in (*self.members, address)}
         if self.members:
             self.ctl("member", "add", address, "--learner", f"--peer-urls={peers[address]}")
         flags = {
@@ -36,7 +45,7 @@ class Ensemble:
             "data-dir": self.folder / address,
             "listen-client-urls": self.url(address),
             "advertise-client-urls": self.url(address),
-            "listen-peer-urls": peers[address],
+            "listen-peer-urls": f"http://{address}:{self.peer_port}",
             "initial-advertise-peer-urls": peers[address],
             "listen-metrics-urls": f"http://{address}:{self.metrics_port}",
             "initial-cluster": ",".join(f"{name}={url}" for name, url in peers.items()),
@@ -55,8 +64,7 @@ class Ensemble:
     def start_voter(self, module: str = "") -> str:
         """Add, start and promote a member. Return its address."""
         address = self.start(module)
-        learner = next(line for line in self.ctl("member", "list").splitlines() if f"//{address}:" in line)
-        self.ctl("member", "promote", learner.partition(",")[0])
+        self.ctl("member", "promote", self.member_id(address))
         return address
 
     def upgrade(self, address: str, module: str) -> None:

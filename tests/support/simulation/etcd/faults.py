@@ -67,17 +67,34 @@ def lose_majority(world: EtcdWorld) -> None:
 
 
 def partition_network(world: EtcdWorld) -> None:
-    """Partition a node from the other nodes, from the operator, or from both."""
+    """Partition a node from the other nodes, from the operator, or from both; or a member in one direction."""
     node = some_node(world)
-    if node is not None:
-        node.isolated = world.rng.random() < 0.7
-        node.unreachable = not node.isolated or world.rng.random() < 0.5
+    if node is None:
+        return
+    chance = world.rng.random()
+    if chance < 0.25:
+        _mute_member(world)
+        return
+    node.isolated = chance < 0.7
+    node.unreachable = not node.isolated or world.rng.random() < 0.5
+    world.etcd.ensemble.notice()
+    world.trace.log("!! {} is cut off from {}", node.name, "its peers" if node.isolated else "the operator")
+
+
+def _mute_member(world: EtcdWorld) -> None:
+    process = _some_member(world)
+    if process is not None and process.leader in process.data.config:
+        process.muted = True
         world.etcd.ensemble.notice()
-        world.trace.log("!! {} is cut off from {}", node.name, "its peers" if node.isolated else "the operator")
+        world.trace.log("!! {} hears its peers, but cannot send to them", process.pod)
 
 
 def heal_network(world: EtcdWorld) -> None:
     """End all network partitions."""
+    for process in world.etcd.ensemble:
+        if process.muted:
+            process.muted = False
+            process.since = world.api.now
     for node in world.kubernetes.nodes.values():
         if node.isolated or node.unreachable:
             node.isolated = node.unreachable = False
@@ -253,6 +270,7 @@ def clear_faults(world: EtcdWorld) -> None:
         world.edit_spec(hibernated=False)
     for process in world.etcd.ensemble:
         process.since, process.slow = world.api.now, False
+        process.muted = False
 
 
 def follow_status(world):

@@ -124,11 +124,17 @@ class SourceNetwork(Network):
             applied_index=process.data.commit * ENTRIES, reached=peers, sent_to=peers,
         )  # fmt: skip
 
+    async def fails_health_check(self, address, *_):
+        """Replace etcd_operator.client.http.fails_health_check."""
+        process = self.process(address)
+        return process is not None and self._etcd.ensemble.leader_of(process) is None
+
     @contextmanager
     def connected(self) -> Iterator[None]:
         with (
             super().connected(),
             patch("etcd_operator.observe.live_import.read_metrics", self.read_metrics),
+            patch("etcd_operator.observe.live_import.fails_health_check", self.fails_health_check),
             patch("etcd_operator.observe.import_source.resolve", self.resolve),
         ):
             yield

@@ -297,7 +297,8 @@ class EtcdChecker(invariants.InvariantChecker):
             )
         if conditions.get("Available", ("",))[0] == "True" and self.leader() is None:
             raise InvariantViolation("the cluster is reported as available, but has no leader")
-        down = [peer.pod for peer in voters(self.config()) if peer.id not in running]
+        working = {process.member for process in self._etcd.ensemble if process.leads or not process.muted}
+        down = [peer.pod for peer in voters(self.config()) if peer.id not in working]
         if conditions.get("Degraded") == ("False", "Healthy") and down:
             raise InvariantViolation(f"the cluster is reported as healthy, but {down} is down")
         if {"QuorumLost", "DataLost"} & conditions.keys() and not self.ever_destroyed:

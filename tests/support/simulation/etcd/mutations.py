@@ -25,6 +25,7 @@ from etcd_operator.observation.evidence import _new_volume_is_empty, holds_last_
 from etcd_operator.observation.members import NOSPACE, Member, VolumeState
 from etcd_operator.observation.recovery import ActiveRebuild
 from etcd_operator.observation.state import ClusterRecord
+from etcd_operator.observe import live_import
 from etcd_operator.operator import OPERATOR
 from etcd_operator.rules import health, status
 from etcd_operator.rules.health import await_quorum
@@ -293,6 +294,16 @@ def move_a_volume_without_an_extra_member(stack):
 @mutation
 def ignore_the_maintenance_window(stack):
     patch_everywhere(stack, window.window_at, lambda *_: window.Window())
+
+
+@mutation
+def count_a_member_that_cannot_send(stack):
+    original = live_import.with_status
+
+    def with_status(member, reported):
+        return original(member, msgspec.structs.replace(reported, cut_off=False))
+
+    patch_everywhere(stack, original, with_status)
 
 
 def _unless(kind: type[Any], original: Callable[..., str]) -> Callable[..., str]:

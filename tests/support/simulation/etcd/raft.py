@@ -138,6 +138,8 @@ class Process:
     """The termination message, if it exited by itself."""
     serves: bool = False
     """Whether it answers clients, which it does only once it has had a leader."""
+    muted: bool = False
+    """Whether its messages are lost, although it still receives its leader's heartbeats."""
 
     @property
     def member(self) -> int:
@@ -182,7 +184,7 @@ class Ensemble:
         other = self.by_pod.get(peer.pod)
         if other is None or other.data.member != peer.id or other.data.cluster != one.data.cluster:
             return None
-        return other if other is one or self._linked(one, other) else None
+        return other if other is one or (self._linked(one, other) and not (one.muted or other.muted)) else None
 
     def has_quorum(self, leader: Process) -> bool:
         """Whether a leader reaches a majority of the voters, including itself."""
@@ -207,8 +209,14 @@ class Ensemble:
             if process.leads and not self.has_quorum(process):
                 process.leads, process.leader, process.match = False, 0, {}
         for process in self:
-            if process.leader and not process.leads and self._followed(process) is None:
+            if process.leader and not process.leads and not self._hears_leader(process):
                 process.leader = 0
+
+    def _hears_leader(self, process: Process) -> bool:
+        if not process.muted:
+            return self._followed(process) is not None
+        leader = self._by_id(process.leader)
+        return leader is not None and leader.leads and self._linked(leader, process)
 
     def _elect(self) -> None:
         candidates = [p for p in self if not p.leader]

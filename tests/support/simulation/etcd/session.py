@@ -8,6 +8,8 @@ from contextlib import asynccontextmanager, contextmanager
 from typing import Any
 from unittest.mock import patch
 
+from msgspec.structs import replace
+
 from common.kube.errors import ApiError
 from common.kube.resource import POD
 from etcd_operator.client import cluster as etcd_client
@@ -126,7 +128,11 @@ class Network:
     async def fetch_statuses(self, addresses: Iterable[str], *_: Any) -> dict[str, MemberStatus]:
         """Replace etcd_operator.client.cluster.fetch_statuses."""
         found = {a: self.process(a) for a in addresses}
-        return {a: self._etcd.status(p, a) for a, p in found.items() if p is not None and p.serves}
+        return {a: self._checked_status(p, a) for a, p in found.items() if p is not None and p.serves}
+
+    def _checked_status(self, process: Process, address: str) -> MemberStatus:
+        cut_off = bool(process.leader) and self._etcd.ensemble.leader_of(process) is None
+        return replace(self._etcd.status(process, address), cut_off=cut_off)
 
     async def read_leaderless(self, address: str, *_: Any) -> tuple[MemberStatus, Any] | None:
         """Replace etcd_operator.observe.leaderless.read_leaderless."""

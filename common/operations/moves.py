@@ -107,6 +107,18 @@ def _differs(pvc: ObservedPVC, move: Move) -> bool:
     return too_large or too_small or pvc.storage_class != (target.storage_class or origin.storage_class)
 
 
+def named_volume_problem(pvc_spec: JsonMapping, field: str) -> Reason | None:
+    """Return why no move can use the PVC spec at `field`. The first PVC that a move creates would take the volume."""
+    if not pvc_spec.get("volumeName"):
+        return None
+    return Reason(
+        "InvalidSpec",
+        f"{field}.volumeName: the data cannot move to a single named volume, because a move creates several PVCs. "
+        "Remove the field, or restore the previous class and size",
+        f"{field}.volumeName",
+    )
+
+
 def fit_problem(needed: int, target: VolumeSpec, size_field: str) -> Reason | None:
     """Return why a move cannot go on, if the data of a member needs more than the new size."""
     if needed <= target.size:

@@ -21,6 +21,7 @@ class StorageClass(Object, rename="camel", kw_only=True):
     """The part of a StorageClass that the operators read."""
 
     allow_volume_expansion: bool = False
+    provisioner: str = ""
 
 
 async def allows_expansion(storage_class: str, lookup: Lookup | None) -> bool | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from common.kube.quantity import QuantityError
+from common.operations.moves import named_volume_problem
 from common.resources.kind import InvalidResource
 from common.sdk import Refused
 from common.workload.names import check_name
@@ -12,7 +13,7 @@ from etcd_operator.api.versions import OLDEST_SUPPORTED, parse_version
 from etcd_operator.objects.cluster import pvc_size
 from etcd_operator.objects.environment import variable_conflict
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.volume_move import can_move, template_volume
+from etcd_operator.observation.volume_move import can_move, pvcs_to_replace, template_volume
 
 
 def validate_name(observed: Observation) -> None:
@@ -82,6 +83,14 @@ def validate_storage_size(observed: Observation) -> None:
         )
 
 
+def validate_move_target(observed: Observation) -> None:
+    """Reject an edit that moves to a named volume. The extra member would take it, and no other could rejoin."""
+    if observed.storage_before_edit in (None, observed.spec.storage) or not pvcs_to_replace(observed):
+        return
+    if (problem := named_volume_problem(pvc_spec(observed.spec.storage), "spec.storage.claimSpec")) is not None:
+        raise Refused(problem.code, problem.message, field=problem.field)
+
+
 def requested_bytes(observed: Observation) -> int | None:
     """Return the desired size of each volume, or None if the PVC spec has none."""
     try:
@@ -110,5 +119,5 @@ def validate_defragmentation_schedule(observed: Observation) -> None:
 
 VALIDATIONS = (
     validate_name, validate_service_names, validate_no_legacy_operator, validate_version, validate_environment,
-    validate_storage_size, validate_defragmentation_schedule, validate_secrets_exist,
+    validate_storage_size, validate_move_target, validate_defragmentation_schedule, validate_secrets_exist,
 )  # fmt: skip

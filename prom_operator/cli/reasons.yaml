@@ -75,7 +75,8 @@
     BudgetsForbidden: The operator may not list PodDisruptionBudgets. | Apply the RBAC rules of this release.
     UsageNotKnown: The operator cannot tell how full the volumes are, so `triad.dev/storage-max-size` has no effect. |
       Follow the advice in the message, or remove the annotation.
-    VolumeMoveFailed: A Job of a volume move failed, or the move's PVC was used by something else. No data was deleted. |
+    VolumeMoveFailed: A Job of a volume move failed, the move's PVC was used by something else, or the new PVCs may get
+      no volumes. No data was deleted. |
       Follow the advice in the message. See [Move the volumes](../prometheus/scaling.md#move-the-volumes).
     NoPVCTerminating: No PVC is being deleted.
     NotActedOn: The fields that the message lists have no effect. | Remove them. See

@@ -21,6 +21,7 @@ from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_m
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import RECREATING, ROLLING_SHARDS, recreate
+from prom_operator.server.rules.static_volumes import refuse_static_volumes
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
 from prom_operator.server.rules.storage import (
     desired_moves,
@@ -90,6 +91,7 @@ def run_rules(
     refuse_outdated_fallback(observed)
     refuse_invalid(observed)
     refuse_interrupting_move(observed)
+    refuse_static_volumes(observed)
     plan = _reconcile(observed, observed, apply)  # also if it waits, so that an invalid edit is refused at once
     if plan.provisional or observed.previous is None or not edit_must_wait(observed, apply):
         return plan

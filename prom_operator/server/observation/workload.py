@@ -180,6 +180,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """Like `claims`, but also those of removed replicas."""
     accepted_pvc_template: Manifest | None = None
     """That of the last accepted spec, if one is recorded."""
+    class_is_static: bool = False
+    """The desired StorageClass provisions no volumes. Observed only if a move may need some."""
     shrinking_refused: bool = False
     """The status rejects this generation for its smaller volumes, as releases without volume moves did."""
     move: ReplicaMove | None = None

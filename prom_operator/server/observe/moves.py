@@ -9,11 +9,15 @@ from msgspec.structs import replace
 
 from common.control import accepted_spec
 from common.control.condition import epoch
+from common.kube.lookup import LookupForbidden
+from common.kube.resource import STORAGE_CLASS
+from common.operations.moves import recorded_moves
 from common.sdk import JOB, POD, PVC, CustomResource, Key, PersistentVolumeClaim, Pod, World
 from common.snapshot.observe import JOB_NAME, job_image, observe_job
 from common.snapshot.result import BaseResult
 from common.workload import names
 from common.workload.pvc import observe_pvc
+from common.workload.pvc_expansion import StorageClass
 from prom_operator.server.observation import moves
 from prom_operator.server.observation.moves import MoveJob, MoveJobs, MoveRecord, ReplicaMove
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, pvc_template
@@ -38,6 +42,21 @@ def observe_moves(observed: Workload, resource: CustomResource, world: World) ->
         shrinking_refused=resource.submitted is None
         and (accepted.get("reason"), accepted.get("observedGeneration")) == (STORAGE_SHRINKS, observed.meta.generation),
     )
+
+
+async def has_static_class(observed: Workload, resource: CustomResource, world: World) -> bool:
+    """Whether a move may be requested, to a StorageClass that is known to be missing or to have no provisioner."""
+    name = observed.pvc_template and observed.pvc_template["spec"].get("storageClassName")
+    if not name or world.lookup is None:
+        return False
+    before = accepted_spec.spec_before_edit(resource) or resource.spec
+    if before.storage == resource.spec.storage and not recorded_moves(observed.meta.annotations):
+        return False
+    try:
+        found = await world.lookup.get(STORAGE_CLASS, None, str(name), StorageClass)
+    except LookupForbidden:
+        return False
+    return found is None or found.provisioner == "kubernetes.io/no-provisioner"
 
 
 def _observe_move(staging: PersistentVolumeClaim, world: World) -> ReplicaMove | None:

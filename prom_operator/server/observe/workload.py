@@ -45,6 +45,7 @@ from prom_operator.server.observation.workload import (
     Observed,
     mounted_objects,
 )
+from prom_operator.server.observe.moves import has_static_class
 from prom_operator.server.observe.references import ReferenceCache, value_in_file
 from prom_operator.server.observe.views import find_referenced
 
@@ -101,6 +102,7 @@ async def observe_workload(
         edit_rejected=resource.submitted is not None,
         carried_out=is_reconciled(resource),
         status_of_0_1_0=has_status_of_0_1_0(resource),
+        class_is_static=await has_static_class(observed, resource, world),
         reported=tuple(current_conditions(resource)),
     )
     return await _with_pvcs(observed, world)

@@ -25,6 +25,7 @@ from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMov
 from prom_operator.server.observation.workload import ShardPod, Workload
 from prom_operator.server.rules.full_rollouts import confirm_writes
 from prom_operator.server.rules.rollout import immutable_changes, is_on_delete
+from prom_operator.server.rules.static_volumes import REQUEUE_REFUSED_SECONDS, static_volume_problem
 from prom_operator.server.rules.status import combine_plans
 from prom_operator.server.rules.storage import replaced_pvcs
 from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
@@ -57,7 +58,7 @@ def refuse_interrupting_move(observed: Workload) -> None:
 
 def replicas_to_move(observed: Workload) -> list[tuple[str, ObservedPVC]]:
     """Return the pods whose PVCs are still to be replaced, in order. A failing one is first: the move may fix it."""
-    replaced = () if observed.hibernates else replaced_pvcs(observed)
+    replaced = () if observed.hibernates or static_volume_problem(observed) else replaced_pvcs(observed)
     pvcs = {pvc.name: pvc for pvc in observed.claims if pvc.uid in replaced}
     pods = (f"{name}-{n}" for name in observed.stateful_sets if pvcs for n in reversed(range(observed.spec.replicas)))
     found = [(pod, pvcs[observed.pvc_name(pod)]) for pod in pods if observed.pvc_name(pod) in pvcs]
@@ -81,6 +82,8 @@ def move_volumes(observed: Workload) -> Plan:
 
 
 def _start(observed: Workload) -> Plan | None:
+    if (problem := static_volume_problem(observed)) is not None:
+        return wait(MOVE_FAILED, problem.message, REQUEUE_REFUSED_SECONDS)
     for pod, pvc in replicas_to_move(observed)[:1]:
         if pvc.waits:
             deletions = delete_unbound_pvc(observed.meta.namespace, pvc, pod, _pending_pod_uid(observed, pod))
@@ -189,6 +192,11 @@ def _run(observed: Workload, move: ReplicaMove, task: Task) -> Plan | None:
             return combine_plans(_moving(progress), _delete_jobs(observed))
         stopped = () if task == "check" else (_confirm_stopped(move),)
         return _moving(progress, *stopped, Apply(objects.move_job(observed, move, task)))
+    if job.start_error and task == "restore" and move.target is not None and not move.target.capacity:
+        return _moving(
+            f"{progress}: PVC {move.target.name} has no volume yet. If none is provisioned, create a PersistentVolume "
+            f"for it or change spec.storage. The data is on PVC {move.staging.name}. Job {name}: {job.start_error}"
+        )
     if not job.ended:
         return _moving(f"{progress}: Job {name} has not started: {job.start_error}" if job.start_error else progress)
     return _failure(observed, move, task)

@@ -42,6 +42,13 @@ def test_size_that_an_earlier_release_rejected_stays_rejected_until_the_next_edi
     assert analyze(observed).reasons[0].code == "StorageShrinks"
 
 
+def test_move_to_a_named_volume_is_refused():
+    named = {"claimSpec": {"volumeName": "disk-1", "resources": {"requests": {"storage": "1Gi"}}}}
+    plan = analyze(replace(cluster(storage=named), storage_before_edit=Storage()))
+    assert plan.rejects_spec
+    assert plan.reasons[0].message.startswith("spec.storage.claimSpec.volumeName: ")
+
+
 def test_members_without_learners_are_not_moved():
     assert reasons(cluster(storage=SMALL, version="3.3.27", made="3.3.27"))[0] == "StorageShrinks"
 

@@ -82,7 +82,7 @@ rules:
   # The operator restarts pods itself, and deletes the PVC of a member that it has removed.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, watch, delete]
+    verbs: [get, list, watch, patch, delete]  # patch: label a learner before etcd 3.5.19
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, delete, patch]  # patch: volume expansion

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from common.certificates.calls import TlsCall
 from common.control.ownership import set_secret_owner
 from common.control.storage import GrowClaim
-from common.sdk import POD, PVC, Call, Client, Key, World
+from common.sdk import POD, PVC, Call, Client, Key, Pod, World
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
@@ -17,6 +17,7 @@ from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation import calls
 from etcd_operator.observation.calls import TlsSwitchCall
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.learner_guard import SERVING_LABEL
 from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observe.cluster import observe_live
 from etcd_operator.rules.membership.scaling import must_join_as_voter
@@ -40,6 +41,9 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, calls.SetSecretOwner):
         await set_secret_owner(call.secret, call.resource_version, resource, world, client, owned=call.owned)
         return
+    if isinstance(call, calls.SetServing):
+        await _set_serving(call, key, world, client)
+        return
     observed = await observe_live(key, resource, world, client)
     if isinstance(call, calls.RestoreCall):
         if blocker := unmet_restore_precondition(call, observed):
@@ -54,6 +58,15 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         await act_tls_switch(call, observed, world, client)
         return
     await _check_and_act(call, observed, world, client)
+
+
+async def _set_serving(call: calls.SetServing, key: Key, world: World, client: Client) -> None:
+    """Label a pod, unless an earlier step of the same plan has deleted it."""
+    pod = await client.get_as(POD, key.namespace, call.pod, Pod)
+    if pod is None or pod.metadata.uid != call.uid or pod.metadata.deletion_timestamp:
+        return
+    patch = {"metadata": {"uid": call.uid, "labels": {SERVING_LABEL: "true" if call.serving else "false"}}}
+    world.remember(POD, await client.merge_patch(POD, key.namespace, call.pod, patch))
 
 
 async def _check_and_act(call: Call, observed: Observation, world: World, client: Client) -> None:

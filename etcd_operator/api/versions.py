@@ -36,6 +36,8 @@ OLDEST_SUPPORTED = Version(3, 1, 0)
 MOVE_LEADER_SINCE = Version(3, 3, 0)
 """The first release that can transfer leadership. In older ones, stopping the leader causes an election."""
 LEARNERS_SINCE = Version(3, 4, 0)
+UNREADY_LEARNERS_SINCE = Version(3, 5, 19)
+"""The first release whose /readyz fails on a learner (etcd-io/etcd #19280)."""
 _DEGRADED_JOIN_SINCE = {(3, 5): Version(3, 5, 30), (3, 6): Version(3, 6, 11)}
 """By minor version, the first release that adds a member while another is down. Source: etcd's changelogs."""
 MIN_UPGRADE_SOURCE = {(3, 6): Version(3, 5, 26), (3, 7): Version(3, 6, 11)}
@@ -80,6 +82,11 @@ def _parsed(text: str) -> Version | None:
 def may_lose_data(version: Version) -> bool:
     """Whether this release can lose data in a crash, and a later patch release fixes that."""
     return version < DATA_LOSS_FIXED_IN.get(version.line, version)
+
+
+def learner_passes_probes(version: Version) -> bool:
+    """Whether this release has learners, and reports them as ready."""
+    return LEARNERS_SINCE <= version < UNREADY_LEARNERS_SINCE
 
 
 def can_add_member_while_degraded(version: Version) -> bool:

@@ -18,7 +18,7 @@ from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.api.versions import Version
-from etcd_operator.objects import flags, names, quota, restore_containers
+from etcd_operator.objects import flags, learner_guard, names, quota, restore_containers
 from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.environment import with_metrics_listener
 from etcd_operator.objects.flags import etcd_env
@@ -89,6 +89,7 @@ class ClusterObjects:
         self._version = version
         self._image = image
         self._name = observed.key.name
+        self._guard = None if record.recovery.standby else learner_guard.desired_guard(observed, version)
         self._labels, self._selector = names.object_labels(observed.key), names.pod_selector(observed)
 
     def __iter__(self) -> Iterator[names.Manifest]:
@@ -122,7 +123,8 @@ class ClusterObjects:
         """Return the Service that clients connect to."""
         service = self._observed.spec.service
         metadata = self._metadata(f"{self._name}-client", service.annotations or None)
-        return self._render("client_service", metadata=metadata, service=service)
+        selector = self._selector | learner_guard.serving_selector(self._observed, self._version)
+        return names.TEMPLATES.render("client_service", metadata=metadata, service=service, selector=selector)
 
     def budget(self) -> names.Manifest:
         """Return a PodDisruptionBudget that preserves quorum. A lone member may move, unless its PVC is terminating."""
@@ -156,7 +158,7 @@ class ClusterObjects:
             "stateful_set",
             metadata=self._metadata(self._name, annotations),
             replicas=self._replicas,
-            template=self._pod_template(),
+            template=learner_guard.with_guard_metadata(self._pod_template(), self._guard, self._version),
             claim=None if observed.ephemeral else self._pvc_template(),
             when_deleted=observed.spec.storage.when_deleted,
             claim_annotations=self._pvc_annotations(),
@@ -220,7 +222,7 @@ class ClusterObjects:
             mounts=tls_objects.member_mounts(observed.tls),
             volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
             health=flags.health_endpoints(self._version, secured=bool(tls.server)),
-            success_threshold=observed.import_state.success_threshold if observed.import_state else 1,
+            readiness=learner_guard.probe_timing(observed, self._guard, self._version),
             resources=spec_resources(observed.spec),
             pod_security=pod_security(names.RUN_AS_USER),
             container_security=container_security(),

@@ -9,14 +9,12 @@ from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import build_job
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_import import ImportFrom
-from etcd_operator.api.versions import Version
+from etcd_operator.api.versions import UNREADY_LEARNERS_SINCE
 from etcd_operator.objects.backup import observed_source, snapshot_options, snapshot_task
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.objects.names import Manifest
 from etcd_operator.observation.cluster import Observation
 
-UNREADY_LEARNERS_SINCE = Version(3, 5, 19)
-"""The first release whose /readyz fails on a learner (etcd-io/etcd #19280)."""
 POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"
 
 

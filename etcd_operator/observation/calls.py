@@ -81,6 +81,14 @@ class SetSecretOwner(Call, frozen=True):
     owned: bool
 
 
+class SetServing(Call, frozen=True):
+    """Set the label by which the client Service tells voters from learners."""
+
+    pod: str
+    uid: str
+    serving: bool
+
+
 class MaintenanceCall(Call, frozen=True):
     """Base class of the remediation and maintenance calls."""
 

@@ -9,6 +9,7 @@ from msgspec import Struct
 from common.kube.json_types import JsonDict
 from common.workload.pvc import ObservedPVC
 from etcd_operator.api.versions import MinorVersion, Version
+from etcd_operator.observation.learner_guard import LearnerGuard
 from etcd_operator.observation.tls import TLS_OFF, TlsConfig
 
 NOSPACE = "NOSPACE"
@@ -138,6 +139,11 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """Identifies the CAs that the pod was started with."""
     follows: bool = False
     """True if it runs a standby's follower instead of etcd."""
+    guard: LearnerGuard | None = None
+    predates_guard: bool = False
+    """True if the guard against learners is all that it lacks of the current template."""
+    serves_clients: bool = False
+    """True if its label lets the client Service select it while there is a learner."""
 
     @property
     def volume_is_full(self) -> bool:
@@ -191,6 +197,18 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     follows: bool = False
     """True if its pods are those of a standby."""
     follower_image: str = ""
+    guard: LearnerGuard | None = None
+    revision: str = ""
+    unguarded_digest: str = ""
+    """Both identify its pod template. The digest is empty if the template has always had the guard."""
+
+    @property
+    def kept_revision(self) -> str | None:
+        """The revision that differs from the current one only in the guard against learners, if there is one."""
+        guard = self.guard
+        if guard is None or not guard.kept_revision or guard.kept_digest != self.unguarded_digest:
+            return None
+        return guard.kept_revision
 
 
 class ClusterProtocol(Struct, frozen=True):

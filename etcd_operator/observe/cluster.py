@@ -131,7 +131,7 @@ async def _build_observation(
     stateful_set = observe_stateful_set(objects.stateful_set)
     record = state.decode_record(stored_data(objects.members)) if objects.members is not None else None
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
-    pods = tuple(observe_pod(p, objects.stateful_set, world.now) for p in members)
+    pods = tuple(observe_pod(p, stateful_set, world.now) for p in members)
     pvcs = tuple(observe_pvc(key.name, c) for c in objects.claims)
     ours = {p.name for p in pods if not p.follows}
     running = {

@@ -26,6 +26,7 @@ from etcd_operator.objects.names import (
 )
 from etcd_operator.objects.restore_containers import cleanup_succeeded, operator_container
 from etcd_operator.objects.tls import TRUST_ANNOTATION
+from etcd_operator.observation.learner_guard import SERVING_LABEL, LearnerGuard, decode_guard, unguarded_digest
 from etcd_operator.observation.members import ObservedPod, ObservedPvc, ObservedStatefulSet
 from etcd_operator.observation.standby import FOLLOWER_CONTAINER
 from etcd_operator.observation.state import parse_count
@@ -43,6 +44,8 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
     templates, pod = spec.get("volumeClaimTemplates") or [], spec.get("template", {})
     containers, restoring = pod.get("spec", {}).get("containers") or (), operator_container(pod)
     annotations = found.metadata.annotations
+    pod_annotations = pod.get("metadata", {}).get("annotations") or {}
+    guard = decode_guard(pod_annotations)
     return ObservedStatefulSet(
         uid=found.metadata.uid,
         replicas=found.resumed_replicas if HIBERNATED_REPLICAS in annotations else spec.get("replicas", 1),
@@ -63,7 +66,10 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
         terminating=found.metadata.deletion_timestamp is not None,
         resource_version=found.metadata.resource_version,
         terms=decode_tls_config(annotations.get(TLS_ANNOTATION, "")),
-        trust=(pod.get("metadata", {}).get("annotations") or {}).get(TRUST_ANNOTATION, ""),
+        trust=pod_annotations.get(TRUST_ANNOTATION, ""),
+        guard=guard,
+        revision=found.status.update_revision,
+        unguarded_digest="" if guard == LearnerGuard() else unguarded_digest(pod),
         default_quota=parse_count(annotations.get(QUOTA_ANNOTATION, "")) or 0,
     )
 
@@ -73,15 +79,19 @@ def _cluster_token(containers: Iterable[JsonMapping]) -> str:
     return next((value for flag, _, value in flags if flag == "--initial-cluster-token"), "")
 
 
-def observe_pod(pod: Pod, stateful_set: StatefulSet | None, now: float) -> ObservedPod:
+def observe_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) -> ObservedPod:
     """Describe a member pod."""
-    current = stateful_set if stateful_set is not None and _has_observed_template(stateful_set) else None
+    current = stateful_set if stateful_set is not None and stateful_set.settled else None
+    predates_guard = stateful_set is not None and pod.revision == stateful_set.kept_revision
     return ObservedPod(
         name=pod.metadata.name,
         ordinal=int(pod.metadata.name.rpartition("-")[2]),
         uid=pod.metadata.uid,
         ready=pod.ready,
-        outdated=current is not None and pod.revision != current.status.update_revision,
+        outdated=current is not None and pod.revision != current.revision and not predates_guard,
+        guard=decode_guard(pod.metadata.annotations),
+        predates_guard=predates_guard,
+        serves_clients=pod.metadata.labels.get(SERVING_LABEL) == "true",
         terminating=pod.metadata.deletion_timestamp is not None,
         complaint=pods.pod_problem(pod, now),
         overdue=pods.is_stuck_terminating(pod, now),

@@ -25,6 +25,7 @@ from etcd_operator.objects.names import DATA_VOLUME
 from etcd_operator.observation import calls
 from etcd_operator.observation.calls import RecordPeerTls, UpdatePeerUrls
 from etcd_operator.observation.cluster import MIN_CONNECTED_SECONDS, Observation
+from etcd_operator.observation.learner_guard import without_guard
 from etcd_operator.observation.members import ClusterProtocol, DataFault, Member, ObservedPod, ObservedPvc, VolumeState
 from etcd_operator.observation.state import INITIAL_CLUSTER, MaintenanceState, decode_record
 from etcd_operator.observe.workload import observe_stateful_set, pod_ordinal
@@ -148,7 +149,9 @@ class Model:
 
     def _is_current(self, pod: str, template: Manifest) -> bool:
         own = self.pod_templates[pod]
-        return self._before.is_reverted_to(pod, template) if own is None else is_equivalent(own, template)
+        if own is None:
+            return self._before.is_reverted_to(pod, template)
+        return is_equivalent(without_guard(own), without_guard(template))
 
     def _remove_objects(self) -> None:
         observed, stateful_set = self.observed, self.observed.stateful_set

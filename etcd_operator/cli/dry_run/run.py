@@ -82,7 +82,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
 
 def _is_postponed(action: Action, observed: Observation) -> bool:
     """Whether `act` refuses a call."""
-    unchecked = TlsCall | TlsSwitchCall | calls.SetSecretOwner | calls.RestoreCall | calls.AuthCall
+    unchecked = TlsCall | TlsSwitchCall | calls.SetSecretOwner | calls.SetServing | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
 
 

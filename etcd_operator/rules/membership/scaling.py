@@ -106,16 +106,8 @@ def add_member(observed: Observation) -> Plan | None:
     if ordinal is None:
         return None
     pod = observed.pod_name(ordinal)
-    pvc, running = observed.pvc_of(pod), observed.pod(pod)
-    if pvc is not None and pvc.terminating:
-        # A PVC stays while a pod uses it, and an interrupted reconcile may have left the pod behind.
-        if running is not None and not running.terminating:
-            return proceed("Replacing", f"Deleting {pod} to release its old PVC", *_delete_pvc_and_pod(observed, pod))
-        return wait("Joining", f"Waiting for the old PVC of {pod} to be deleted", REQUEUE_SOON_SECONDS)
-    if running is not None and running.terminating:
-        return wait("Joining", f"Waiting for old pod {pod} to terminate{observed.pod_problems}", REQUEUE_SOON_SECONDS)
-    if may_hold_stale_data(observed, pod):
-        return proceed("Replacing", f"Clearing stale member data from {pod}", *_delete_pvc_and_pod(observed, pod))
+    if (preparation := _prepare_pod(observed, pod)) is not None:
+        return preparation
     ends = observed.maintenance_state.backoff_until(pod, observed.now, free=1)
     if ends:
         message = f"{pod} was replaced {observed.maintenance_state.tries[pod].count} times{observed.pod_problems}"
@@ -135,6 +127,26 @@ def add_member(observed: Observation) -> Plan | None:
     replaced = ordinal < observed.replicas
     why = f"Adding {pod} to replace a removed member" if replaced else f"Scaling up to {observed.spec.size} members"
     return proceed("Replacing" if replaced else "Resizing", why, AddLearner(pod, peer_url(observed, ordinal)))
+
+
+def _prepare_pod(observed: Observation, pod: str) -> Plan | None:
+    """Make sure that a learner starts on an empty volume, from a template that keeps it out of the client Service."""
+    pvc, running = observed.pvc_of(pod), observed.pod(pod)
+    if pvc is not None and pvc.terminating:
+        # A PVC stays while a pod uses it, and an interrupted reconcile may have left the pod behind.
+        if running is not None and not running.terminating:
+            return proceed("Replacing", f"Deleting {pod} to release its old PVC", *_delete_pvc_and_pod(observed, pod))
+        return wait("Joining", f"Waiting for the old PVC of {pod} to be deleted", REQUEUE_SOON_SECONDS)
+    if running is not None and running.terminating:
+        return wait("Joining", f"Waiting for old pod {pod} to terminate{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+    if may_hold_stale_data(observed, pod):
+        return proceed("Replacing", f"Clearing stale member data from {pod}", *_delete_pvc_and_pod(observed, pod))
+    live = observed.stateful_set
+    if live is not None and live.guard is None and not live.settled:
+        return wait("Joining", "Waiting for the StatefulSet to observe its new template", REQUEUE_SOON_SECONDS)
+    if running is not None and running.predates_guard:
+        return proceed("Joining", f"Recreating pod {pod} so that it can join", delete_pod(observed, running))
+    return None
 
 
 def _first_vacant_ordinal(observed: Observation) -> int | None:

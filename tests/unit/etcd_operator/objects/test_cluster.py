@@ -6,10 +6,12 @@ from typing import Any
 
 import msgspec
 import pytest
+from msgspec.structs import replace
 
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.objects.flags import etcd_flags, health_endpoints, milliseconds
 from etcd_operator.objects.secrets import pod_template_secrets
+from etcd_operator.observation.learner_guard import LearnerGuard, without_guard
 from tests.support.etcd.observations import applied, cluster, new, spec
 
 
@@ -52,10 +54,14 @@ def test_members_are_known_by_names_never_by_addresses() -> None:
 
 
 def test_the_member_list_never_touches_the_pod_template() -> None:
-    assert (
-        applied(cluster("abc"), "StatefulSet")["spec"]["template"]
-        == applied(cluster("abcde", learner="e", unstarted="e"), "StatefulSet")["spec"]["template"]
-    )
+    def template(observed, guard):
+        deployed = replace(observed, stateful_set=replace(observed.stateful_set, guard=guard))
+        return applied(deployed, "StatefulSet")["spec"]["template"]
+
+    settled, joining = cluster("abc"), cluster("abcde", learner="e", unstarted="e")
+    assert template(settled, LearnerGuard()) == template(joining, LearnerGuard())
+    # The first join adds the guard to the template of an earlier release, which restarts no pod.
+    assert without_guard(template(settled, None)) == without_guard(template(joining, None))
 
 
 def test_pods_meet_the_restricted_standard() -> None:

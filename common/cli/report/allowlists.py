@@ -31,7 +31,7 @@ OPAQUE_FIELDS = _names("endpointParams headers httpHeaders options params volume
 
 ANNOTATIONS = re.compile(
     r"triad\.dev/(assigned-uids|default-memory|drained|es-tls|inherited|inventory"
-    r"|etcd-(default-quota|image|release|tls|trust|version)"
+    r"|etcd-(default-quota|image|learner-guard|release|tls|trust|version)"
     r"|disruption-budget|hibernated(-replicas)?|maintenance-(until|windows)|rebalancing|storage-max-size"
     r"|static-volume-moves"
     r"|created-for-volume|es-volume-move|ignore-promotion|moved-from|move|rebalanced|volume-moves"

@@ -28,7 +28,7 @@ from etcd_operator.rules.backup.stream_status import with_stream_status
 from etcd_operator.rules.live_import.checks import validate_import
 from etcd_operator.rules.live_import.stages import plan_import
 from etcd_operator.rules.live_import.status import import_annotations
-from etcd_operator.rules.membership import remediation, scaling
+from etcd_operator.rules.membership import remediation, scaling, serving
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
 from etcd_operator.rules.restore import quorum_loss
 from etcd_operator.rules.restore.stages import clean_up_old_data, restore
@@ -62,6 +62,7 @@ CONCURRENT_RULES = (
     auth.sync_auth,
     secrets.set_secret_owners,
     tls_switch.record_peer_tls,
+    serving.label_serving_pods,
     expand_or_grow_volumes,
 )
 """Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement

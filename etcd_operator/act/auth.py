@@ -25,9 +25,11 @@ from etcd_operator.observation.login import decode_password_history, encode_pass
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observe.auth import auth_digest, read_auth_config_map
 from etcd_operator.rules.security.auth import diff_auth
+from etcd_operator.rules.security.auth_ownership import resolve_ownership, with_record_updates
 
 PASSWORD_KEY = "password"  # noqa: S105 - a Secret key, not a password
 PASSWORD_BYTES = 24
+NOTHING_DESIRED = auth_state.DesiredAuth(users={}, roles={})
 
 
 class AuthExecutor:
@@ -66,31 +68,33 @@ class AuthExecutor:
 
     async def _change(self, leader: str, credentials: Credentials | None, *, logs_in: bool) -> None:
         """Record new users before creating them, and password versions afterwards, so that a retry is safe."""
-        auth = hub_of(self._resource).spec.auth
+        spec = hub_of(self._resource).spec
+        auth = spec.auth
+        desired = NOTHING_DESIRED if auth is None else auth_state.desired_auth(self._key.name, auth)
+        enabled = auth is not None and auth.enabled
         found = await self._client.get_as(
             CONFIG_MAP, self._key.namespace, auth_state.auth_config_map_name(self._key.name), RawObject
         )
         managed, _ = read_auth_config_map(found)
         async with session(leader, credentials=credentials) as member:
             live = await read_auth_state(member)
-            managed = refresh_managed_users(managed, live)
+            managed = resolve_ownership(managed, live, desired, imported=spec.import_from is not None)
+            passwords = await self._passwords(desired)
+            states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
             if auth is None:
                 changes: tuple[calls.AuthChange, ...] = (calls.Disable(),) if managed.enabled and live.enabled else ()
-                desired, passwords, states, enabled = auth_state.DesiredAuth(users={}, roles={}), {}, {}, False
             else:
-                desired, enabled = auth_state.desired_auth(self._key.name, auth), auth.enabled
-                passwords = await self._passwords(desired)
-                states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
                 if logs_in:
                     root_password = passwords[auth_state.ROOT][1]
                     await self._remember_root_password(root_password)
                     if enabled and live.enabled and auth_state.ROOT not in managed.passwords:
                         managed = await _adopted(member, managed, root_password, states[auth_state.ROOT])
                 changes = diff_auth(desired, live, managed, states, enabled=enabled)
+            requests = tuple(with_record_updates(changes, desired, live, managed))
             managed = _managed_before_changes(managed, changes)
             await self._write(managed, "")
             texts = {user: text for user, (_, text) in passwords.items()}
-            for change in changes:
+            for change in requests:
                 await apply_auth_change(member, change, texts.get)
             managed = managed_after_changes(managed, changes, states)
             revision = (await read_auth_status(member)).revision
@@ -136,14 +140,6 @@ async def _adopted(
     return replace(managed, enabled=True, passwords={**managed.passwords, **known})
 
 
-def refresh_managed_users(managed: auth_state.ManagedAuth, live: auth_state.LiveAuth) -> auth_state.ManagedAuth:
-    """Mark deleted users as former, and forget a former user whose name exists again: the operator
-    did not create it.
-    """
-    existing = live.users.keys()
-    return replace(managed, users=managed.users & existing, former=(managed.former | managed.users) - existing)
-
-
 def _managed_before_changes(
     managed: auth_state.ManagedAuth, changes: Sequence[calls.AuthChange]
 ) -> auth_state.ManagedAuth:
@@ -164,7 +160,8 @@ def managed_after_changes(
     passwords = {user: state for user, state in managed.passwords.items() if user not in gone}
     passwords |= {user: states[user] for user in set_ if user in states}
     disabled = any(isinstance(change, calls.Disable) for change in changes)
-    return auth_state.ManagedAuth(
+    return replace(
+        managed,
         users=managed.users - (gone - back),
         roles=managed.roles - roles,
         passwords=passwords,

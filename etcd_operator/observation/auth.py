@@ -19,9 +19,11 @@ ALL_KEYS = b"\0"
 """As a key, the lowest key. As a range end, no upper bound."""
 USERS_KEY, ROLES_KEY, PASSWORDS_KEY, ENABLED_KEY = "users", "roles", "passwords", "enabled"
 FORMER_USERS_KEY, WAS_ENABLED_KEY = "former-users", "was-enabled"
+UNKNOWN_USERS_KEY = "unknown-users"
+UNKNOWN_ROLES_KEY = "unknown-roles"
 SYNCED_KEY = "settled"
 """Holds a digest of the desired state, and the auth revision at which etcd matched it."""
-_RESTORED_PASSWORD_VERSION = "restored"  # noqa: S105 - a Secret version, not a password
+RESTORED_PASSWORD_VERSION = "restored"  # noqa: S105 - a Secret version, not a password
 """Matches no real Secret version, so the password is set again."""
 
 
@@ -102,7 +104,7 @@ class LiveAuth(Struct, frozen=True, kw_only=True):
 
 
 class ManagedAuth(Struct, frozen=True, kw_only=True):
-    """The record of the users, roles and passwords that the operator manages."""
+    """The users, roles and passwords that the operator manages. See auth_record.py for the part that is in etcd."""
 
     users: frozenset[str] = frozenset()
     roles: frozenset[str] = frozenset()
@@ -110,9 +112,12 @@ class ManagedAuth(Struct, frozen=True, kw_only=True):
     """The UID and resourceVersion of the Secret from which each user's password was set."""
     enabled: bool = False
     former: frozenset[str] = frozenset()
-    """Managed users that were deleted. A restore may bring them back."""
+    """Managed users that were deleted. A snapshot without an ownership record may bring them back."""
     was_enabled: bool = False
     """True if the operator disabled authentication. A restore may enable it again."""
+    unknown_users: frozenset[str] = frozenset()
+    """Users that are or may have been in the spec, without a record that the operator created them."""
+    unknown_roles: frozenset[str] = frozenset()
 
 
 class AuthObservation(Struct, frozen=True, kw_only=True):
@@ -135,6 +140,8 @@ class AuthObservation(Struct, frozen=True, kw_only=True):
     """True if the leader accepts none of the passwords. Before 3.5.28 and 3.6.9, it still reports its status."""
     deferred: bool = False
     """True if users and roles were not read, because the cluster version is below 3.5."""
+    error: str = ""
+    """Why users and roles could not be read, if the spec has yet to be applied."""
 
 
 NO_AUTH = AuthObservation()
@@ -155,6 +162,8 @@ def decode_managed_auth(data: Mapping[str, str]) -> ManagedAuth:
         enabled=data.get(ENABLED_KEY) == "true",
         former=frozenset(data.get(FORMER_USERS_KEY, "").splitlines()),
         was_enabled=data.get(WAS_ENABLED_KEY) == "true",
+        unknown_users=frozenset(data.get(UNKNOWN_USERS_KEY, "").splitlines()),
+        unknown_roles=frozenset(data.get(UNKNOWN_ROLES_KEY, "").splitlines()),
     )
 
 
@@ -168,6 +177,8 @@ def encode_managed_auth(managed: ManagedAuth, settled: str) -> dict[str, str]:
         ENABLED_KEY: "true" if managed.enabled else "false",
         FORMER_USERS_KEY: "".join(f"{name}\n" for name in sorted(managed.former)),
         WAS_ENABLED_KEY: "true" if managed.was_enabled else "false",
+        UNKNOWN_USERS_KEY: "".join(f"{name}\n" for name in sorted(managed.unknown_users)),
+        UNKNOWN_ROLES_KEY: "".join(f"{name}\n" for name in sorted(managed.unknown_roles)),
     }
 
 
@@ -176,6 +187,6 @@ def managed_auth_after_restore(managed: ManagedAuth) -> ManagedAuth:
     return replace(
         managed,
         users=managed.users | managed.former,
-        passwords=dict.fromkeys(managed.passwords, _RESTORED_PASSWORD_VERSION),
+        passwords=dict.fromkeys(managed.passwords, RESTORED_PASSWORD_VERSION),
         enabled=managed.enabled or managed.was_enabled,
     )

@@ -15,6 +15,7 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.client.auth import read_auth_state, read_auth_status
 from etcd_operator.client.cluster import ClusterVersionError, EtcdError, PermissionDeniedError, session
 from etcd_operator.observation import auth as auth_state
+from etcd_operator.observation.auth_record import RECORD_ROLE
 from etcd_operator.observation.login import (
     PasswordCredentials,
     certificate_is_root,
@@ -102,8 +103,8 @@ def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.Manag
 def auth_digest(
     desired: auth_state.DesiredAuth, secrets: Mapping[str, str], enabled: bool, *, logs_in: bool = False
 ) -> str:
-    """Return a digest of the desired auth state."""
-    return json_digest((desired, dict(secrets), enabled, *(["login"] if logs_in else [])))
+    """Return a digest of the desired auth state, which includes having an ownership record."""
+    return json_digest((desired, dict(secrets), enabled, RECORD_ROLE, *(["login"] if logs_in else [])))
 
 
 async def _read_live_auth(
@@ -123,7 +124,7 @@ async def _read_live_auth(
         return auth_state.AuthObservation(deferred=True)
     except EtcdError as error:
         denied = isinstance(error, PermissionDeniedError) and isinstance(credentials, PasswordCredentials)
-        return auth_state.AuthObservation(denied=denied)
+        return auth_state.AuthObservation(denied=denied, error=str(error) if settled is None and not denied else "")
 
 
 async def _password_versions(

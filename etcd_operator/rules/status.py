@@ -31,6 +31,7 @@ from etcd_operator.rules.backup.snapshots import volume_sharers
 from etcd_operator.rules.live_import.status import ignored_import_fields, import_status
 from etcd_operator.rules.restore.report import recovery_status
 from etcd_operator.rules.security.auth import auth_blocker
+from etcd_operator.rules.security.auth_ownership import ownership_risks
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
 from etcd_operator.rules.state.links import describe_down
@@ -182,6 +183,7 @@ def _risks(observed: Observation) -> list[tuple[str, str]]:
     if (terminating := terminating_pvcs_condition(_endangered_pvcs(observed))) is not None:
         risks.append((terminating.reason, terminating.message))
     risks += plaintext_risks(observed)
+    risks += ownership_risks(observed)
     if (small := warn_quota_exceeds_volume(observed)) is not None:
         risks.append((small.code, small.message))
     if observed.ephemeral:

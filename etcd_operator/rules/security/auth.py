@@ -19,6 +19,7 @@ from etcd_operator.observation.auth import (
     root_secret_name,
     to_grant,
 )
+from etcd_operator.observation.auth_record import RECORD_ROLE
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.login import (
     PasswordCredentials,
@@ -26,6 +27,7 @@ from etcd_operator.observation.login import (
     requests_password_login,
     verifies_client_certificate,
 )
+from etcd_operator.rules.security.auth_ownership import resolve_ownership
 
 AUTH_STATUS_SINCE = Version(3, 5, 0)
 """The first release that reports whether authentication is on. Older ones also mishandle passwordless users."""
@@ -89,12 +91,13 @@ def sync_auth(observed: Observation) -> Plan | None:
     if auth is not None and current.deferred and not auth_blocker(observed):
         message = "Waiting to apply spec.auth until every member has started with etcd 3.5 or later"
         return wait("Authenticating", message, REQUEUE_SOON_SECONDS)
+    if auth is not None and current.error and not auth_blocker(observed):
+        return wait("Authenticating", f"Cannot read the users and roles to apply spec.auth: {current.error}")
     if observed.leader is None or current.live is None or auth_blocker(observed):
         return None
     if current.unusable:
         return Plan(reasons=(Reason("PasswordMissing", f"spec.auth: {current.unusable[0]}; add it"),))
-    if auth is not None and (role := _role_with_empty_range(auth)):
-        message = f"spec.auth.roles {role}: each permission needs a key, and rangeEnd must sort after it"
+    if auth is not None and (message := _role_problem(auth)):
         return Plan(reasons=(Reason("InvalidPermission", message),))
     changes: tuple[str, ...]
     if auth is None:
@@ -105,7 +108,9 @@ def sync_auth(observed: Observation) -> Plan | None:
         desired = desired_auth(observed.key.name, auth)
         adopting = current.login is not None and current.live.enabled and ROOT not in current.managed.passwords
         secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
-        found = diff_auth(desired, current.live, current.managed, secrets, enabled=auth.enabled)
+        imported = observed.spec.import_from is not None
+        managed = resolve_ownership(current.managed, current.live, desired, imported=imported)
+        found = diff_auth(desired, current.live, managed, secrets, enabled=auth.enabled)
         changes = tuple(describe_change(change) for change in found) or ("only the recorded state",)
     message = f"Updating users and roles: {', '.join(changes)}"[:500]
     return proceed("Authenticating", message, calls.ChangeAuth(changes)) if changes else None
@@ -134,12 +139,14 @@ def warn_operator_denied(observed: Observation) -> Reason | None:
     )
 
 
-def _role_with_empty_range(auth: Auth) -> str:
-    """Return a role with a key range that etcd rejects ("invalid auth management"), which would block later changes."""
+def _role_problem(auth: Auth) -> str:
+    """Return why a role cannot be applied. etcd rejects an empty key range, which would block later changes."""
     for role in auth.roles:
+        if role.name == RECORD_ROLE:
+            return f"spec.auth.roles {role.name}: its permissions are the operator's ownership record; rename the role"
         for entry in map(to_grant, role.permissions):
             if not entry.key or (entry.end not in (b"", ALL_KEYS) and entry.end <= entry.key):
-                return role.name
+                return f"spec.auth.roles {role.name}: each permission needs a key, and rangeEnd must sort after it"
     return ""
 
 

@@ -183,6 +183,36 @@ def test_operator_logs_in_and_follows_the_root_password(etcd: Etcd, bucket: Buck
     anybody("put", "key", "3")
 
 
+def test_removed_users_lose_access_after_a_recreation_and_a_recovery(etcd: Etcd, bucket: Bucket) -> None:
+    def create(*names: str, **fields: Any) -> None:
+        auth = {"users": [{"name": name, "passwordSecret": {"name": "app"}} for name in names]}
+        etcd.create(size=1, version="3.6.16", tls={"mode": "Own"}, auth=auth, snapshots=schedules(bucket), **fields)
+        eventually(lambda: State(etcd.condition("Ready").get("status") == "True", str(etcd.condition("Ready"))), 180)
+        with User(etcd, "root") as root:
+            assert root.users() == [*names, "root"]
+
+    def delete(*kinds: str) -> None:
+        etcd.cluster.delete(etcd.api_version, etcd.kind, etcd.namespace, etcd.name)
+        eventually(
+            lambda: State(
+                not any(etcd.cluster.list_("v1", k, etcd.namespace, "etcd_cluster=db") for k in kinds), str(kinds)
+            ),
+            120,
+        )
+
+    put_password(etcd, "app", FIRST)
+    create("app", "early", "leaver", storage={"size": "1Gi"})
+    taken = ask(etcd, "EtcdSnapshot", "first", clusterName=etcd.name)
+
+    delete("Pod", "ConfigMap")
+    create("app", "leaver", storage={"size": "1Gi", "whenDeleted": "Delete"})
+
+    delete("Pod", "ConfigMap", "PersistentVolumeClaim")
+    create("app", storage={"size": "1Gi"}, restoreFrom={"destination": bucket.destination(), "key": taken["key"]})
+    with User(etcd) as user:
+        assert [user.log_in(name, FIRST) for name in ("leaver", "app")] == [False, True]
+
+
 def test_quorum_is_rebuilt_although_nobody_can_log_in(etcd: Etcd, operator: Installed | LocalOperator) -> None:
     put_password(etcd, "root", FIRST)
     etcd.create(

@@ -72,6 +72,12 @@ def test_valid_key_range_is_applied(permission: dict[str, Any]) -> None:
     assert len(todo(with_auth({"roles": [{"name": "ops", "permissions": [permission]}]}))) == 1
 
 
+def test_role_with_the_name_of_the_ownership_record_is_reported() -> None:
+    plan = sync_auth(with_auth({"roles": [{"name": "triad.dev/managed"}]}))
+    assert plan is not None
+    assert ([r.code for r in plan.reasons], plan.steps) == (["InvalidPermission"], ())
+
+
 def test_settled_auth_needs_no_call() -> None:
     assert todo(with_auth({}, AuthObservation(live=LiveAuth(enabled=True), settled=True))) == []
 

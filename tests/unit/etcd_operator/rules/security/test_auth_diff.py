@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from common.resources.fields import PasswordSource
-from etcd_operator.act.auth import managed_after_changes, refresh_managed_users
+from etcd_operator.act.auth import managed_after_changes
 from etcd_operator.api.v1_security import Auth, EtcdRole, EtcdUser, Permission
 from etcd_operator.observation.auth import (
     Grant,
@@ -37,6 +37,7 @@ from etcd_operator.observation.calls import (
     TakeRole,
 )
 from etcd_operator.rules.security.auth import describe_change, diff_auth
+from etcd_operator.rules.security.auth_ownership import refresh_managed_users
 
 ROOT_ONLY = LiveAuth(enabled=True, users={"root": frozenset({"root"})}, roles={"root": frozenset()})
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 import msgspec
 from msgspec.structs import replace
 
@@ -12,9 +10,10 @@ from common.sdk import Call, Key, World
 from common.sdk import Client as Kubernetes
 from es_operator.act.preconditions import PreconditionFailed, require_resource
 from es_operator.client.config import ConfigClient
-from es_operator.observation.config import LEDGER_ANNOTATION, SETTING, ConfigObservation, Entry, Item, Ledger
+from es_operator.observation.config import LEDGER_ANNOTATION, SETTING, ConfigObservation, Entry, Item, Ledger, Stored
 from es_operator.observe.config import config_client, observe
 from es_operator.rules import config as rules
+from es_operator.rules.config_ownership import desired_record
 
 
 async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> None:
@@ -24,12 +23,14 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
     if observed.unavailable is not None:
         raise PreconditionFailed(observed.unavailable.message)
     sync = _Sync(observed)
-    await _write_ledger(observed, sync.claims(), world, kubernetes)
+    sync.claim()
+    await _write_ledger(sync.state, world, kubernetes)
     try:
         async with config_client(resource, world) as (client, _):
             await sync.run(client)
+            await sync.write_record(client)
     finally:
-        await _write_ledger(observed, sync.ledger, world, kubernetes)
+        await _write_ledger(sync.state, world, kubernetes)
 
 
 class _Sync:
@@ -39,25 +40,46 @@ class _Sync:
         self._observed = observed
         self._writes = rules.items_to_write(observed)
         self.ledger = dict(observed.ledger)
+        self._deleted: dict[Item, Stored] = {}
+        self._undeleted: dict[Item, object] = {}
+        self._record_error = observed.record_error
 
-    def claims(self) -> Mapping[Item, Entry]:
-        """Add the origin of each item that is about to be written for the first time, and return the ledger."""
+    @property
+    def state(self) -> ConfigObservation:
+        """The observation, with the ledger and the deletions of this pass."""
+        stored = {**self._observed.stored, **self._deleted}
+        return replace(self._observed, ledger=self.ledger, stored=stored, record_error=self._record_error)
+
+    def claim(self) -> None:
+        """Add the origin of each item that is about to be written for the first time to the ledger."""
         for item in self._writes:
             if not (entry := self.ledger.get(item, Entry())).origin:
                 is_new = self._observed.stored[item].body is None
                 self.ledger[item] = replace(entry, origin="created" if is_new else "adopted")
-        return self.ledger
 
     async def run(self, client: ConfigClient) -> None:
         """Write, and then delete. Settings that are only valid together, such as the watermarks, go in one request."""
         observed, removed = self._observed, rules.items_to_remove(self._observed)
-        changed = (*self._writes, *(item for item in removed if rules.is_deleted(observed, item)))
+        changed = (*self._writes, *(item for item in removed if self._is_reset_with_writes(item)))
         settings = {item.name: observed.desired.get(item) for item in changed if item.type == SETTING}
         together = len(settings) > 1 and not await client.write_settings(settings)
         for item in self._writes:
             await self._write(client, item, done=together and item.type == SETTING)
         for item in removed:
-            await self._remove(client, item, done=together and item.type == SETTING)
+            await self._remove(client, item, done=together and item.type == SETTING and item in changed)
+
+    async def write_record(self, client: ConfigClient) -> None:
+        """Update the ownership record, unless a restore has replaced it during this pass."""
+        name = self._observed.key.name
+        record = desired_record(self.state)
+        is_due = record != self._observed.record and await client.read_record(name) == self._observed.record
+        self._record_error = await client.write_record(name, record) if is_due else ""
+
+    def _is_reset_with_writes(self, item: Item) -> bool:
+        """A request for several settings is atomic, so it may reset one if it has all possible replacements."""
+        if item.type != SETTING or not rules.is_deleted(self._observed, item):
+            return False
+        return set(rules.possible_replacements(self._observed, item)).issubset(self._writes)
 
     async def _write(self, client: ConfigClient, item: Item, *, done: bool) -> None:
         """The cluster accepts a template whose pipeline is missing, and would then reject every document."""
@@ -82,24 +104,29 @@ class _Sync:
         )
 
     async def _remove(self, client: ConfigClient, item: Item, *, done: bool) -> None:
-        observed, error = self._observed, ""
-        if not done and rules.is_deleted(observed, item):
-            users = (other for other, body in observed.desired.items() if rules.dependencies(other, body, {item: None}))
-            user = next(users, None)
-            error = f"{user} still names it" if user else await client.write(item, None, observed.stored[item])
-        if error:
-            self.ledger[item] = Entry("created", error=f"it cannot be deleted: {error}")
-        else:
-            del self.ledger[item]
+        if rules.is_deleted(self._observed, item):
+            if not done and rules.deletion_blocker(self.state, item) is not None:
+                return
+            if error := "" if done else await self._delete(client, item):
+                self.ledger[item] = Entry("created", error=f"it cannot be deleted: {error}")
+                self._undeleted[item] = self._observed.stored[item].body
+                return
+            self._deleted[item] = Stored()
+        del self.ledger[item]
+
+    async def _delete(self, client: ConfigClient, item: Item) -> str:
+        for other, body in {**self._observed.desired, **self._undeleted}.items():
+            if rules.dependencies(other, body, {item: None}):
+                return f"{other} still names it"
+        return await client.write(item, None, self._observed.stored[item])
 
 
-async def _write_ledger(
-    observed: ConfigObservation, entries: Mapping[Item, Entry], world: World, kubernetes: Kubernetes
-) -> None:
+async def _write_ledger(observed: ConfigObservation, world: World, kubernetes: Kubernetes) -> None:
     by_type: dict[str, dict[str, Entry]] = {}
-    for item, entry in sorted(entries.items()):
+    for item, entry in sorted(observed.ledger.items()):
         by_type.setdefault(item.type, {})[item.name] = entry
-    text, key = msgspec.json.encode(Ledger(observed.owner, by_type)).decode(), observed.key
+    text = msgspec.json.encode(Ledger(observed.owner, by_type, observed.record_error)).decode()
+    key = observed.key
     resource = require_resource(key, world)
     if resource.metadata.annotations.get(LEDGER_ANNOTATION) == text:
         return

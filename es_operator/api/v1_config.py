@@ -35,7 +35,9 @@ class ItemStatus(Struct, rename="camel", frozen=True, kw_only=True):
     """An item that does not match the spec."""
 
     field: Annotated[str, doc("The item, such as spec.indexTemplates[logs].")]
-    reason: Annotated[str, doc("Applying, NameTaken, ItemInvalid, ItemRejected or DependencyFailed.")] = ""
+    reason: Annotated[
+        str, doc("Applying, NameTaken, ItemInvalid, ItemRejected, DependencyFailed or DeletionBlocked.")
+    ] = ""
     message: Annotated[str, doc("What is wrong, in the words of the cluster if it rejected the item.")] = ""
 
 

@@ -211,6 +211,12 @@
     ItemInvalid: The name of an item cannot be used. | Rename or remove the item.
     ItemRejected: The cluster rejects an item, or its deletion. | Correct what the message names.
     DependencyFailed: An item names another one that could not be created. | Correct the other item.
+    DeletionBlocked: A removed item stays in the cluster, because one that may replace it is not applied. | Correct the
+      other item. Give a [renamed template](../elasticsearch/configuration.md#rename-an-index-template) a higher priority.
+    OwnershipUnknown: The cluster has a removed item that may now be someone else's, so it is not deleted. | See
+      [Recreation and recovery](../elasticsearch/configuration.md#recreation-and-recovery).
+    OwnershipNotRecorded: The cluster rejects the setting that records the resource's items. | Remove the cause that the
+      message names, such as a read-only block.
     TooManyItems: The resource has more than 400 items. | Split it.
 - title: Elasticsearch snapshots and restores
   entries:

@@ -8,7 +8,7 @@ from urllib.parse import quote
 from common.workload.pod_template import as_mapping
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client
 from es_operator.observation import config
-from es_operator.observation.config import REMOTE, SETTING, Item, Stored
+from es_operator.observation.config import REMOTE, SETTING, Item, Recorded, Stored
 
 _PATHS = {
     config.POLICY: "/_ilm/policy",
@@ -60,6 +60,14 @@ class ConfigClient:
     async def write_settings(self, values: Mapping[str, object]) -> str:
         """Change persistent settings in one request. None resets one."""
         return await self._send("PUT", "/_cluster/settings", {"persistent": values})
+
+    async def read_record(self, resource: str) -> dict[Item, Recorded]:
+        """Return the ownership record of the resource with this name."""
+        return config.decode_record(str((await self._settings()).get(config.record_setting(resource), "")))
+
+    async def write_record(self, resource: str, record: Mapping[Item, Recorded]) -> str:
+        """Replace the ownership record of the resource with this name."""
+        return await self.write_settings({config.record_setting(resource): config.encode_record(record)})
 
     async def _settings(self) -> dict[str, object]:
         return dict((await self._client.request("GET", "/_cluster/settings?flat_settings=true"))["persistent"])

@@ -6,10 +6,11 @@ import re
 from collections.abc import Mapping
 from typing import Literal, NamedTuple
 
+import msgspec
 from msgspec import Struct
 
 from common.sdk import Call, Key, Reason
-from common.workload.manifests import decode_or, json_digest
+from common.workload.manifests import decode_or, decode_or_none, json_digest
 from es_operator.api.v1_config import ElasticsearchConfigSpec
 from es_operator.observation import settings
 
@@ -19,6 +20,8 @@ SETTING, REMOTE, POLICY, PIPELINE, COMPONENT, TEMPLATE, ROLE_MAPPING = TYPES = (
 )  # fmt: skip
 """The fields of the spec. An item can depend on those of its own or an earlier type."""
 LEDGER_ANNOTATION = "triad.dev/items"
+RECORD_PREFIX = "cluster.metadata.triad.items."
+"""The cluster accepts any setting below `cluster.metadata`."""
 MAX_ITEMS = 400  # their ledger has to fit in an annotation, also if each has an error
 MAX_ERROR_LENGTH = 250
 OPERATOR_SETTINGS = (settings.ALLOCATION_SETTING, settings.EXCLUDE_SETTING, settings.MINIMUM_MASTERS_SETTING)
@@ -41,6 +44,8 @@ class Item(NamedTuple):
             return "the name has a wildcard, comma, slash or space, or is reserved. Use one such as logs-app"
         if self.type == SETTING and self.name in OPERATOR_SETTINGS:
             return "the operator changes this setting during restarts and drains. Remove it"
+        if self.type == SETTING and self.name.startswith(RECORD_PREFIX):
+            return "the operator records its items in this setting. Remove it"
         if self.type == SETTING and self.name.startswith("cluster.remote."):
             return "move it to spec.remoteClusters"
         return ""
@@ -60,13 +65,15 @@ class Entry(Struct, frozen=True, omit_defaults=True):
     """Whether the error is that of another item."""
 
 
-class Ledger(Struct, frozen=True):
+class Ledger(Struct, frozen=True, omit_defaults=True):
     """The annotation. A copy of the resource, or the same one with another cluster, starts without entries."""
 
     owner: str = ""
     """The name of the resource and the UUID of the cluster."""
     entries: dict[str, dict[str, Entry]] = {}
     """By type and name."""
+    record_error: str = ""
+    """Why the cluster rejected the last write of the ownership record."""
 
 
 def read_ledger(annotations: Mapping[str, str], owner: str) -> dict[Item, Entry]:
@@ -74,6 +81,38 @@ def read_ledger(annotations: Mapping[str, str], owner: str) -> dict[Item, Entry]
     ledger = decode_or(annotations.get(LEDGER_ANNOTATION, ""), Ledger())
     entries = {Item(type_, name): entry for type_, named in ledger.entries.items() for name, entry in named.items()}
     return {item: entry for item, entry in entries.items() if ledger.owner == owner and not item.problem}
+
+
+def read_record_error(annotations: Mapping[str, str], owner: str) -> str:
+    """Return why this owner's ownership record was last rejected, if it was."""
+    ledger = decode_or(annotations.get(LEDGER_ANNOTATION, ""), Ledger())
+    return ledger.record_error if ledger.owner == owner else ""
+
+
+class Recorded(Struct, frozen=True, array_like=True):
+    """An entry of the ownership record, which is the part of the ledger that is also stored in the cluster."""
+
+    origin: Literal["created", "adopted", "deleted"]
+    stored: str = ""
+    """The digest of the item in the cluster."""
+
+
+def record_setting(resource: str) -> str:
+    """Return the name of the persistent setting with a resource's ownership record. A dot would nest it in another."""
+    return RECORD_PREFIX + resource.replace(".", "_")
+
+
+def encode_record(record: Mapping[Item, Recorded]) -> str | None:
+    """Return the value of the setting, or None to reset it."""
+    named = {f"{item.type}/{item.name}": recorded for item, recorded in record.items()}
+    return msgspec.json.encode(named).decode() if named else None
+
+
+def decode_record(text: str) -> dict[Item, Recorded]:
+    """Decode the setting. An invalid one has no entries."""
+    named = decode_or_none(text, dict[str, Recorded]) or {}
+    record = {Item(*key.split("/", 1)): recorded for key, recorded in named.items() if "/" in key}
+    return {item: recorded for item, recorded in record.items() if not item.problem}
 
 
 def desired_items(spec: ElasticsearchConfigSpec) -> dict[Item, object]:
@@ -120,6 +159,8 @@ class ConfigObservation(Struct, frozen=True, kw_only=True):
     """The items that belong to another resource, with its name."""
     shared: frozenset[Item] = frozenset()
     """The items that the spec of another resource has."""
+    record: Mapping[Item, Recorded] = {}
+    record_error: str = ""
 
 
 class SyncItems(Call, frozen=True):

@@ -11,9 +11,17 @@ from common.sdk import CustomResource, Key, Reason, World
 from es_operator.api.v1_config import ElasticsearchConfigSpec
 from es_operator.client.cluster import RequestFailed, Unauthorized, Unreachable, connect
 from es_operator.client.config import ConfigClient
-from es_operator.observation.config import MAX_ITEMS, ConfigObservation, Item, desired_items, read_ledger
+from es_operator.observation.config import (
+    MAX_ITEMS,
+    ConfigObservation,
+    Item,
+    desired_items,
+    read_ledger,
+    read_record_error,
+)
 from es_operator.observe.cache import find_cluster, observe_cached
 from es_operator.observe.cluster import current_credentials, ready_addresses
+from es_operator.rules.config_ownership import recovered_ledger
 
 CLUSTER_NOT_READY, CLUSTER_UNREACHABLE = "ClusterNotReady", "ClusterUnreachable"
 
@@ -32,12 +40,16 @@ async def observe(key: Key, resource: CustomResource[ElasticsearchConfigSpec], w
         async with config_client(resource, world) as (client, cluster_uuid):
             owner = f"{key.name} {cluster_uuid}"
             ledger = read_ledger(resource.metadata.annotations, owner)
-            stored = await client.read([item for item in {**observed.desired, **ledger} if not item.problem])
+            record = await client.read_record(key.name)
+            stored = await client.read([item for item in {**observed.desired, **ledger, **record} if not item.problem])
     except _NotReady as state:
         return replace(observed, unavailable=Reason(CLUSTER_NOT_READY, f"Cluster {name} {state}"))
     except (Unreachable, Unauthorized, RequestFailed) as error:
         return replace(observed, unavailable=Reason(CLUSTER_UNREACHABLE, f"Cluster {name} cannot be read: {error}"))
-    return _with_neighbors(replace(observed, owner=owner, ledger=ledger, stored=stored), resource, cluster_uuid, world)
+    record_error = read_record_error(resource.metadata.annotations, owner)
+    observed = replace(observed, owner=owner, ledger=ledger, stored=stored, record=record, record_error=record_error)
+    observed = _with_neighbors(observed, resource, cluster_uuid, world)
+    return replace(observed, ledger=recovered_ledger(observed))
 
 
 @asynccontextmanager

@@ -5,16 +5,26 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from graphlib import CycleError, TopologicalSorter
 
-from common.control.verdict import failing
+from common.control.verdict import MAX_MESSAGE_LENGTH, failing
 from common.sdk import Condition, Plan, Reason, Refused, SpecFinding, Step, format_names
 from common.workload.manifests import json_digest
 from es_operator.observation import config
 from es_operator.observation.config import ConfigObservation, Entry, Item, SyncItems
+from es_operator.rules.config_overlap import overlap_with
+from es_operator.rules.config_ownership import desired_record, ownership_warnings
 
 DRIFT_POLL_SECONDS = 60.0  # no watch reports a change inside the cluster
 CLUSTER_POLL_SECONDS = 10.0
 APPLYING, CONDITION = "Applying", "Synced"
 _REFERABLE = (config.POLICY, config.PIPELINE, config.COMPONENT)
+_INDEXING = (*_REFERABLE, config.TEMPLATE)
+_REPLACED_BY: Mapping[str, tuple[str, ...]] = {
+    config.SETTING: (config.SETTING,),
+    config.REMOTE: (config.REMOTE, config.SETTING),
+    config.ROLE_MAPPING: (config.ROLE_MAPPING,),
+    **dict.fromkeys(_INDEXING, _INDEXING),
+}
+"""The types whose items can take the place of a removed one, or go on using it until they are updated."""
 
 
 def analyze(observed: ConfigObservation) -> Plan:
@@ -29,13 +39,14 @@ def analyze(observed: ConfigObservation) -> Plan:
         item: found for item in dict.fromkeys((*observed.desired, *pending)) if (found := problem(observed, item))
     }
     fresh = [item for item in pending if item not in problems]
-    why = f"Applying {format_names([str(item) for item in fresh or pending])}"
+    why = f"Applying {format_names([str(item) for item in fresh or pending]) or 'the ownership record'}"
+    has_work = bool(pending) or desired_record(observed) != observed.record
     waiting = observed.unavailable or (Reason(APPLYING, why) if fresh else None)
     states = {**dict.fromkeys(fresh, Reason(APPLYING, "")), **problems}
     synced = 0 if observed.unavailable else len(observed.desired.keys() - states.keys())
     return Plan(
-        steps=(Step(SyncItems(tuple(map(str, pending))), why, quiet=not fresh),) if pending else (),
-        conditions=tuple(_conditions(waiting, problems)),
+        steps=(Step(SyncItems(tuple(map(str, pending))), why, quiet=not fresh),) if has_work else (),
+        conditions=(*_conditions(waiting, problems), *_risks(observed)),
         status={
             "synced": f"{synced}/{len(observed.desired)}",
             "items": [{"field": str(item), "reason": r.code, "message": r.message} for item, r in states.items()],
@@ -59,14 +70,41 @@ def _conditions(waiting: Reason | None, problems: Mapping[Item, Reason]) -> Iter
         yield Condition(CONDITION, "True", "InSync")
 
 
+def _risks(observed: ConfigObservation) -> Iterator[Condition]:
+    if warnings := tuple(ownership_warnings(observed)):
+        message = "; ".join(warning.message for warning in warnings)[:MAX_MESSAGE_LENGTH]
+        yield Condition("AtRisk", "True", warnings[0].reason, message, warnings)
+
+
 def problem(observed: ConfigObservation, item: Item) -> Reason | None:
-    """Return why an item cannot be sent, or why the cluster rejected it the last time."""
+    """Return why an item cannot be sent or deleted, or why the cluster rejected that the last time."""
+    if item not in observed.desired and (blocker := deletion_blocker(observed, item)) is not None:
+        return blocker
     if (obstacle := _obstacle(observed, item)) is not None:
         return obstacle
     entry = observed.ledger.get(item, Entry())
     if not entry.error or entry.desired != desired_digest(observed, item):
         return None
     return Reason("DependencyFailed" if entry.blocked else "ItemRejected", entry.error)
+
+
+def possible_replacements(observed: ConfigObservation, removed: Item) -> list[Item]:
+    """Return the items of the spec that are not applied yet and may replace this one."""
+    related = (item for item in observed.desired if item.type in _REPLACED_BY[removed.type])
+    return [item for item in related if not is_synced(observed, item)]
+
+
+def deletion_blocker(observed: ConfigObservation, removed: Item) -> Reason | None:
+    """Keep a removed item while a possible replacement fails. Otherwise a typo in a rename would leave neither."""
+    if not is_deleted(observed, removed):
+        return None
+    failed = next((item for item in possible_replacements(observed, removed) if problem(observed, item)), None)
+    if failed is None:
+        return None
+    overlap = overlap_with(observed, removed)
+    remedy = "Correct that item, or revert its edit to let the deletion go first"
+    message = overlap.message if overlap else f"it is kept until {failed} is applied, which may replace it. {remedy}"
+    return Reason("DeletionBlocked", message)
 
 
 def desired_digest(observed: ConfigObservation, item: Item) -> str:

@@ -11,6 +11,7 @@ from common.sdk import format_names
 from es_operator.observation.config import ConfigObservation, Item
 from es_operator.observe.config import CLUSTER_UNREACHABLE
 from es_operator.rules import config as rules
+from es_operator.rules.config_overlap import overlap_with
 
 MAX_FIELDS = 10
 
@@ -24,10 +25,19 @@ def predict_config(observed: ConfigObservation) -> Forecast:
     messages = [_describe_write(observed, item) for item in rules.items_to_write(observed)]
     if messages:
         messages.append("The cluster validates an item only when it is applied.")
-    for item in rules.items_to_remove(observed):
-        kept = "is no longer managed, and is not deleted"
-        messages.append(f"{item} {'is deleted from the cluster' if rules.is_deleted(observed, item) else kept}.")
-    return Forecast(messages=tuple(messages))
+    removed = rules.items_to_remove(observed)
+    messages += [_describe_removal(observed, item) for item in removed]
+    unreported = (item for item in removed if rules.deletion_blocker(observed, item) is None)
+    overlaps = (overlap_with(observed, item) for item in unreported)
+    return Forecast(messages=tuple(messages), findings=tuple(filter(None, overlaps)))
+
+
+def _describe_removal(observed: ConfigObservation, item: Item) -> str:
+    if not rules.is_deleted(observed, item):
+        return f"{item} is no longer managed, and is not deleted."
+    if awaited := [str(other) for other in rules.possible_replacements(observed, item)]:
+        return f"{item} is deleted from the cluster once that has accepted {format_names(awaited)}."
+    return f"{item} is deleted from the cluster."
 
 
 def _describe_write(observed: ConfigObservation, item: Item) -> str:

@@ -97,7 +97,7 @@ class Config:
         (found,) = Triad(kubeconfig).json("plan", "-n", self.search.namespace, "-f", folder / "config.yaml")[
             "resources"
         ]
-        return "\n".join(found["notes"])
+        return "\n".join([*found["notes"], *(finding["message"] for finding in found["findings"])])
 
 
 def writes(search, config):
@@ -162,6 +162,11 @@ def test_items_are_applied_kept_and_deleted(image, search, kubeconfig, tmp_path)
     other.apply(ingestPipelines={})
     assert rest.ask("GET", "/_ingest/pipeline/theirs")["theirs"]["description"] == "mine"
 
+    search.cluster.delete(V1, KIND, search.namespace, config.name)
+    config.apply()  # the items are still its own, and are deleted below
+    if "indexTemplates" in items:
+        check_template_rename(search, config, kubeconfig, tmp_path)
+
     if "exporter" in cluster_spec:
         check_exporter(search)
         rest.ask("PUT", "/app-1/_settings", {"default_pipeline": None})
@@ -177,6 +182,16 @@ def test_items_are_applied_kept_and_deleted(image, search, kubeconfig, tmp_path)
     assert not any(exists(search, f"/{path}/app") for path in ("_ingest/pipeline", *DELETED_PATHS[image]))
     assert not re.search("watermark|max_buckets|east", str(rest.ask("GET", "/_cluster/settings")))
     assert rest.ask("GET", "/app-1/_doc/1")["found"]
+
+
+def check_template_rename(search, config, kubeconfig, folder):
+    body = config.spec["indexTemplates"]["app"]
+    assert "Give app-v2 a priority above 0" in config.planned(kubeconfig, folder, indexTemplates={"app-v2": body})
+    config.apply("ItemRejected", "DeletionBlocked", indexTemplates={"app-v2": body})
+    assert exists(search, "/_index_template/app")
+    config.apply(indexTemplates={"app-v2": body | {"priority": 1}})
+    assert not exists(search, "/_index_template/app")
+    config.apply(indexTemplates={"app": body})
 
 
 DELETED_PATHS = {

@@ -1,30 +1,16 @@
-"""The rules, client and call of an ElasticsearchConfig, on a fake of OpenSearch's ISM and ingest APIs.
+"""The rules, client and call of an ElasticsearchConfig, on a fake of OpenSearch."""
 
-The ISM plugin is not among the test images. The fake follows its documentation: it adds fields to a policy, and
-rejects an update without the sequence number. tests/e2e/es/test_config.py covers the other types on real nodes.
-"""
-
-from contextlib import asynccontextmanager
-from urllib.parse import parse_qs, unquote, urlsplit
-
-import msgspec
 import pytest
 
-from common.control.key import Key
-from common.control.operator import World
 from common.control.plan import Refused
-from common.resources.decode import decode
-from es_operator.act import config as acting
-from es_operator.api.v1_config import KIND
+from es_operator.cli.forecast.config import predict_config
 from es_operator.client.cluster import Unreachable
-from es_operator.client.config import ConfigClient
 from es_operator.observation.config import MAX_ITEMS
-from es_operator.observe import config as observing
-from es_operator.operator import OPERATOR
-from es_operator.rules.config import analyze
+from tests.support.es.config import Config, config_for
+from tests.support.es.config_api import ISM, PIPELINES, ROLE_MAPPINGS, OpenSearch
+from tests.support.es.config_scenarios import EMPTY, ItemScenarios, TemplateScenarios
 
-ISM, PIPELINES = "/_plugins/_ism/policies/", "/_ingest/pipeline/"
-EMPTY = {"processors": []}
+MAPPING = {"users": ["ann"]}
 
 
 def policy(description):
@@ -35,83 +21,18 @@ def calling(name):
     return {"processors": [{"pipeline": {"name": name}}]}
 
 
-class OpenSearch:
-    def __init__(self):
-        self.uuid, self.stored, self.writes, self.loses_responses = "one", {}, [], False
-
-    async def request(self, method, path):
-        assert (method, path) == ("GET", "/_cluster/settings?flat_settings=true")
-        return {"persistent": {}}
-
-    async def send(self, method, target, body=None, timeout=None):
-        url = urlsplit(target)
-        path, query = unquote(url.path), parse_qs(url.query)
-        assert path.startswith((ISM, PIPELINES)), path
-        name, found = path.rpartition("/")[2], self.stored.get(path)
-        if method == "GET":
-            return (404, {}) if found is None else (200, found if path.startswith(ISM) else {name: found})
-        self.writes.append(f"{method} {name}")
-        if method == "DELETE":
-            return (404 if self.stored.pop(path, None) is None else 200), {}
-        if path.startswith(ISM):
-            if found and query != {"if_seq_no": [str(found["_seq_no"])], "if_primary_term": ["1"]}:
-                return 409, {"error": {"type": "version_conflict_engine_exception", "reason": "already exists"}}
-            added = {"policy_id": name, "last_updated_time": len(self.writes), "error_notification": None}
-            body = {"_seq_no": len(self.writes), "_primary_term": 1, "policy": body["policy"] | added}
-        elif "processors" not in body:
-            return 400, {"error": {"type": "parse_exception", "reason": "[processors] required property is missing"}}
-        self.stored[path] = body
-        if self.loses_responses:
-            raise Unreachable(path)
-        return 200, {}
-
-
-class Config:
-    """One resource. It also stands in for the API server, whose only write is that of the ledger."""
-
-    def __init__(self, world, name):
-        self.world, self.key = world, Key(KIND.key, "ns", name)
-        metadata = {"name": name, "namespace": "ns", "uid": name, "generation": 1, "annotations": {}}
-        self.document = {"apiVersion": "data.triad.dev/v1", "kind": KIND.resource.kind, "metadata": metadata}
-        self.version = 0
-
-    def encoded(self):
-        self.version += 1
-        self.document["metadata"]["resourceVersion"] = str(self.version)
-        return msgspec.json.encode(self.document)
-
-    async def merge_patch(self, resource, namespace, name, patch):
-        self.document["metadata"]["annotations"] |= patch["metadata"]["annotations"]
-        return self.encoded()
-
-    async def plan(self):
-        return analyze(await observing.observe(self.key, self.world.resource(self.key), self.world))
-
-    async def apply(self, **spec):
-        """Reconcile once, and return the reason of each item that is then reported."""
-        self.document["spec"] = {"clusterName": "c", **spec}
-        self.world.custom[KIND.key].put(decode(KIND, self.encoded()))
-        for step in (await self.plan()).steps:
-            await acting.act(step.action, self.key, self.world, self)
-        return {item["field"]: item["reason"] for item in (await self.plan()).status["items"]}
+@pytest.fixture
+def server():
+    return OpenSearch()
 
 
 @pytest.fixture
-def server(monkeypatch):
-    server = OpenSearch()
-
-    @asynccontextmanager
-    async def connected(resource, world):
-        yield ConfigClient(server, opensearch=True), server.uuid
-
-    monkeypatch.setattr(acting, "config_client", connected)
-    monkeypatch.setattr(observing, "config_client", connected)
-    return server
+def config(server, monkeypatch):
+    return config_for(server, monkeypatch)
 
 
-@pytest.fixture
-def config(server):
-    return Config(World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0), "app")
+class TestScenarios(ItemScenarios, TemplateScenarios):
+    pass
 
 
 async def test_ism_policy_is_written_once_per_change_although_the_server_adds_fields(config, server):
@@ -150,7 +71,10 @@ async def test_name_that_could_address_other_items_is_never_sent(config, server,
     assert server.writes == []
 
 
-@pytest.mark.parametrize("name", ["cluster.routing.allocation.enable", "cluster.remote.east.seeds", "cluster.*"])
+@pytest.mark.parametrize(
+    "name",
+    ["cluster.routing.allocation.enable", "cluster.remote.east.seeds", "cluster.*", "cluster.metadata.triad.items.a"],
+)
 async def test_reserved_setting_is_never_sent(config, server, name):
     assert await config.apply(clusterSettings={name: "x"}) == {f"spec.clusterSettings[{name}]": "ItemInvalid"}
 
@@ -171,6 +95,7 @@ async def test_ledger_of_another_cluster_or_resource_deletes_nothing(config, ser
     copy.document["metadata"]["annotations"] = dict(config.document["metadata"]["annotations"])
     await copy.apply()
     server.uuid = "recreated"
+    server.settings = {}
     await config.apply()
     assert server.writes == ["PUT a"]
 
@@ -188,3 +113,53 @@ async def test_too_many_items_are_refused_before_any_request(config, server):
     with pytest.raises(Refused, match="Split the resource"):
         await config.apply(ingestPipelines={f"p{number}": EMPTY for number in range(MAX_ITEMS + 1)})
     assert server.writes == []
+
+
+async def test_role_mapping_waits_only_for_other_role_mappings(config, server):
+    await config.apply(roleMappings={"a": MAPPING})
+    await config.apply(roleMappings={"a b": MAPPING})
+    assert f"{ROLE_MAPPINGS}a" in server.stored
+    await config.apply(ingestPipelines={"bad": {}})
+    assert server.stored == {}
+
+
+async def test_role_mapping_that_is_restored_without_the_global_state_is_reported(config, server):
+    await config.apply(roleMappings={"a": MAPPING})
+    await config.apply()
+    server.stored[f"{ROLE_MAPPINGS}a"] = MAPPING
+    await config.apply()
+    assert "spec.roleMappings[a]" in await config.warning()
+    assert f"{ROLE_MAPPINGS}a" in server.stored
+
+
+async def test_item_that_is_unreadable_after_a_recreation_is_deleted_later(config, server):
+    await config.apply(roleMappings={"a": MAPPING})
+    config.recreate()
+    server.failing = {f"GET {ROLE_MAPPINGS}a"}
+    await config.apply(ingestPipelines={"b": EMPTY})
+    server.failing = set()
+    await config.apply()
+    assert server.stored == {}
+
+
+async def test_item_is_kept_while_one_that_cannot_be_deleted_names_it(config, server):
+    await config.apply(ingestPipelines={"a": calling("b"), "b": EMPTY})
+    server.failing = {f"DELETE {PIPELINES}a"}
+    await config.apply()
+    assert f"{PIPELINES}b" in server.stored
+
+
+async def test_rejected_ownership_record_is_reported_and_retried(config, server):
+    server.failing = {"PUT /_cluster/settings"}
+    assert await config.apply(ingestPipelines={"a": EMPTY}) == {}
+    assert "cluster.metadata.triad.items.app" in await config.warning()
+    server.failing = set()
+    await config.apply(ingestPipelines={"a": EMPTY})
+    assert await config.warning() == ""
+
+
+async def test_plan_warns_about_a_renamed_ism_policy_with_the_same_template(config, server):
+    body = {"policy": policy("one")["policy"] | {"ism_template": {"index_patterns": ["logs-*"], "priority": 7}}}
+    await config.apply(lifecyclePolicies={"old": body})
+    config.edit(lifecyclePolicies={"new": body})
+    assert ["priority above 7" in found.message for found in predict_config(await config.observe()).findings] == [True]

@@ -32,6 +32,7 @@ from prom_operator.cli.forecast_pods import (
 )
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.config.errors import ResourceRef
+from prom_operator.config.references import Reference
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
 from prom_operator.controllers.restore.observation import CreateClaim
@@ -57,8 +58,21 @@ async def prepare(world: World, keys: Iterable[Key]) -> Operator:
     operator = new_operator(cache)
     for key in keys if world.lookup is not None else ():
         if key.kind in BUILDERS and (resource := world.resource(key)) is not None and resource.spec is not None:
-            await _read_references(await operator.observe(key, resource, world), world, cache)
+            await _observe_and_read(operator, key, resource, world, cache)
     return operator
+
+
+async def _observe_and_read(
+    operator: Operator, key: Key, resource: CustomResource, world: World, cache: ReferenceCache
+) -> Workload:
+    """One Secret can lead to others, as an Alertmanager's configuration does to its templates."""
+    tried: set[Reference] = set()
+    while True:
+        observed: Workload = await operator.observe(key, resource, world)
+        if tried.issuperset(observed.unread):
+            return observed
+        tried.update(observed.unread)
+        await _read_references(observed, world, cache)
 
 
 async def _read_references(observed: Workload, world: World, cache: ReferenceCache) -> None:
@@ -113,11 +127,7 @@ async def forecast(edit: Edit) -> Forecast:
 
 async def _observe(key: Key, resource: CustomResource, world: World) -> Workload:
     cache = ReferenceCache()
-    operator = new_operator(cache)
-    observed: Workload = await operator.observe(key, resource, world)
-    if observed.unread:
-        await _read_references(observed, world, cache)
-        observed = await operator.observe(key, resource, world)
+    observed = await _observe_and_read(new_operator(cache), key, resource, world, cache)
     for reference in observed.unread:
         raise LookupForbidden(f"{reference.source} {reference.namespace}/{reference.name}")
     return observed

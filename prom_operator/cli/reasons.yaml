@@ -5,7 +5,8 @@
       `Unknown` while the operator waits.
     ConfigurationComplete: Whether every selected monitor, rule, AlertmanagerConfig and additional scrape job is part
       of the configuration.
-    ConfigurationChecked: Set to `False` when your own configuration has fields that the operator cannot check.
+    ConfigurationChecked: Set to `False` when your own configuration has fields or template files that the operator
+      cannot check.
     ConfigurationFits: Set to `False` when a configuration that cannot be split further nears the size of a Secret.
     Configured: Whether an Alertmanager runs with a base configuration that you supplied.
     ReloadSucceeded: Whether the last reload succeeded in every ready pod. See
@@ -27,7 +28,8 @@
     ArgumentTaken: An additional argument is one that the operator sets. | Use the corresponding spec field instead.
     ConfigurationNearlyTooLarge: The compressed configuration fills over 80% of a Secret. | Select fewer resources, or
       divide them among several instances.
-    FieldsNotChecked: The version is newer than the operator knows, so unknown fields are published as they are. | Check
+    FieldsNotChecked: The version is newer than the operator knows, so unknown fields are published as they are. Or the
+      operator cannot read or copy some [template files](../prometheus/alerting.md#add-notification-templates). | Check
       them with that version's `promtool` or `amtool`, or upgrade the operator.
     ConfigurationTooLarge: The compressed configuration does not fit into a Secret. | Select fewer resources, or divide
       them among several instances.

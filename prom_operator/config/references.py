@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple
 
+import msgspec
 from msgspec import Struct
 
 from common.kube.json_types import JsonMapping
@@ -16,6 +17,8 @@ Value = str | None
 """None means that the object or the key does not exist."""
 NOT_READ = "(read from its Secret when this is applied)"
 """Placeholder for a value that `plan` does not have, or must not print."""
+ALL_KEYS = "*"
+"""In place of a key: the whole object, whose value `decode_all_keys` reads."""
 
 
 class Reference(NamedTuple):
@@ -33,6 +36,11 @@ class Reference(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.source} {self.namespace}/{self.name}, key {self.key}"
+
+
+def decode_all_keys(value: Value) -> dict[str, bytes]:
+    """Return the data of an object by key. It is empty if the object does not exist."""
+    return msgspec.json.decode(value or "{}", type=dict[str, bytes])
 
 
 def references_in(part: object, namespace: str) -> Iterator[Reference]:

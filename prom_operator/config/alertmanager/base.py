@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 
 from common.kube.json_types import JsonDict
 from prom_operator.api.alertmanager import Global, GlobalConfiguration, HostPort
 from prom_operator.config.alertmanager.compat import requirement
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import SelectedConfig, convert_config
-from prom_operator.config.alertmanager.templates import notification_template_error
 from prom_operator.config.alertmanager.writer import SectionWriter
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import Reference, Resolver, Value
@@ -37,13 +36,12 @@ def base_config(
     settings = (
         {} if spec.global_ is None else _global_section(spec.global_, SectionWriter(context.version, values), context)
     )
-    _check_templates(spec, values, context)
     config = convert_config(am_config, context, settings, resolved, is_base=True)
     full: dict[str, object] = {
         **({"global": settings} if settings else {}),
         "route": config.route or {},
         **config.lists,
-        "templates": [f"{TEMPLATES_DIR}/{name}" for name in _templates(spec)],
+        "templates": list(template_paths(spec)),
     }
     return dump_yaml(full), {**values.assets, **config.assets}
 
@@ -65,20 +63,7 @@ def _address(spec: HostPort) -> str:
     return f"[{spec.host}]:{spec.port}" if ":" in spec.host else f"{spec.host}:{spec.port}"
 
 
-def _check_templates(spec: GlobalConfiguration, values: Resolver, context: AlertmanagerContext) -> None:
-    """Alertmanager does not start with an invalid template file. Only the first file with a key is mounted."""
-    mounted: set[str] = set()
-    for i, item in enumerate(spec.templates):
-        key = item.config_map or item.secret
-        if key is None or key.key in mounted:
-            continue
-        mounted.add(key.key)
-        if problem := notification_template_error(values.text(item) or "", context.version):
-            detail = "check it with amtool" if item.secret else problem
-            path = f"spec.alertmanagerConfiguration.templates[{i}]"
-            raise ConfigError("InvalidTemplate", f"{path}: {key.key} is not a valid template: {detail}")
-
-
-def _templates(spec: GlobalConfiguration) -> Iterable[str]:
+def template_paths(spec: GlobalConfiguration) -> tuple[str, ...]:
+    """Return where the pods mount the template files."""
     keys = [key.key for item in spec.templates for key in (item.config_map, item.secret) if key is not None]
-    return dict.fromkeys(keys)
+    return tuple(f"{TEMPLATES_DIR}/{key}" for key in dict.fromkeys(keys))

@@ -19,7 +19,7 @@ from prom_operator.config.alertmanager.integrations import check_globals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_root_route, check_route
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.strict.decode import LOADER, Format
-from prom_operator.config.yaml_text import compose_yaml, dump_yaml
+from prom_operator.config.yaml_text import compose_yaml, dump_yaml, load_yaml
 
 NULL_RECEIVER_CONFIG = 'route:\n  receiver: "null"\nreceivers:\n- name: "null"\n'
 """The default, as in prometheus-operator: alerts are stored and displayed, but no notifications are sent."""
@@ -93,6 +93,30 @@ def merge_config(text: str, fragments: Iterable[ConfigFragment]) -> str:
     routes = [part.route for part in parts if part.route is not None]
     if routes:
         _sequence(_child(root, "route"), "routes")[:0] = _nodes(routes)
+    return _serialize(root)
+
+
+def template_patterns(text: str) -> tuple[str, ...]:
+    """Return the `templates` of a configuration. `read_config` reports those that are malformed."""
+    try:
+        config = load_yaml(text, "configuration") if "templates" in text else None
+    except ConfigError:
+        return ()
+    patterns = config.get("templates") if isinstance(config, dict) else None
+    return tuple("" if item is None else str(item) for item in patterns) if isinstance(patterns, list) else ()
+
+
+def with_template_patterns(text: str, patterns: Iterable[str]) -> str | None:
+    """Return the configuration with other `templates`, or None if a YAML merge key provides them."""
+    root = _compose(text)
+    if all(key.value != "templates" for key, _ in _children(root)):
+        return None
+    others = [(key, value) for key, value in _children(root) if key.value != "templates"]
+    root.value = [*others, *_children(_compose(dump_yaml({"templates": list(patterns)})))]
+    return _serialize(root)
+
+
+def _serialize(root: yaml.Node) -> str:
     written: str = yaml.serialize(root, Dumper=_Dumper, width=MAX_LINE_CHARS, allow_unicode=True)
     return written
 

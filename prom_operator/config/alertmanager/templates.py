@@ -18,6 +18,7 @@ FUNCTIONS_SINCE = {
     **dict.fromkeys(("safeUrl", "urlUnescape", "toJson", "now", "base64encode", "base64decode"), (0, 29)),
     **dict.fromkeys(("list", "append", "dict"), (0, 32)),
     **dict.fromkeys(("toDate", "mustToDate", "routeLabels"), (0, 34)),
+    "addDuration": (0, 35),
 }  # fmt: skip
 """Source: Alertmanager, CHANGELOG.md. Functions that 0.28 lacks and whose release is unknown are listed for 0.29."""
 _GO_SINCE = (((0, 30), NEWEST_GO), ((0, 28), (1, 23)), ((0, 0), (1, 19)))
@@ -33,14 +34,16 @@ class _AnyFunction:
         return True
 
 
-def notification_template_error(text: str, version: Version) -> str | None:
+def notification_template_error(text: str, version: Version, file_name: str = "") -> str | None:
     """Return why a template that may use Alertmanager's functions is invalid, or None."""
     if version[:2] > NEWEST_KNOWN:
-        return template_error(text, _AnyFunction())
+        return template_error(text, _AnyFunction(), name=file_name)
     later = {
         name: f"function {name} {requirement(since)}" for name, since in FUNCTIONS_SINCE.items() if version < since
     }
-    return template_error(text, FUNCTIONS_SINCE.keys() - later.keys(), go=go_release(version), unavailable=later)
+    return template_error(
+        text, FUNCTIONS_SINCE.keys() - later.keys(), name=file_name, go=go_release(version), unavailable=later
+    )
 
 
 def go_release(version: Version) -> tuple[int, int]:

@@ -11,6 +11,7 @@ from prom_operator.api.alertmanager import DEFAULT_VERSION, AlertmanagerSpec
 from prom_operator.api.shared import SecretKey
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import SelectedConfig
+from prom_operator.config.alertmanager.mounts import Mount
 from prom_operator.config.errors import ConfigError, Selected
 from prom_operator.config.references import references_in, reloader_variables
 from prom_operator.server.names import ALERTMANAGER, ServerNames
@@ -34,6 +35,10 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """The UID and resourceVersion of the user's configuration Secret, which the pods mount for its templates."""
     generated: bytes | Raw = b"{}"
     """The data of the generated Secret, as JSON."""
+    template_patterns: tuple[str, ...] = ()
+    """The `templates` of the base configuration."""
+    mounts: tuple[Mount, ...] = ()
+    """The volumes in which they may match files."""
 
     @property
     def selected(self) -> tuple[Selected, ...]:

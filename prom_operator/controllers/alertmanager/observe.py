@@ -9,11 +9,15 @@ from msgspec.structs import replace
 from common.sdk import CustomResource, Key, World
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.config.alertmanager.base import template_paths
 from prom_operator.config.alertmanager.compat import unsupported_fields
 from prom_operator.config.alertmanager.fragment import SelectedConfig
+from prom_operator.config.alertmanager.generate import template_patterns
+from prom_operator.config.alertmanager.template_files import template_references
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.alertmanager.objects.arguments import zero_durations
+from prom_operator.controllers.alertmanager.objects.pod import user_mounts
 from prom_operator.controllers.alertmanager.observation import Observation, config_secret_key
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.observation.defaults import alertmanager_defaults
@@ -47,7 +51,19 @@ async def observe(
     if observed.version is not None:
         zero = (f"spec.{crd_name(spec, name)} (must be positive)" for name in zero_durations(spec))
         observed = replace(observed, ignored_fields=(*unsupported_fields(spec, observed.version, "spec"), *zero))
+    if patterns := _template_patterns(key, spec, world, cache):
+        observed = replace(observed, template_patterns=patterns, mounts=user_mounts(observed))
+        references |= template_references(patterns, observed.mounts)
     return await workload.observe_workload(observed, resource, world, cache, references)
+
+
+def _template_patterns(key: Key, spec: AlertmanagerSpec, world: World, cache: ReferenceCache) -> tuple[str, ...]:
+    """Those in the user's Secret are known once it has been read, so their files take a second read."""
+    if spec.alertmanager_configuration is not None:
+        return template_paths(spec.alertmanager_configuration)
+    (reference,) = references_in(config_secret_key(key.name, spec), key.namespace)
+    values, _ = workload.resolve_references(key, [reference], world, cache, keep_previous=True)
+    return template_patterns(values.get(reference) or "")
 
 
 def _selected(key: Key, spec: AlertmanagerSpec, selection: Selection) -> Iterator[SelectableView[SelectedConfig]]:

@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import base64
-import binascii
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+import msgspec
 from msgspec import Raw, field
 
 from common.kube.store import parse_resource_version
 from common.sdk import Key, Object, RawObject
 from common.workload.manifests import decode_or
 from prom_operator.config.errors import ResourceRef
-from prom_operator.config.references import NOT_READ, Reference, ReferenceKind, Value
+from prom_operator.config.references import ALL_KEYS, NOT_READ, Reference, ReferenceKind, Value
 from prom_operator.server.observation.bindings import BindingState
 
 
@@ -21,6 +21,7 @@ class ReferencedData(Object, kw_only=True):
     """A Secret or ConfigMap with its data. It is discarded once the referenced keys are cached."""
 
     data: dict[str, str] = field(default_factory=dict)
+    binary_data: dict[str, bytes] = field(default_factory=dict, name="binaryData")
 
 
 class CachedValue(NamedTuple):
@@ -65,7 +66,7 @@ class ReferenceCache:
             if state is None:
                 self._values.pop(reference, None)
                 continue
-            value = None if answer is None else _decode_value(reference.source, answer.data, reference.key)
+            value = None if answer is None else _decode_value(reference, answer.data, answer.binary_data)
             version = parse_resource_version(state.metadata.resource_version)
             self._values[reference] = CachedValue(state.metadata.uid, version, value)
 
@@ -106,19 +107,22 @@ class ReferenceCache:
 
 
 def value_in_file(reference: Reference, found: Object | None) -> Value:
-    """Return the value from a Secret in the files of `plan`, or the placeholder if they do not have its data."""
-    if reference.source != "Secret" or not isinstance(found, RawObject) or not isinstance(found.data, Raw):
+    """Return the value from an object in the files of `plan`, or the placeholder if they do not have its data."""
+    readable = reference.source == "Secret" or reference.key == ALL_KEYS
+    if not readable or not isinstance(found, RawObject) or not isinstance(found.data, Raw):
         return NOT_READ
     given = decode_or(bytes(found.data), dict[str, object]())
     data = {key: text for key, text in given.items() if isinstance(text, str)}
-    return _decode_value(reference.source, data, reference.key) if data else NOT_READ
+    return _decode_value(reference, data, {}) if data else NOT_READ
 
 
-def _decode_value(source: ReferenceKind, data: Mapping[str, str], key: str) -> Value:
-    text = data.get(key)
-    if text is None or source == "ConfigMap":
-        return text
+def _decode_value(reference: Reference, data: Mapping[str, str], binary_data: Mapping[str, bytes]) -> Value:
+    def decode(text: str) -> bytes:
+        return text.encode() if reference.source == "ConfigMap" else base64.b64decode(text, validate=True)
+
     try:
-        return base64.b64decode(text, validate=True).decode()
-    except (binascii.Error, UnicodeDecodeError):
+        if reference.key == ALL_KEYS:
+            return msgspec.json.encode({**binary_data, **{key: decode(text) for key, text in data.items()}}).decode()
+        return decode(data[reference.key]).decode() if reference.key in data else None
+    except ValueError:
         return None  # binary data cannot be used in a configuration file

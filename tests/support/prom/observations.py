@@ -18,7 +18,7 @@ from common.control.plan import Apply, Plan
 from common.control.planner import compute_plan
 from common.kube.objects import Object
 from common.resources.decode import decode
-from prom_operator.config.references import Reference, ReferenceKind
+from prom_operator.config.references import ALL_KEYS, Reference, ReferenceKind
 from prom_operator.operator import WATCHES, operator
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
 from prom_operator.server.observe.views import REFERENCED_CONFIG_MAP, REFERENCED_SECRET
@@ -115,7 +115,7 @@ class Cluster:
         data_by_key = {key.replace("_", "."): text for key, text in data.items()}
         metadata = {"name": name, "namespace": namespace, "uid": f"uid-{name}", "resourceVersion": "1"}
         answer = msgspec.convert({"metadata": metadata, "data": data_by_key}, ReferencedData)
-        self.cache.store([Reference(kind, namespace, name, key) for key in data_by_key], answer)
+        self.cache.store([Reference(kind, namespace, name, key) for key in (*data_by_key, ALL_KEYS)], answer)
 
     def plan(self, name: str = "p", namespace: str = NAMESPACE, kind: str = "Prometheus") -> Plan:
         key = Key(self._kinds[kind].key, namespace, name)

@@ -14,6 +14,8 @@ ALLOWED = {
     ("prom_operator.config.strict.decode", "importlib.resources"),  # and the lists of fields
     ("prom_operator.config.errors", "traceback"),  # names the source line of an unexpected error
     ("prom_operator.config.errors", "pathlib"),
+    ("prom_operator.config.alertmanager.mounts", "pathlib"),  # these two use only PurePosixPath
+    ("prom_operator.config.alertmanager.template_files", "pathlib"),
     ("prom_operator.config.certificates", "ssl"),  # these three parse PEM text in memory
     ("prom_operator.config.certificates", "cryptography"),
     ("prom_operator.config.certificates", "cryptography.hazmat.primitives.serialization"),

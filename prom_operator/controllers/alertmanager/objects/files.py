@@ -22,6 +22,7 @@ from prom_operator.config.references import NOT_READ, references_in
 from prom_operator.config.strict.decode import NOT_CHECKED
 from prom_operator.config.yaml_text import dump_yaml
 from prom_operator.controllers.alertmanager.objects.arguments import CLUSTER_TLS_FILE
+from prom_operator.controllers.alertmanager.objects.template_files import CheckedTemplates, check_templates
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects import web
@@ -37,6 +38,7 @@ class AlertmanagerFiles(Struct, frozen=True, kw_only=True):
 
     configuration: bytes
     """The gzipped configuration file."""
+    templates: CheckedTemplates
     assets: tuple[dict[str, str], ...]
     """TLS files, one mapping for each Secret."""
     web_config: WebConfig
@@ -67,10 +69,12 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
         # Refusing what an earlier release has already published would protect nothing, and stop all other changes.
         if base.error is not None and text != published_text(observed.generated, GENERATED_KEY):
             raise base.error
+        version = _image_context(observed).version
+        templates = check_templates(observed, text, version) if base.error is None else CheckedTemplates(text)
         web_config, gossip = web.web_config(observed), _cluster_tls(observed)
     except ConfigError as problem:
         raise Refused(problem.code, problem.message) from None
-    zipped = compress(text)
+    zipped = compress(templates.text)
     if len(zipped) > MAX_SECRET_BYTES:
         raise Refused(
             "ConfigurationTooLarge",
@@ -83,13 +87,14 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
     chunks = tuple(pack_files(files.items()))
     return AlertmanagerFiles(
         configuration=zipped,
+        templates=templates,
         assets=chunks,
         web_config=web_config,
         gossip=gossip,
         skipped=tuple(skipped),
-        findings=(*_findings(base, location), *size_warning(len(zipped), _SHRINK)),
+        findings=(*_findings(base, location), *templates.findings, *size_warning(len(zipped), _SHRINK)),
         merged=len(parts),
-        digest=_digest(observed, text, files),
+        digest=_digest(observed, templates, files),
     )
 
 
@@ -146,8 +151,10 @@ def _cluster_tls(observed: Observation) -> WebConfig | None:
     return WebConfig(content, (*server.sources, *client.sources))
 
 
-def _digest(observed: Observation, text: str, assets: Mapping[str, str]) -> str:
-    digest = hashlib.sha256(f"{observed.mounted}\0{dump_yaml(assets)}\0{text}".encode())
+def _digest(observed: Observation, templates: CheckedTemplates, assets: Mapping[str, str]) -> str:
+    digest = hashlib.sha256(f"{observed.mounted}\0{dump_yaml(assets)}\0{templates.text}".encode())
+    for content in templates.copies.values():
+        digest.update(b"\0" + content)
     for reference in references_in(observed.spec.alertmanager_configuration, observed.meta.namespace):
         digest.update(f"\0{observed.values.get(reference)}".encode())
     return digest.hexdigest()[:16]
@@ -155,7 +162,8 @@ def _digest(observed: Observation, text: str, assets: Mapping[str, str]) -> str:
 
 def file_secrets(observed: Observation, rendered: AlertmanagerFiles) -> Iterator[Manifest]:
     """Build the Secrets that all pods mount."""
-    yield secret(observed, ALERTMANAGER.config_secret(observed.name), {GENERATED_KEY: rendered.configuration})
+    files = {GENERATED_KEY: rendered.configuration, **rendered.templates.copies}
+    yield secret(observed, ALERTMANAGER.config_secret(observed.name), files)
     yield from asset_secrets(observed, rendered.assets)
 
 

@@ -10,6 +10,8 @@ from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.config.alertmanager.base import TEMPLATES_DIR
+from prom_operator.config.alertmanager.mounts import Mount, container_mounts
+from prom_operator.config.alertmanager.template_files import CONFIG_DIR
 from prom_operator.config.alertmanager.writer import CERTS_DIR
 from prom_operator.controllers.alertmanager.objects import arguments
 from prom_operator.controllers.alertmanager.objects.files import AlertmanagerFiles
@@ -22,7 +24,6 @@ from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.objects.web import WebConfig
 
 REPOSITORY = "quay.io/prometheus/alertmanager"
-CONFIG_DIR = "/etc/alertmanager/config"
 GRACE_SECONDS = 120  # as in prometheus-operator
 AMTOOL_SINCE = (0, 25)
 """The first version whose amtool reads a file with HTTP client settings."""
@@ -54,6 +55,24 @@ def stateful_set(observed: Observation, rendered: AlertmanagerFiles, *, correcte
         volumes=[*volumes, *_volumes(name, spec, assets, web_config, gossip)],
     )
     return render_stateful_set(observed, merge_pod_template(generated, shared.pod_overrides(spec)))
+
+
+def user_mounts(observed: Observation) -> tuple[Mount, ...]:
+    """Return the mounts of the Alertmanager container that have the user's files."""
+    spec = observed.spec
+    volumes, mounts = shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/alertmanager")
+    volumes += (_config_volume(observed.name, spec), *_template_volumes(spec))
+    mounts += (_CONFIG_MOUNT, *_template_mounts(spec), *spec.volume_mounts)
+    pod = {"spec": {"containers": [{"name": "alertmanager", "volumeMounts": mounts}], "volumes": volumes}}
+    merged = merge_pod_template(pod, shared.pod_overrides(spec))
+    found = container_mounts(merged, "alertmanager", observed.meta.namespace)
+    return tuple(_without_generated(mount, observed.name) if mount.path == CONFIG_DIR else mount for mount in found)
+
+
+def _without_generated(mount: Mount, name: str) -> Mount:
+    """If the user has replaced the volume, copies in the generated Secret may not get there."""
+    intact = mount.sources and mount.sources[-1].reference.name == ALERTMANAGER.config_secret(name)
+    return mount._replace(sources=mount.sources[:-1] if mount.sources and intact else None)
 
 
 def _reloader(spec: AlertmanagerSpec, web_config: WebConfig, directories: Sequence[JsonDict]) -> Reloader:
@@ -104,7 +123,7 @@ def _ports(spec: AlertmanagerSpec) -> list[dict[str, object]]:
     ]
 
 
-_CONFIG_MOUNT = {"name": "config-volume", "mountPath": CONFIG_DIR, "readOnly": True}
+_CONFIG_MOUNT = {"name": "config-volume", "mountPath": str(CONFIG_DIR), "readOnly": True}
 
 
 def _mounts(name: str, spec: AlertmanagerSpec, gossip: WebConfig | None) -> Iterator[dict[str, object]]:
@@ -125,18 +144,26 @@ def _template_mounts(spec: AlertmanagerSpec) -> Iterator[dict[str, object]]:
 def _volumes(
     name: str, spec: AlertmanagerSpec, assets: Sequence[str], web_config: WebConfig, gossip: WebConfig | None
 ) -> Iterator[Mapping[str, object]]:
-    """Yield the volumes. The configuration volume includes the user's Secret, which may contain templates."""
-    users = {"secret": {"name": spec.config_secret or ALERTMANAGER.stateful_set(name), "optional": True}}
-    generated = {"secret": {"name": ALERTMANAGER.config_secret(name)}}
-    yield {"name": "config-volume", "projected": {"sources": [users, generated]}}
+    yield _config_volume(name, spec)
     yield shared.assets_volume(assets)
     yield shared.OUTPUT_VOLUME
     yield web.web_volume("web-config", ALERTMANAGER.web_secret(name), web_config)
     if gossip is not None:
         yield web.web_volume("cluster-tls-config", ALERTMANAGER.cluster_tls_secret(name), gossip)
+    yield from _template_volumes(spec)
+    yield from shared.data_volumes(spec.storage, ALERTMANAGER.database_volume(name))
+
+
+def _config_volume(name: str, spec: AlertmanagerSpec) -> JsonDict:
+    """It includes the user's Secret, which may contain other files than the configuration."""
+    users = {"secret": {"name": spec.config_secret or ALERTMANAGER.stateful_set(name), "optional": True}}
+    generated = {"secret": {"name": ALERTMANAGER.config_secret(name)}}
+    return {"name": "config-volume", "projected": {"sources": [users, generated]}}
+
+
+def _template_volumes(spec: AlertmanagerSpec) -> Iterator[JsonDict]:
     if spec.alertmanager_configuration is not None and spec.alertmanager_configuration.templates:
         yield {"name": "notification-templates", "projected": {"sources": list(_template_sources(spec))}}
-    yield from shared.data_volumes(spec.storage, ALERTMANAGER.database_volume(name))
 
 
 def _template_sources(spec: AlertmanagerSpec) -> Iterator[dict[str, object]]:

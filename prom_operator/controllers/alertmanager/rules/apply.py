@@ -7,7 +7,7 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.sdk import Condition, Manifest, Plan, Refused, SpecFinding
+from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Manifest, Plan, Refused, SpecFinding
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.file_access import GENERATED_KEY
 from prom_operator.config.references import NOT_READ
@@ -23,6 +23,7 @@ from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects.web import probe_files
 from prom_operator.server.rules.apply import apply_unsharded
 from prom_operator.server.rules.corrections import uncorrected_spec
+from prom_operator.server.rules.rollout import has_desired_template, has_desired_volume
 from prom_operator.server.rules.status import config_complete, config_warnings, selection_counts
 
 CONFIGURED = "Configured"
@@ -88,7 +89,7 @@ def apply(observed: Observation) -> Plan:
         configured_condition(observed),
     )
     counts = selection_counts([V1ALPHA1], (item.ref for item in observed.am_configs), rendered.skipped)
-    return apply_unsharded(
+    plan = apply_unsharded(
         observed,
         stateful_set(observed, rendered),
         partial(_uncorrected_stateful_sets, observed, rendered),
@@ -99,6 +100,20 @@ def apply(observed: Observation) -> Plan:
         digest=rendered.digest,
         service="alertmanager_service",
     )
+    if (error := rendered.templates.error) is not None and _replaces_pods(observed, plan):
+        raise Refused(error.code, f"{error.message}. The pods are not replaced, because they would not start")
+    return plan
+
+
+def _replaces_pods(observed: Observation, plan: Plan) -> bool:
+    for step in plan.steps:
+        match step.action:
+            case Delete(kind=STATEFUL_SET.kind):
+                return True
+            case Apply(object={"kind": STATEFUL_SET.kind} as manifest):
+                same_volume = all(has_desired_volume(observed, shard) for shard in observed.shards)
+                return not (same_volume and has_desired_template(observed, [dict(manifest)]))
+    return False
 
 
 def _uncorrected_stateful_sets(observed: Observation, rendered: AlertmanagerFiles) -> list[Manifest]:

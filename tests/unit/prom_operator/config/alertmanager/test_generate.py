@@ -201,7 +201,7 @@ def test_alertmanager_config_can_replace_the_base_config() -> None:
     assert result["route"]["receiver"] == "default/base/us"
     assert "matchers" not in result["route"]
     assert [r["receiver"] for r in result["route"]["routes"]] == ["default/team/us"]
-    assert result["templates"] == ["/etc/alertmanager/templates/mail.tmpl"]
+    assert result["templates"] == ["/etc/alertmanager/config/mail.tmpl"]
     assert "AlertmanagerConfig default/gone not found" in refusal(alertmanagerConfiguration={"name": "gone"})
 
 

@@ -51,6 +51,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The repository of the cluster's first schedule, if it has one."""
     absent_nodes: int = 0
     """How many nodes have yet to join a cluster that was created for this restore."""
+    new_cluster: bool = False
+    """Whether the cluster was created for this restore, and so has nothing to save."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
@@ -79,7 +81,14 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         safety_repository=repository_for(cluster_key, cluster.metadata.uid, own).name if own is not None else "",
         percent=await restore_progress(cluster_key, cluster, resource.metadata.uid, world) if under_way else "",
         absent_nodes=_absent_nodes(resource, cluster),
+        new_cluster=_was_created_for(resource, cluster),
     )
+
+
+def _was_created_for(restore: CustomResource, cluster: CustomResource) -> bool:
+    owner = restore.metadata.controller
+    created = cluster.metadata.annotations.get(CREATED_BY_RESTORE) == restore.metadata.uid
+    return created or (owner is not None and owner.uid == cluster.metadata.uid)
 
 
 def _absent_nodes(restore: CustomResource, cluster: CustomResource) -> int:
@@ -87,9 +96,7 @@ def _absent_nodes(restore: CustomResource, cluster: CustomResource) -> int:
 
     An existing cluster is not waited for, because the restore may be the way to recover it.
     """
-    owner = restore.metadata.controller
-    created = cluster.metadata.annotations.get(CREATED_BY_RESTORE) == restore.metadata.uid
-    if not created and (owner is None or owner.uid != cluster.metadata.uid):
+    if not _was_created_for(restore, cluster):
         return 0
     desired: int = sum(node_set.count for node_set in cluster.hub.node_sets)
     return max(0, desired - int(cluster.status.get("nodes", 0)))
@@ -120,7 +127,16 @@ def analyze(observed: RestoreObservation) -> Plan:
     if isinstance(client, Plan):
         return _in_progress(observed, "Pending", client.reasons[0].message, client.steps)
     target, meta, safety = observed.source.target, observed.meta, observed.safety_repository
-    desired = restore_task(target, observed.place, client, observed.spec, observed.key.name, meta.uid, safety)
+    desired = restore_task(
+        target,
+        observed.place,
+        client,
+        observed.spec,
+        observed.key.name,
+        meta.uid,
+        safety,
+        new_cluster=observed.new_cluster,
+    )
     step = Step(Apply(build_job(on_demand_job_name(meta, JOB_SUFFIX), desired)), "Starting the restore Job")
     return _in_progress(observed, "Restoring", "Selecting the snapshot", (step,))
 

@@ -86,6 +86,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     feature_states: tuple[str, ...] = ()
     safety_repository: str = ""
     """Where the safety snapshot goes; empty to take none."""
+    require_safety_snapshot: bool = False
+    """Whether nothing may be overwritten while that repository is missing."""
     earlier_paths: bool = False
     """If `base_path` has no such snapshot, try the paths that the cluster had under earlier UIDs."""
     drill: bool = False
@@ -136,6 +138,8 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
             # The new names follow from a Java regular expression, so any closed index may be a target.
             targets = live.closed if request.rename_pattern else live.closed.intersection(selection.indices)
             overwrites = overwrites or bool(targets)
+            if overwrites and request.require_safety_snapshot:
+                await safety.await_repository(snapshots, request.safety_repository, saved)
             if overwrites and await safety.is_registered(snapshots, request.safety_repository):
                 await safety.take_safety_snapshot(snapshots, request.safety_repository, saved, targets)
             if request.drill:
@@ -343,6 +347,7 @@ def parser() -> argparse.ArgumentParser:
     add("--global-state", action="store_true", help="also restore the global cluster state")
     features = "feature state to restore (repeatable)"
     add("--feature-state", dest="feature_states", action="append", default=[], metavar="NAME", help=features)
+    add("--require-safety-snapshot", action="store_true", help="fail rather than overwrite data that was not saved")
     add("--safety-repository", default="", metavar="NAME", help="repository for a snapshot of the data to overwrite")
     add("--earlier-paths", action="store_true", help="also search the paths of earlier resource UIDs")
     add("--drill", action="store_true", help="restore into a temporary node: no replicas, filters or lifecycle")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Collection
 
 from common.sdk import Failure
@@ -11,6 +12,8 @@ from es_operator.jobs.repository import await_snapshot, retry_while_busy
 PREFIX = "before-restore-"
 """These snapshots hold only part of a cluster, so a restore uses one only if it is named."""
 SAFETY_SNAPSHOT_FAILED = "SafetySnapshotFailed"
+REGISTRATION_POLLS = 60
+REGISTRATION_POLL_SECONDS = 5.0
 
 
 def snapshot_name(restore_repository: str) -> str:
@@ -26,6 +29,18 @@ async def exists(snapshots: SnapshotClient, repository: str, name: str) -> bool:
 async def is_registered(snapshots: SnapshotClient, repository: str) -> bool:
     """Whether the repository is registered, which it is once one of the cluster's schedules has been verified."""
     return bool(repository) and await snapshots.repository(repository) is not None
+
+
+async def await_repository(snapshots: SnapshotClient, repository: str, name: str) -> None:
+    """Wait for the repository, which a cluster that has just started or got its schedule lacks. Raises Failure."""
+    if not repository:
+        raise _failure(name, "the cluster has no snapshot schedule, in whose repository it would be stored")
+    for _ in range(REGISTRATION_POLLS):
+        if await is_registered(snapshots, repository):
+            return
+        await asyncio.sleep(REGISTRATION_POLL_SECONDS)
+    remedy = "resume that schedule if it is suspended, and check the cluster's condition SnapshotsSucceed"
+    raise _failure(name, f"repository {repository} of the first schedule is not registered; {remedy}")
 
 
 async def take_safety_snapshot(snapshots: SnapshotClient, repository: str, name: str, indices: Collection[str]) -> None:

@@ -45,6 +45,8 @@ def restore_task(
     name: str,
     uid: str,
     safety_repository: str = "",
+    *,
+    new_cluster: bool = False,
 ) -> JobTemplate:
     """Return the restore Job's template. The repository name contains the UID, so a replacement pod can resume."""
     rename, to = spec.rename, place.destination
@@ -60,6 +62,7 @@ def restore_task(
         "rename-replacement": rename.replacement if rename is not None else None,
         "feature-state": list(spec.feature_states),
         "safety-repository": None if spec.skip_safety_snapshot else safety_repository or None,
+        "require-safety-snapshot": not (spec.skip_safety_snapshot or new_cluster),
         "path-style": to.path_style,
         "global-state": spec.include_global_state,
         "earlier-paths": place.earlier_paths,

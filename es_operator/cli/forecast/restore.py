@@ -37,7 +37,7 @@ def predict_restore(restore: ElasticsearchRestoreSpec, closed: Sequence[str] | N
     )
     safety = "spec.skipSafetySnapshot is set, so this cannot be undone."
     if not restore.skip_safety_snapshot:
-        safety = "A safety snapshot of the replaced data is taken first."
+        safety = "A safety snapshot of the replaced data is taken first. Without a working schedule, the restore fails."
     unknown = "Whether the restore replaces closed indices: the nodes could not be queried."
     return Forecast(
         data_loss=losses,

@@ -1,6 +1,6 @@
 """What a restore may overwrite, its safety snapshot, and which paths it searches for a recreated cluster."""
 
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, nullcontext
 
 import msgspec
 import pytest
@@ -10,7 +10,8 @@ from common.snapshot.entrypoint import request_from
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.observation import ObservedJob
-from es_operator.api import v1_restore, v1_snapshot
+from common.snapshot.restore import CREATED_BY_RESTORE
+from es_operator.api import v1, v1_restore, v1_snapshot
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.controllers import restore as restore_controller
@@ -119,11 +120,50 @@ async def test_a_restore_that_fails_halfway_names_its_safety_snapshot():
         await restore(env)
 
 
-async def test_a_cluster_without_a_repository_is_restored_and_the_status_says_so():
+async def test_a_new_cluster_without_a_repository_is_restored_and_the_status_says_so():
     env = holding(one="SUCCESS")
     result = await restore(env, global_state=True)
     assert (result.safety_snapshot, result.unprotected) == ("", True)
     assert "cannot be undone" in (await final_status(result))["undo"]
+
+
+async def job_request(objects, key):
+    """Return the request of the Job that the controller creates for a restore."""
+    args = await objects.job_args(key)
+    request = request_from(RestoreRequest, parser().parse_args([word for word in args if word.startswith("--")]))
+    return msgspec.structs.replace(request, repository="restore-u", client=make_request().client)
+
+
+@pytest.mark.parametrize("scheduled", [True, False])
+@pytest.mark.parametrize("exemption", [None, "skipped", "new cluster"])
+async def test_nothing_is_overwritten_without_a_repository_unless_exempt(scheduled, exemption, monkeypatch):
+    monkeypatch.setattr(safety, "REGISTRATION_POLL_SECONDS", 0, raising=False)
+    objects = FakeCaches()
+    objects.cluster(place=PLACE if scheduled else None)
+    key = objects.restore(source={"destination": PLACE}, skipSafetySnapshot=exemption == "skipped")
+    if exemption == "new cluster":
+        (target,) = objects.world.custom[v1.KIND.key].of(key.namespace)
+        target.metadata.annotations[CREATED_BY_RESTORE] = objects.world.resource(key).metadata.uid
+        target.status["nodes"] = 99
+    env = cluster("a")
+    request = await job_request(objects, key)
+    with nullcontext() if exemption else pytest.raises(Failure, match="skipSafetySnapshot"):
+        await restore_job.restore_from_path(SnapshotClient(env, Version(8, 19, 0)), request, "ns/c/u-1")
+    assert (RESTORE in env.log) == bool(exemption)
+
+
+async def test_restore_waits_for_the_repository_of_a_cluster_that_has_just_started(monkeypatch):
+    objects = FakeCaches()
+    objects.cluster(place=PLACE)
+    request = await job_request(objects, objects.restore())
+    env = cluster("a")
+
+    async def register(_seconds):
+        env.repositories[request.safety_repository] = {"settings": {}}
+
+    monkeypatch.setattr("asyncio.sleep", register)
+    result = await restore_job.restore_from_path(SnapshotClient(env, Version(8, 19, 0)), request, "ns/c/u-1")
+    assert result.safety_snapshot == SAFETY
 
 
 async def final_status(result, **spec):

@@ -31,7 +31,8 @@ from etcd_operator.rules.live_import.status import import_annotations
 from etcd_operator.rules.membership import remediation, scaling, serving
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
 from etcd_operator.rules.restore import quorum_loss
-from etcd_operator.rules.restore.stages import clean_up_old_data, restore
+from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
+from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
 from etcd_operator.rules.rollout import hibernation, restarts, upgrade
 from etcd_operator.rules.rollout.rebalancing import rebalance
 from etcd_operator.rules.security import auth, secrets, tls, tls_switch
@@ -61,6 +62,7 @@ CONCURRENT_RULES = (
     remediation.track_unmanaged_members,
     auth.sync_auth,
     secrets.set_secret_owners,
+    await_safety_snapshot,
     tls_switch.record_peer_tls,
     serving.label_serving_pods,
     expand_or_grow_volumes,
@@ -240,7 +242,10 @@ NO_PODS_REQUEUE_SECONDS = CONTAINER_CREATION_TIMEOUT_SECONDS + 5.0
 def _with_status(observed: Observation, plan: Plan, deferred: Sequence[str] = ()) -> Plan:
     """Add conditions, status, events and metrics, and requeue less often while no pod runs."""
     has_activity = (
-        observed.importing or observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
+        observed.importing
+        or observed.recovery_state.in_progress
+        or safety_snapshot_is_blocked(plan)
+        or any(pod.address for pod in observed.pods)
     )
     plan = replace(
         plan,

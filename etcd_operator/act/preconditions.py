@@ -184,8 +184,6 @@ def unmet_restore_precondition(call: calls.RestoreCall, observed: Observation) -
     match call:
         case calls.ConfirmRestore(id=id_):
             return _restore_blocker(observed, id_)
-        case calls.ConfirmNoBackupVolume(pvc=pvc):
-            return "" if observed.snapshots.volumes.get(pvc) == "missing" else f"PVC {pvc} can take a safety snapshot"
         case calls.ConfirmStopped():
             return "" if members_stopped(observed) and not observed.replicas else "pods are still running"
         case calls.ConfirmLoss(lost=lost):

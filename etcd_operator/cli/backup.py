@@ -25,7 +25,7 @@ from etcd_operator.controllers.coreos_backup import local_cluster_name
 from etcd_operator.jobs.restore_select import version_conflict
 from etcd_operator.objects import names as etcd_names
 from etcd_operator.objects.backup import SNAPSHOT_APPLICATION
-from etcd_operator.observation.restore import s3_destination
+from etcd_operator.observation.restore import SKIP_SAFETY_SNAPSHOT, s3_destination
 from etcd_operator.observe import resources
 
 
@@ -36,6 +36,7 @@ class EtcdBackups(Backup):
     SNAPSHOT_KIND = v1_snapshot.KIND
     APPLICATION = etcd_names.APPLICATION
     IN_PLACE = True
+    SKIP_SAFETY_ANNOTATION = SKIP_SAFETY_SNAPSHOT
     NOT_COPIED = ("snapshots", "service")
 
     def hub_spec(self, resource: CustomResource) -> EtcdClusterSpec:
@@ -92,10 +93,15 @@ class EtcdBackups(Backup):
             return []
         spec = self.hub_spec(subject.resource)
         safety = default_destination(spec.snapshots) or request.place.destination
-        if subject.live.condition("Available").get("status") == "False":
-            saved = "probably none, because the cluster has no quorum"
+        if request.options.get("skipSafetySnapshot"):
+            saved = "NONE, because of --skip-safety-snapshot"
+        elif subject.live.condition("Available").get("status") == "False":
+            saved = (
+                "NONE if most members have lost their data; otherwise the restore waits for a quorum to take it, "
+                "unless you add --skip-safety-snapshot"
+            )
         else:
-            saved = f"taken first, below {safety.url(self.prefix(subject, safety))}; if it fails, the restore continues"
+            saved = f"taken first, below {safety.url(self.prefix(subject, safety))}; if it fails, the restore waits"
         revision = _revision(api, subject.live)
         current = f" (now at revision {revision})" if revision else ""
         replaced, lost, work = "including users and roles", "since the snapshot", "downloaded the snapshot"

@@ -245,8 +245,13 @@ def _restore(edit: Edit, resource: CustomResource) -> Forecast:
     if found is None:
         return Forecast()
     key, cluster = found
-    if all(request.resource_name != edit.key.name for request in pending_requests(key, cluster, edit.after, (), {})):
+    requests = pending_requests(key, cluster, edit.after, (), {})
+    request = next((request for request in requests if request.resource_name == edit.key.name), None)
+    if request is None:
         return Forecast()
+    safety = "It waits for a safety snapshot, unless a majority of the members has lost its data."
+    if request.skip_safety_snapshot:
+        safety = "The safety snapshot is skipped, so this cannot be undone."
     pods = [p.metadata.name for p in edit.before.owned(key, POD) if pod_ordinal(name, p.metadata.name) >= 0]
     spec = spec_of(cluster)
     waves = ["All members stop for the restore"]
@@ -255,7 +260,7 @@ def _restore(edit: Edit, resource: CustomResource) -> Forecast:
     return Forecast(
         restarts=tuple(Restart(pod, why, wave) for wave, why in enumerate(waves, 1) for pod in pods),
         data_loss=(DataLoss(cluster.kind.resource.kind, name, "The snapshot replaces all keys, users and roles"),),
-        messages=("The cluster is unavailable during the restore. A safety snapshot is attempted first.",),
+        messages=(f"The cluster is unavailable during the restore. {safety}",),
     )
 
 

@@ -97,6 +97,8 @@
     PasswordMissing: A password Secret lacks the key that `spec.auth` refers to. | Add the key.
     InvalidPermission: A role has a permission without a valid key range. | Set `key`, and a `rangeEnd` that sorts after
       it.
+    SafetySnapshotBlocked: A restore waits because the current data cannot be saved first. | Fix the cause in the
+      message, or annotate the EtcdRestore with `triad.dev/skip-safety-snapshot=true`.
     RestoreFailed: The snapshot that the cluster should start from cannot be selected or verified. | Fix the source that
       the message names.
     RebuildFailed: The Job that rebuilds the cluster from a survivor failed. | Read its logs, or restore a snapshot.
@@ -108,6 +110,8 @@
       message allows https, move all clients to it, and set `spec.tls.plaintextClients` to `Deny`.
     QuotaExceedsVolume: The volumes can fill up before the database reaches its quota. | Raise `spec.storage.size` or
       lower `spec.etcd.quotaBackend`, as the message says. See [Maintenance](../etcd/maintenance.md#size-the-volumes).
+    OwnershipUnknown: A user, role or password is not in `spec.auth`, but stays because the operator has no record of
+      creating it. | See [Users and roles of unknown origin](../etcd/authentication.md#users-and-roles-of-unknown-origin).
     EvenSize: An even number of members tolerates no more failures than one member fewer. | Use an odd `spec.size`.
     VersionDiffers: The image runs another version than `spec.version` says. | Set `spec.version` to the version of the
       image.
@@ -198,7 +202,6 @@
     CancelDowngrade: Cancels a downgrade.
     TurnLog: Advances the Raft log past v2 API entries before a version change.
     Compact: Discards the history before a revision.
-    ConfirmNoBackupVolume: Checks that the PVC for a safety snapshot is really missing.
     VerifyCopies: Compares the hashes of all members before one is removed for a volume move.
     Defragment: Defragments one member, which serves no requests meanwhile.
     Disarm: Clears an alarm whose cause is fixed.

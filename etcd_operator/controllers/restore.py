@@ -17,6 +17,7 @@ from common.sdk import (
     Client,
     Condition,
     CustomResource,
+    Delete,
     Key,
     Plan,
     Reason,
@@ -68,8 +69,8 @@ from etcd_operator.observe.restore import (
     restorable_snapshots,
     target_cluster_name,
 )
-from etcd_operator.rules.backup.snapshots import undo_advice
 from etcd_operator.rules.restore.report import describe_recovery
+from etcd_operator.rules.restore.safety import SAFETY_SNAPSHOT_BLOCKED, skip_advice, undo_advice
 from etcd_operator.rules.state.recovery_progress import can_restore_without, insufficient_space, restored_size
 
 REQUEUE_SECONDS = 2.0
@@ -103,6 +104,8 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     missing_secret: str = ""
     volumes: tuple[int, ...] = ()
     """The size in bytes of each member's PVC."""
+    safety_blocker: str = ""
+    """Why the cluster cannot take its safety snapshot, according to its status."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> EtcdRestoreObservation:
@@ -142,6 +145,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         unusable = restore_volume_problem(volumes, source, spec.size)
     members = find_members_config_map(cluster, world)
     record = read_record(members)
+    degraded = cluster.condition("Degraded")
     return replace(
         observed,
         request=request,
@@ -167,6 +171,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         ),
         missing_secret=next(iter(missing), ""),
         volumes=_pvc_sizes(world, key.namespace, name),
+        safety_blocker=degraded.get("message", "") if degraded.get("reason") == SAFETY_SNAPSHOT_BLOCKED else "",
     )
 
 
@@ -219,16 +224,26 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
     if observed.blocker:  # checked first: a finished Job expires, and its successor would read the snapshot again
         return _in_progress(observed, "Pending", observed.blocker)
     run = observed.run
+    if run is not None and not run.reads(observed.request.source.destination):
+        message = "Selecting the snapshot again, because its destination has changed"
+        delete = Delete("batch/v1", "Job", context.namespace, run.name, run.uid, propagation="Foreground")
+        return _in_progress(observed, "Verifying", message, () if run.terminating else (Step(delete, message),))
     if run is not None and run.ended and not run.succeeded:
         return _failed(observed, run.outcome.reason or "Failed", run.why)
     if run is not None and run.outcome.chosen is not None:
         if small := insufficient_space(restored_size(run.outcome.chosen), observed.volumes):
             return _failed(observed, VOLUME_TOO_SMALL, small)
-        message = f"Verified {describe_selection(run.outcome.chosen)}; the cluster takes a safety snapshot, then stops"
+        message = f"Verified {describe_selection(run.outcome.chosen)}. {_next_step(observed)}"
         return _in_progress(observed, "Verifying", message)
     message = (run.complaint if run is not None else "") or "Selecting and verifying the snapshot"
     manifest = selection_job(context, observed.request, observed.request.source, observed.version)
     return _in_progress(observed, "Verifying", message, ensure_job(manifest, run, "Selecting a snapshot"))
+
+
+def _next_step(observed: EtcdRestoreObservation) -> str:
+    if observed.request.skip_safety_snapshot:
+        return "The cluster stops without a safety snapshot"
+    return observed.safety_blocker or f"The cluster saves its current data, then stops. {skip_advice(observed.request)}"
 
 
 def _create_cluster(observed: EtcdRestoreObservation) -> Plan:

@@ -48,7 +48,13 @@ from etcd_operator.objects.restore_args import (
 )
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery
-from etcd_operator.observation.restore import ObservedRestoreJob, RestoreJobType, RestoreRequest, RestoreSource
+from etcd_operator.observation.restore import (
+    ObservedRestoreJob,
+    RestoreJobType,
+    RestoreRequest,
+    RestoreSource,
+    destination_digest,
+)
 from etcd_operator.observation.stream_report import Promotion
 
 RESTORE_APPLICATION = "etcd-restore"
@@ -58,6 +64,7 @@ RESTORE_PART_LABEL = "triad.dev/restore-part"
 RESTORE_MEMBER_LABEL = "triad.dev/restore-member"
 RESTORE_NAME_LABEL = "triad.dev/restore"
 """Labels with the restore's ID, the Job's type, the pod whose volume it uses, and the EtcdRestore's name."""
+RESTORE_SOURCE_LABEL = "triad.dev/restore-source"
 _TTL_SECONDS = 900
 _TTL_WITH_PVC_SECONDS = 30
 
@@ -98,7 +105,9 @@ def member_version(observed: Observation) -> str:
 def selection_job(context: JobContext, request: RestoreRequest, source: RestoreSource, version: str) -> Manifest:
     """Return the Job that selects and verifies a snapshot."""
     name, arguments = request.resource_name, choose_args(source, version)
-    return _job(context, request.id, "choose", resource_name=name, location=source.destination, arguments=arguments)
+    job = _job(context, request.id, "choose", resource_name=name, location=source.destination, arguments=arguments)
+    labels = {**job["metadata"]["labels"], RESTORE_SOURCE_LABEL: destination_digest(source.destination)}
+    return {**job, "metadata": {**job["metadata"], "labels": labels}}
 
 
 def notification_job(observed: Observation, destination: Destination, prefix: str, done: FinishedRecovery) -> Manifest:

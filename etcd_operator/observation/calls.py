@@ -145,12 +145,6 @@ class ConfirmRestore(RestoreCall, frozen=True):
     id: str
 
 
-class ConfirmNoBackupVolume(RestoreCall, frozen=True):
-    """Confirm that the PVC for the safety snapshot is missing, before a restore goes ahead without one."""
-
-    pvc: str
-
-
 class ConfirmStopped(RestoreCall, frozen=True):
     """Confirm that the StatefulSet is scaled to zero and that at most a minority of pods remains, on dead nodes."""
 

@@ -28,6 +28,8 @@ SnapshotLocation = tuple[Destination, str]
 ID_LENGTH = 12
 RESTORE_FROM_FIELD = "spec.restoreFrom"
 """The `asked_by` value of a new cluster's initial restore."""
+SKIP_SAFETY_SNAPSHOT = "triad.dev/skip-safety-snapshot"
+"""An annotation, because it must take effect on an EtcdRestore that is already waiting, in either API group."""
 RESTORING_MEMBERS = "the members of a restore"
 _ALWAYS_IN_ID = frozenset({"snapshotName", "destination", "key", "before", "beforeRevision", "bumpRevision"})
 """The fields of release 0.1.0. A later one is part of a restore's ID only if it is set."""
@@ -62,6 +64,7 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     source: RestoreSource | None = None
     complaint: str = ""
     """Why `source` is None."""
+    skip_safety_snapshot: bool = False
 
 
 class ObservedRestoreJob(Struct, frozen=True, kw_only=True):
@@ -87,6 +90,12 @@ class ObservedRestoreJob(Struct, frozen=True, kw_only=True):
     outcome: RestoreResult = RestoreResult()
     complaint: str = ""
     """Why it makes no progress, as Kubernetes reports it."""
+    source_digest: str = ""
+    """Identifies the destination in which it selects a snapshot, if that was recorded."""
+
+    def reads(self, destination: Destination) -> bool:
+        """Whether its result holds for this destination. A schedule's can be edited while the restore waits."""
+        return self.source_digest in ("", destination_digest(destination))
 
     @property
     def why(self) -> str:
@@ -130,6 +139,11 @@ class RestoreObservation(Struct, frozen=True, kw_only=True):
 def make_restore_id(*text: str) -> str:
     """Derive a unique restore ID, which is used in Job and directory names."""
     return hashlib.sha256("\0".join(text).encode()).hexdigest()[:ID_LENGTH]
+
+
+def destination_digest(destination: Destination) -> str:
+    """Identify a destination, with the Secrets and the identity that give access to it."""
+    return make_restore_id(msgspec.json.encode(destination.digest_fields()).decode())
 
 
 def resolve_source(

@@ -32,9 +32,11 @@ from etcd_operator.objects.restore import (
     RESTORE_ID_LABEL,
     RESTORE_MEMBER_LABEL,
     RESTORE_PART_LABEL,
+    RESTORE_SOURCE_LABEL,
 )
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_selection
 from etcd_operator.observation.restore import (
+    SKIP_SAFETY_SNAPSHOT,
     ObservedRestoreJob,
     RestoreObservation,
     RestoreRequest,
@@ -184,7 +186,8 @@ def request_for(
         source = resolve_source(resource.spec.source, prefix, schedules, taken)
     else:
         source = resolve_legacy_source(resource.spec)
-    return build_request(make_restore_id(meta.uid), f"EtcdRestore {meta.name}", source, meta.name)
+    request = build_request(make_restore_id(meta.uid), f"EtcdRestore {meta.name}", source, meta.name)
+    return msgspec.structs.replace(request, skip_safety_snapshot=meta.annotations.get(SKIP_SAFETY_SNAPSHOT) == "true")
 
 
 def restorable_snapshots(
@@ -232,6 +235,7 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
         id=labels.get(RESTORE_ID_LABEL, ""),
         part=labels.get(RESTORE_PART_LABEL, ""),
         pod=labels.get(RESTORE_MEMBER_LABEL, ""),
+        source_digest=labels.get(RESTORE_SOURCE_LABEL, ""),
         schedule=labels.get(SCHEDULE_LABEL, ""),
         started_at=epoch(job.metadata.creation_timestamp),
         ended_at=epoch(job.status.completion_time or end.last_transition_time) if end is not None else 0.0,

@@ -43,6 +43,7 @@ _FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})
 _BLOCKED_REASONS = frozenset(
     {
         "RestoreFailed",
+        "SafetySnapshotBlocked",
         SEARCH_FAILED,
         "RebuildFailed",
         "TidyingFailed",

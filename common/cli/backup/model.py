@@ -121,6 +121,8 @@ class Backup(ABC):
     """The application label of the cluster's pods and PVCs."""
     IN_PLACE = False
     """Whether a restore can write to an existing cluster."""
+    SKIP_SAFETY_ANNOTATION = ""
+    """The annotation that makes a restore skip its safety snapshot, if its spec has no field for that."""
     NOT_COPIED: Sequence[str] = ("snapshots",)
     """Fields with which a copy would interfere with the original."""
 

@@ -41,7 +41,7 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     """Nothing but a Job that reads the bucket is created before the user has agreed."""
     if not flags.snapshot:
         raise CommandError("--from: Expected the name of a snapshot, or latest", USAGE)
-    own = require_elasticsearch(subject, flags.fields)
+    own, annotations = _fields_and_annotations(subject, flags)
     to = _recovery_target(api, subject, flags)
     target = choose_target(subject, flags.into)
     if target.template is None and not subject.feature.IN_PLACE:
@@ -49,12 +49,16 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     check_target(api, subject, target)
     place, found = _resolve(api, subject, flags) if to is None else _resolve_point(api, subject, flags, to)
     point = found.target if found.target and found.target.timeline else None  # a snapshot may be newer than the stream
-    request = RestoreRequest(subject, place, found.snapshots, target.name, target.template, own, api.now(), point)
+    request = RestoreRequest(
+        subject, place, found.snapshots, target.name, target.template, flags.fields, api.now(), point
+    )
     spec = {subject.application.cluster_field: target.name, **subject.feature.restore_fields(request), **own}
     if target.template is not None:
         spec["template"] = target.template
     kind = subject.application.restore
     manifest = one_shot(kind, subject.namespace, target.name, spec)
+    if annotations:
+        manifest["metadata"]["annotations"] = annotations
     validate(api, kind, manifest)
     rows = [*_describe_point(request), *describe_snapshots(request), *_describe_target(api, subject, target)]
     rows += subject.feature.restore_effects(api, request)
@@ -66,6 +70,15 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
         terminal.confirm(action, target.name)
     check_target(api, subject, target)
     run(api, kind, manifest, options, lambda status: terminal.show([line] for line in _result(target, status)))
+
+
+def _fields_and_annotations(subject: Subject, flags: RestoreFlags) -> tuple[Object, dict[str, str]]:
+    fields = dict(flags.fields)
+    annotation = subject.feature.SKIP_SAFETY_ANNOTATION
+    annotations = {annotation: "true"} if annotation and fields.pop("skipSafetySnapshot", False) else {}
+    if "skipSafetySnapshot" in fields and not subject.feature.IN_PLACE:
+        raise CommandError(f"--skip-safety-snapshot does not apply to {subject}, which is never overwritten.", USAGE)
+    return require_elasticsearch(subject, fields), annotations
 
 
 def _recovery_target(api: Api, subject: Subject, flags: RestoreFlags) -> RecoveryTarget | None:

@@ -193,7 +193,7 @@ def backup(session: Session, name: str, destination: DestinationFlags, indices: 
     metavar="NAME,...",
     help="Elasticsearch: replace the system indices of these features.",
 )
-@click.option("--skip-safety-snapshot", is_flag=True, help="Elasticsearch: do not first save what is overwritten.")
+@click.option("--skip-safety-snapshot", is_flag=True, help="Do not first save what is overwritten.")
 @run_flags
 @output_flag
 @with_session

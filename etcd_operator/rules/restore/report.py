@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from common.sdk import Event, Plan
 from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_data
-from etcd_operator.rules.backup.snapshots import undo_advice
+from etcd_operator.rules.restore.safety import undo_advice
 
 
 def with_loss_event(plan: Plan, done: FinishedRecovery) -> Plan:

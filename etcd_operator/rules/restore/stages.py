@@ -13,7 +13,6 @@ from common.control.plan import Action
 from common.sdk import Apply, Plan, Reason, Step, timestamp, wait
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
-from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.manifest import Owner
 from common.snapshot.search import await_search
 from etcd_operator.objects.cluster import auth_config_map, members_config_map
@@ -22,9 +21,9 @@ from etcd_operator.objects.restore import cleanup_job, ensure_job, job_context, 
 from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
 from etcd_operator.objects.restore_containers import cleans_up_at_start
 from etcd_operator.observation.auth import managed_auth_after_restore
-from etcd_operator.observation.calls import ConfirmNoBackupVolume, ConfirmRestore, ConfirmStopped
+from etcd_operator.observation.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.evidence import deletion_releases_data
+from etcd_operator.observation.evidence import deletion_releases_data, lost_voters
 from etcd_operator.observation.recovery import (
     ActiveRestore,
     FinishedRecovery,
@@ -44,8 +43,8 @@ from etcd_operator.observation.restore import (
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.observation.state import ClusterRecord
-from etcd_operator.rules.backup.snapshots import safety_destination, safety_snapshot
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
+from etcd_operator.rules.restore.safety import QUORUM_LOST, safety_snapshot, safety_snapshot_is_blocked
 from etcd_operator.rules.state.record import save_recovery_state
 from etcd_operator.rules.state.recovery_progress import (
     awaits_restore,
@@ -62,6 +61,17 @@ LATE_MEMBER_TIMEOUT_SECONDS = 300.0
 
 def restore(observed: Observation) -> Plan | None:
     """Continue the restore in progress, or start a requested one."""
+    plan = _plan_restore(observed)
+    return None if plan is None or safety_snapshot_is_blocked(plan) else plan
+
+
+def await_safety_snapshot(observed: Observation) -> Plan | None:
+    """Report and retry a blocked safety snapshot. The other rules keep running, because they may remove the cause."""
+    plan = _plan_restore(observed)
+    return plan if plan is not None and safety_snapshot_is_blocked(plan) else None
+
+
+def _plan_restore(observed: Observation) -> Plan | None:
     state = observed.recovery_state
     if state.restoring is not None:
         active = state.restoring
@@ -118,15 +128,15 @@ def _restore_in_place(observed: Observation) -> Plan | None:
         return None
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+    if not run.reads(request.source.destination):
+        return None
     if restore_volume_problem(observed.snapshots.volumes, request.source, observed.spec.size) is not None:
         return None
-    safety = safety_snapshot(observed, request.id, request.source.destination)
+    safety = safety_snapshot(observed, request, request.source.destination)
     if isinstance(safety, Plan):
         return safety
     state, reason = _initial_state(observed, request, request.source, run.outcome.chosen, safety)
-    destination = safety_destination(observed, request.source.destination)
-    unsaved = safety.skipped and volume_problem(observed.snapshots.volumes, destination)
-    checks = [ConfirmNoBackupVolume(destination.name)] if unsaved else []
+    checks = [ConfirmLoss(lost_voters(observed))] if safety == QUORUM_LOST else []
     return save_recovery_state(observed, state, reason, *checks, ConfirmRestore(request.id))
 
 

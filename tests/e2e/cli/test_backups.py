@@ -59,6 +59,8 @@ def test_etcd(cluster, namespace, triad, flags, bucket):
     code, shown = triad.answering(lambda: None, "no", "restore", "config", "--from", first["name"])
     assert code == 1
     assert all(text in shown for text in (first["key"], "now at revision 52", "data-config-0", "Nothing was changed"))
+    unsaved = triad.json("restore", tour.application.name, "--skip-safety-snapshot", "--dry-run")
+    assert unsaved["metadata"]["annotations"] == {"triad.dev/skip-safety-snapshot": "true"}
     assert cluster.list_(V1, "EtcdRestore", namespace) == []
     code, shown = triad.answering(lambda: None, "config", "restore", "config", "--from", first["name"])
     assert code == 0, shown

@@ -96,6 +96,48 @@ def test_restore_is_undone_with_its_safety_snapshot(etcd, bucket):
     assert keys.get("key") == "new"
 
 
+def test_restore_waits_for_members_that_have_not_started_unless_it_is_annotated(etcd, bucket):
+    etcd.create(size=1, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
+    keys = keys_of(etcd)
+    keys.put("key", "old")
+    ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
+    keys.put("key", "new")
+
+    def edit(**spec):
+        etcd.cluster.patch(V1, "EtcdCluster", etcd.namespace, etcd.name, {"spec": spec})
+
+    def await_message(name, text):
+        def reported():
+            status = str(etcd.cluster.get(V1, "EtcdRestore", etcd.namespace, name).get("status"))
+            return State(text in status, status)
+
+        eventually(reported, WITHIN, text)
+
+    def restore_before_the_members_start(name, **source):
+        edit(hibernated=True)
+        eventually(lambda: State(not etcd.pods(), "the member runs"), WITHIN)
+        restore = {"apiVersion": V1, "kind": "EtcdRestore", "metadata": {"name": name}}
+        etcd.cluster.apply({**restore, "spec": {"clusterName": etcd.name, "source": source}}, etcd.namespace)
+        too_large = {"name": "etcd", "resources": {"requests": {"cpu": "1000"}}}
+        edit(hibernated=False, podTemplate={"spec": {"containers": [too_large]}})
+        await_message(name, "the members have no quorum")
+
+    restore_before_the_members_start("back")
+    edit(podTemplate=None)
+    saved = ask(etcd, "EtcdRestore", "back", clusterName=etcd.name, source={})["safetySnapshotKey"]
+    etcd.settle(1, lambda: leftovers_deleted(etcd))
+    assert keys.get("key") == "old"
+
+    restore_before_the_members_start("undo", key=saved)
+    skip = {"metadata": {"annotations": {"triad.dev/skip-safety-snapshot": "true"}}}
+    etcd.cluster.patch(V1, "EtcdRestore", etcd.namespace, "undo", skip)
+    await_message("undo", "No safety snapshot was taken")
+    edit(podTemplate=None)
+    ask(etcd, "EtcdRestore", "undo", clusterName=etcd.name, source={"key": saved})
+    etcd.settle(1)
+    assert keys.get("key") == "new"
+
+
 def test_old_data_is_deleted_from_a_read_write_once_pod_volume(etcd, bucket):
     claim = {"accessModes": ["ReadWriteOncePod"], "resources": {"requests": {"storage": STORAGE["size"]}}}
     etcd.create(size=1, version=VERSION, storage={"claimSpec": claim}, tls=PLAIN, snapshots=schedules(bucket))

@@ -1,4 +1,4 @@
-"""An in-place restore takes a safety snapshot first, and neither that nor a dead node blocks it."""
+"""An in-place restore waits for its safety snapshot, but not for a dead node."""
 
 import msgspec
 import pytest
@@ -11,19 +11,20 @@ from common.snapshot.observation import ObservedRun, ObservedSnapshots
 from common.snapshot.observe import JOB_NAME
 from etcd_operator.act.preconditions import unmet_restore_precondition
 from etcd_operator.analyze import analyze
-from etcd_operator.api import v1, v1_restore
+from etcd_operator.api import coreos_v1beta2_restore, v1, v1_restore
 from etcd_operator.controllers import restore
-from etcd_operator.observation.calls import ConfirmRestore, ConfirmStopped
+from etcd_operator.observation.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState
-from etcd_operator.observe.restore import _is_scaled_to_zero
-from etcd_operator.rules.restore import stages as rules
+from etcd_operator.observation.restore_result import RestoreResult
+from etcd_operator.observe.restore import _is_scaled_to_zero, request_for
 from etcd_operator.rules.state.record import desired_replicas
 from etcd_operator.rules.state.recovery_progress import can_restore_without
-from tests.support.etcd.observations import applied, cluster, reasons
+from tests.support.etcd.observations import applied, cluster, next_actions, reasons
 from tests.support.etcd.resources import CLUSTER, Cluster, made
 from tests.unit.etcd_operator.controllers.test_restore import observation
 from tests.unit.etcd_operator.rules.restore.test_quorum_loss import rebuilding
 from tests.unit.etcd_operator.rules.restore.test_stages import (
+    CHOSEN,
     SAFETY,
     TAKEN,
     asked,
@@ -85,22 +86,92 @@ def test_status_says_how_to_undo_the_restore():
     assert f"To undo it, create an EtcdRestore with source.key {TAKEN.key}" in status["message"]
 
 
-@pytest.mark.parametrize(
-    ("observed", "why"),
-    [
-        (verified(cluster("abc", down="abc", known=False)), "no quorum"),
-        (verified(cluster("abc", snapshots=SCHEDULES), missing_secrets=("keys",)), "Secret keys does not exist"),
-        (verified(cluster("abc", snapshots=ON_VOLUME), volumes={"backups": "missing"}), "PVC backups does not exist"),
-        (verified(cluster("abc"), job(ended=NOW - 1, reason="AccessDenied")), "failed: AccessDenied"),
-        (verified(cluster("abc"), job(started=NOW - 120, complaint="Unschedulable")), "120 s: Unschedulable"),
-        (verified(cluster("abc"), job(started=NOW - 1800)), "did not finish in 1800 s"),
-        (verified(cluster("abc"), job(ended=NOW - 120, succeeded=True)), "was lost"),
-    ],
-)
-def test_restore_goes_on_without_a_safety_snapshot_and_says_why(observed, why):
-    status = final_status(observed)
-    assert why in status["message"].partition("No safety snapshot was taken")[2]
+SKIP = "triad.dev/skip-safety-snapshot"
+STARTING = cluster("abc", down="abc", known=False)
+BLOCKED = {
+    "no quorum": verified(STARTING),
+    "the members have no quorum": verified(replace(STARTING, pods=())),
+    "Secret keys does not exist": verified(cluster("abc", snapshots=SCHEDULES), missing_secrets=("keys",)),
+    "PVC backups does not exist": verified(cluster("abc", snapshots=ON_VOLUME), volumes={"backups": "missing"}),
+    "failed: AccessDenied": verified(cluster("abc"), job(ended=NOW - 1, reason="AccessDenied")),
+    "cannot start: Unschedulable": verified(cluster("abc"), job(started=NOW - 120, complaint="Unschedulable")),
+    "did not finish in 1800 s": verified(cluster("abc"), job(started=NOW - 1800)),
+    "was lost": verified(cluster("abc"), job(ended=NOW - 120, succeeded=True)),
+}
+
+
+@pytest.mark.parametrize("why", BLOCKED)
+def test_restore_waits_for_its_safety_snapshot_until_the_user_skips_it(why):
+    observed = BLOCKED[why]
+    plan = analyze(observed)
+    assert written_by(plan).restoring is None
+    degraded = next(condition for condition in plan.conditions if condition.type == "Degraded")
+    assert (degraded.status, degraded.reason) == ("True", "SafetySnapshotBlocked")
+    assert why in degraded.message
+    assert plan.requeue_after <= 5  # no watch reports the annotation
+    assert f"annotate EtcdRestore back with {SKIP}=true" in degraded.message
+
+    request = replace(observed.restores.requests[0], skip_safety_snapshot=True)
+    status = final_status(replace(observed, restores=replace(observed.restores, requests=(request,))))
+    assert SKIP in status["message"].partition("No safety snapshot was taken")[2]
     assert "safetySnapshotKey" not in status
+
+
+@pytest.mark.parametrize("value", ["true", "false"])
+@pytest.mark.parametrize(
+    ("kind", "spec"),
+    [(v1_restore.KIND, {"clusterName": "db"}), (coreos_v1beta2_restore.KIND, {"etcdCluster": {"name": "db"}})],
+)
+def test_annotation_skips_the_safety_snapshot_in_both_api_groups(kind, spec, value):
+    there = Cluster()
+    resource = there.world.resource(there.add(kind, "db", spec))
+    resource = replace(resource, metadata=replace(resource.metadata, annotations={SKIP: value}))
+    assert request_for(resource, (), {}).skip_safety_snapshot == (value == "true")
+
+
+@pytest.mark.parametrize(("seconds", "retried"), [(1, False), (120, True)])
+def test_failed_safety_snapshot_is_retried(seconds, retried):
+    observed = verified(cluster("abc"), job(ended=NOW - seconds, reason="NoQuorum"))
+    assert next_actions(observed) == ([f"Delete Job {SAFETY.name}"] if retried else [])
+
+
+def test_lost_member_is_replaced_while_the_safety_snapshot_is_blocked():
+    damaged = cluster("abc", lost="b", snapshots=SCHEDULES)
+    assert next_actions(verified(damaged, missing_secrets=("keys",))) == next_actions(damaged) != []
+
+
+@pytest.mark.parametrize("lost", ["bc", "abc"])
+def test_lost_quorum_needs_no_safety_snapshot_once_a_live_read_confirms_it(lost):
+    observed = verified(cluster("abc", lost=lost, down="abc", known=False))
+    check = confirmations(analyze(observed))[0]
+    assert isinstance(check, ConfirmLoss)
+    assert unmet_restore_precondition(check, observed) == ""
+    assert "is not lost" in unmet_restore_precondition(check, STARTING)
+    assert "No safety snapshot was taken: too many members" in final_status(observed)["message"]
+
+
+async def waiting_restore():
+    there = Cluster()
+    there.add(v1.KIND, "db", CLUSTER)
+    key = there.add(v1_restore.KIND, "back", {"clusterName": "db"})
+    there.ran(made(await there.plan(key), "Job"), msgspec.json.encode(RestoreResult(chosen=CHOSEN)).decode())
+    return there, key
+
+
+async def test_restore_reports_why_it_waits():
+    there, key = await waiting_restore()
+    assert SKIP in (await there.report(key))["message"]
+    conditions = msgspec.to_builtins(list(analyze(BLOCKED["failed: AccessDenied"]).conditions))
+    there.add(v1.KIND, "db", CLUSTER, {"conditions": conditions})
+    assert "AccessDenied" in (await there.report(key))["message"]
+
+
+async def test_snapshot_is_verified_again_if_the_schedule_moves_while_the_restore_waits():
+    there, key = await waiting_restore()
+    there.add(v1.KIND, "db", {**CLUSTER, "snapshots": [{**SCHEDULES[0], "destination": {"bucket": "other"}}]})
+    assert [type(action) for action in confirmations(await there.plan(key))] == [Delete]
+    outdated = asked(cluster("abc"), replace(chosen(), source_digest="other"))
+    assert written_by(analyze(outdated)).restoring is None
 
 
 def only_stuck(observed, *names):
@@ -191,11 +262,3 @@ def test_members_tidy_volumes_that_no_job_can_share(mode, asked_by, by_init_cont
     assert init_containers(replace(observed, pods=(replace(observed.pods[0], tidied=True),))) == []
     never_joined = replace(observed, pods=(replace(observed.pods[0], tidied=True, ready=False),))
     assert init_containers(never_joined) == init_containers(observed)
-
-
-def test_safety_snapshot_is_skipped_only_if_a_live_read_finds_no_pvc():
-    cached = verified(cluster("abc", snapshots=ON_VOLUME), volumes={"backups": "missing"})
-    check = rules.restore(cached).steps[0].action
-    live = replace(cached, snapshots=replace(cached.snapshots, volumes={"backups": "shared"}))
-    assert unmet_restore_precondition(check, cached) == ""
-    assert unmet_restore_precondition(check, live) == "PVC backups can take a safety snapshot"

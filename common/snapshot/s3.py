@@ -12,6 +12,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from io import BytesIO
+from itertools import chain
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -20,6 +21,7 @@ from common.snapshot import failure
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.failure import Failure
 from common.snapshot.object_lock import Lock, LockReader
+from common.snapshot.pages import requested_objects
 from common.snapshot.s3_errors import ServerError, agent_failure, bucket_failure, connection_remedy, summarize
 from common.snapshot.s3_session import AwsSecret, create_session
 from common.snapshot.storage import (
@@ -96,34 +98,49 @@ class Bucket(Storage):
 
     def list_(self, prefix: str) -> list[StoredObject]:
         """Return all objects whose keys start with the prefix, sorted by key, except those of continuous backups."""
-        found: list[StoredObject] = []
+        found: dict[str, StoredObject] = {}
         after = ""
         while True:
             for stored in self.scan(prefix, after):
                 parent, stream, _ = stored.key.partition(f"/{STREAM_FOLDER}")
                 if not stream:
-                    found.append(stored)
+                    found[stored.key] = stored
                 elif after < (end := f"{parent}{stream}~"):
                     after = end
                     break
             else:
-                return found
+                return [found[key] for key in sorted(found)]
 
     def scan(self, prefix: str, after: str = "", *, recursive: bool = True) -> Iterator[StoredObject]:
         """Lazily yield the objects whose keys start with the prefix and sort after `after`, in that order."""
         options = ({"StartAfter": after} if after else {}) | ({} if recursive else {"Delimiter": "/"})
         with self.translate_errors():
-            for page in self._pages(Prefix=prefix, **options):
-                for o in page.get("Contents", ()):
-                    yield StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp())
+            yield from requested_objects(self._object_pages(prefix, options), prefix, after, recursive=recursive)
+
+    def _object_pages(self, prefix: str, options: Mapping[str, str]) -> Iterator[list[StoredObject]]:
+        """Yield the pages of a listing, or all of it as one if a later page may have earlier keys."""
+        pages = self._pages(Prefix=prefix, **options)
+        first = next(pages)
+        objects = _objects(first)
+        if first.get("IsTruncated") and objects and not self._seeks_by_key(prefix, objects):
+            objects += chain.from_iterable(map(_objects, pages))
+        yield objects
+        yield from map(_objects, pages)
+
+    def _seeks_by_key(self, prefix: str, page: list[StoredObject]) -> bool:
+        """Whether a listing can start after a key that does not exist, which takes a server that sorts by key."""
+        position = max(stored.key for stored in page) + "~"
+        probe = self._client.list_objects_v2(Bucket=self.name, Prefix=prefix, StartAfter=position, MaxKeys=1)
+        return all(stored.key > position for stored in _objects(probe))
 
     def folders(self, prefix: str) -> list[str]:
         """Return the common prefixes under a prefix that contain objects, each with its trailing slash."""
         with self.translate_errors():
             pages = self._pages(Prefix=prefix, Delimiter="/")
-            listed = [str(f["Prefix"]) for page in pages for f in page.get("CommonPrefixes", ())]
+            listed = {str(f["Prefix"]) for page in pages for f in page.get("CommonPrefixes", ())}
+            below = sorted(folder for folder in listed if folder.startswith(prefix) and folder != prefix)
             # MinIO also lists a prefix whose objects all have delete markers.
-            return [folder for folder in listed if any(page.get("Contents") for page in self._pages(Prefix=folder))]
+            return [folder for folder in below if any(page.get("Contents") for page in self._pages(Prefix=folder))]
 
     def _pages(self, **options: str) -> Iterator[JsonDict]:
         yield from self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, **options)
@@ -223,6 +240,10 @@ class Bucket(Storage):
             pages = self._client.get_paginator("list_multipart_uploads").paginate(Bucket=self.name, Prefix=prefix)
             found = [u for page in pages for u in page.get("Uploads", ())]
         return [(u["Key"], u["UploadId"]) for u in found if u["Initiated"] < moment]
+
+
+def _objects(page: JsonDict) -> list[StoredObject]:
+    return [StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp()) for o in page.get("Contents", ())]
 
 
 def _client(bucket: BucketConfig, secret: AwsSecret) -> Any:

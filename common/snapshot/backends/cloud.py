@@ -9,7 +9,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 from functools import partial
-from itertools import chain
 from typing import IO, Any, Literal
 
 from obstore.exceptions import AlreadyExistsError, BaseError, PreconditionError
@@ -18,6 +17,7 @@ from obstore.store import AzureStore, GCSStore
 from common.snapshot import failure
 from common.snapshot.failure import Failure
 from common.snapshot.mounted_secret import MountedSecret
+from common.snapshot.pages import requested_objects
 from common.snapshot.pipe import BATCH_BYTES, piped
 from common.snapshot.s3_errors import summarize
 from common.snapshot.secret_keys import CA
@@ -129,19 +129,21 @@ class CloudStorage(Storage):
         """Yield objects in order. obstore lists only whole folders, and a server may ignore the offset."""
         folder = prefix.rpartition("/")[0] or None
         with self._translate_errors("list"):
-            if recursive:
-                listed = chain.from_iterable(self._store.list(folder, offset=after or None, chunk_size=1000))
-            else:
-                listed = chain(self._store.list_with_delimiter(folder)["objects"])
-            for found in listed:
-                if found["path"].startswith(prefix) and found["path"] > after:
-                    yield StoredObject(found["path"], found["size"], found["last_modified"].timestamp())
+            listed = (
+                self._store.list(folder, offset=after or None, chunk_size=1000)
+                if recursive
+                else [self._store.list_with_delimiter(folder)["objects"]]
+            )
+            pages = (
+                [StoredObject(o["path"], o["size"], o["last_modified"].timestamp()) for o in page] for page in listed
+            )
+            yield from requested_objects(pages, prefix, after, recursive=recursive)
 
     def folders(self, prefix: str) -> list[str]:
         """Return the folders that contain objects. A hierarchical namespace also lists empty ones."""
         with self._translate_errors("list"):
             listed = self._store.list_with_delimiter(prefix.rpartition("/")[0] or None)["common_prefixes"]
-            matching = [name for name in listed if name.startswith(prefix)]
+            matching = {name for name in listed if name.startswith(prefix)}
             return sorted(f"{name}/" for name in matching if next(self._store.list(name, chunk_size=1), None))
 
     def size(self, key: str) -> int | None:

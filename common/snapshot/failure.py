@@ -13,6 +13,7 @@ STORAGE_ERROR = "StorageError"
 OBJECT_MISSING = "ObjectMissing"
 PREFIX_TAKEN = "PrefixTaken"
 CHECKSUM_MISMATCH = "ChecksumMismatch"
+SNAPSHOT_EMPTY = "SnapshotEmpty"
 CREDENTIALS_CONFLICT = "CredentialsConflict"
 IDENTITY_REJECTED = "IdentityRejected"
 TOKEN_EXPIRED = "TokenExpired"  # noqa: S105

@@ -41,6 +41,8 @@ class StoredSnapshot(Struct, frozen=True, rename="camel", kw_only=True, omit_def
     index_count: int | None = None
     indices: tuple[str, ...] = ()
     """Only for a selected snapshot."""
+    empty: bool = False
+    """Whether it has none of the user's data. It counts as the latest only if all others are empty too."""
 
 
 class RecoverableWindow(Struct, frozen=True, rename="camel", kw_only=True):
@@ -82,7 +84,8 @@ def newest_first(snapshots: Iterable[StoredSnapshot]) -> list[StoredSnapshot]:
 def select(snapshots: Iterable[StoredSnapshot], wanted: str) -> StoredSnapshot | None:
     """Return the snapshot with this name or key, or for `latest` the newest complete one."""
     if wanted == LATEST:
-        return next((s for s in newest_first(snapshots) if s.state == COMPLETE and not s.safety), None)
+        complete = [s for s in newest_first(snapshots) if s.state == COMPLETE and not s.safety]
+        return next(iter([s for s in complete if not s.empty] or complete), None)
     return next((s for s in newest_first(snapshots) if wanted in (s.name, s.key, f"{s.prefix}/{s.name}")), None)
 
 

@@ -14,7 +14,7 @@ from common.sdk import Failure
 from common.snapshot import failure
 from es_operator.api.versions import Version
 from es_operator.client.cluster import Client, Unreachable
-from es_operator.observation.restore import SnapshotContents
+from es_operator.observation.restore import SnapshotContents, is_user_index
 
 KEYS_NOT_LOADED = "KeysNotRead"
 PLUGIN_MISSING = "PluginMissing"
@@ -101,6 +101,11 @@ class SnapshotInfo(Struct, frozen=True, kw_only=True):
             data_streams=frozenset(self.data_streams),
             features={state.feature_name: state.indices for state in self.feature_states},
         )
+
+    @property
+    def empty(self) -> bool:
+        """Whether it succeeded without saving any of the user's indices."""
+        return self.state == "SUCCESS" and not any(map(is_user_index, self.indices))
 
     @property
     def taken(self) -> float:

@@ -16,7 +16,7 @@ from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
 from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, run_snapshot_job, snapshot_parser
-from common.snapshot.failure import OBJECT_LOCKED, OBJECT_MISSING, PERMANENT_REASONS, STORAGE_FULL
+from common.snapshot.failure import OBJECT_LOCKED, OBJECT_MISSING, PERMANENT_REASONS, SNAPSHOT_EMPTY, STORAGE_FULL
 from common.snapshot.manifest import Owner
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
@@ -40,7 +40,7 @@ from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 
 log = logging.getLogger(__name__)
 OLDEST_WITH_METADATA = Version(7, 3, 0)
-PERMANENT_FAILURES = PERMANENT_REASONS | {PLUGIN_MISSING, SNAPSHOT_PARTIAL, DESTINATION_UNSUPPORTED}
+PERMANENT_FAILURES = PERMANENT_REASONS | {PLUGIN_MISSING, SNAPSHOT_EMPTY, SNAPSHOT_PARTIAL, DESTINATION_UNSUPPORTED}
 
 
 class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
@@ -104,8 +104,24 @@ async def take_snapshot(
     if (incomplete := _failure_of(done)) is not None:
         explained = with_remedy(incomplete)
         raise after_retention(explained, deleted, warning) if explained.reason == STORAGE_FULL else incomplete
+    await _require_contents(snapshots, request, owner, done)
     log.info("Snapshot completed", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
     return replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
+
+
+async def _require_contents(
+    snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, done: SnapshotInfo
+) -> None:
+    """Raise Failure if a schedule has stopped saving indices. A new cluster has none, and that is no failure."""
+    if not done.empty or any(pattern.startswith(".") for pattern in request.indices):
+        return
+    for one in reversed(await snapshots.list_(request.repository)):
+        if one.state == "SUCCESS" and not one.empty and belongs_to_schedule(one, request, owner):
+            raise Failure(
+                SNAPSHOT_EMPTY,
+                f"Snapshot {done.snapshot} has none of your indices, unlike {one.snapshot}. Restore them, or correct "
+                "the schedule's indices. If they were deleted on purpose, rename the schedule.",
+            )
 
 
 async def _as_full_bucket(failed: Failure, snapshots: SnapshotClient, repository: str) -> Failure | None:
@@ -210,6 +226,20 @@ def snapshots_to_delete(
     owned: Sequence[SnapshotInfo], count: int | None, max_age: float | None, now: float
 ) -> list[SnapshotInfo]:
     """Select the expired and the obsolete incomplete snapshots from those of one schedule, given oldest first.
+
+    An empty snapshot does not count against those that have data.
+    """
+    if all(s.empty or s.state == "FAILED" for s in owned):
+        return _superseded(owned, count, max_age, now)
+    successful = [s for s in owned if s.state == "SUCCESS"]
+    empty = [s for s in expired(successful, count, max_age, now) if s.empty]
+    return _superseded([s for s in owned if not s.empty], count, max_age, now) + empty
+
+
+def _superseded(
+    owned: Sequence[SnapshotInfo], count: int | None, max_age: float | None, now: float
+) -> list[SnapshotInfo]:
+    """Apply the policy to snapshots that can replace each other.
 
     While an index is red, every snapshot is PARTIAL, possibly for months. Successful snapshots are then kept, because
     only they contain that index. Retention applies to the partial ones separately, so that the bucket does not fill up.

@@ -18,13 +18,15 @@ from common.snapshot.catalog import OWNER_MARKER
 from common.snapshot.entrypoint import retry_failures
 from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR
 from common.snapshot.list_program import ListRequest, list_parser, run_list_program
-from common.snapshot.listing import COMPLETE, FAILED, PARTIAL, StoredSnapshot, newest_first, select
+from common.snapshot.listing import COMPLETE, FAILED, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 from common.snapshot.storage import Storage
 from es_operator.jobs import safety
 from es_operator.jobs.ownership import recorded_owner
 from es_operator.jobs.repository_files import newest_generation
-from es_operator.jobs.restore import SNAPSHOT_BLOB_PREFIX
+from es_operator.observation.restore import is_user_index
 
+SNAPSHOT_BLOB_PREFIX = "snap-"
+"""The prefix of the blob that each snapshot adds at the root of its repository."""
 _SUCCESS = 1
 _STATES = {_SUCCESS: COMPLETE, 3: PARTIAL}
 _UID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -65,6 +67,8 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
     # A copy of the namespace writes next to the cluster's own repository, and its snapshots may be newer.
     own = [s for s in found if request.owner_uid and s.prefix.endswith(request.owner_uid)]
     selected = select(own, request.select) or select(found, request.select)
+    if selected is not None and selected.empty and request.select == LATEST:
+        selected = select([s for s in found if not s.empty], LATEST) or selected
     if selected is None:
         return []
     data = _repository_data(bucket, selected.prefix)
@@ -72,11 +76,17 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
     return [replace(selected, indices=tuple(sorted(n for n, uuids in data.contents() if uuid in uuids)))]
 
 
+def has_user_data(bucket: Storage, path: str) -> bool:
+    """Whether a snapshot in the repository at this path has any of the user's indices."""
+    return any(map(is_user_index, _repository_data(bucket, path).indices))
+
+
 def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
     data = _repository_data(bucket, path)
     if not data.snapshots:
         return
     counts = Counter(uuid for _, uuids in data.contents() for uuid in uuids)
+    with_data = {uuid for name, uuids in data.contents() if is_user_index(name) for uuid in uuids}
     blob = _below(path) + SNAPSHOT_BLOB_PREFIX
     written = {o.key: o.modified for o in bucket.list_(blob)}  # old versions record no time in index-N
     owner = _owner_uid(bucket, path)
@@ -91,6 +101,7 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
             owner_uid=owner,
             version=one.version if isinstance(one.version, str) and one.index_version is None else "",
             index_count=counts[one.uuid],
+            empty=one.uuid not in with_data,
         )
 
 

@@ -25,6 +25,7 @@ from es_operator.api.versions import Version
 from es_operator.client.restore_target import has_security_plugin, read_inventory, stop_background_jobs
 from es_operator.client.snapshots import PLUGIN_MISSING, REQUEST_REJECTED, SnapshotClient, SnapshotInfo
 from es_operator.jobs import safety
+from es_operator.jobs.listing import SNAPSHOT_BLOB_PREFIX, has_user_data
 from es_operator.jobs.ownership import recorded_owner
 from es_operator.jobs.recovery import RESTORE_INCOMPLETE, await_restore, restore_has_started
 from es_operator.jobs.repository import (
@@ -42,8 +43,8 @@ SNAPSHOT_MISSING, INDEX_EXISTS = "SnapshotMissing", "IndexExists"
 FEATURE_STATES_UNSUPPORTED, GLOBAL_STATE_UNSUPPORTED = "FeatureStatesUnsupported", "GlobalStateUnsupported"
 INDEX_PROTECTED, NOTHING_TO_RESTORE = "IndexProtected", "NothingToRestore"
 MAX_SKIPPED_BYTES = 2000
-INDEX_LATEST_BLOB, SNAPSHOT_BLOB_PREFIX = "index.latest", "snap-"
-"""The blob at the root of every repository, and the prefix of the blob that each snapshot adds there."""
+INDEX_LATEST_BLOB = "index.latest"
+"""The blob at the root of every repository."""
 NODE_FILTER_SETTINGS = [
     f"index.routing.allocation.{kind}.{by}"
     for kind in ("require", "include", "exclude")
@@ -201,7 +202,10 @@ def newest_repository_path(bucket: Storage, request: RestoreRequest) -> str:
     found = [o for folder in folders for o in bucket.list_(f"{folder}{INDEX_LATEST_BLOB}")]
     if not found:
         raise Failure(SNAPSHOT_MISSING, f"Bucket {bucket.name} has no snapshots under {request.below}/")
-    return max(found, key=lambda o: o.modified).key.removesuffix(f"/{INDEX_LATEST_BLOB}")
+    paths = [o.key.removesuffix(f"/{INDEX_LATEST_BLOB}") for o in sorted(found, key=lambda o: o.modified, reverse=True)]
+    if request.key or len(paths) == 1:
+        return paths[0]
+    return next((path for path in paths if has_user_data(bucket, path)), paths[0])
 
 
 def _parse_cutoff(before: str) -> float:
@@ -209,7 +213,7 @@ def _parse_cutoff(before: str) -> float:
 
 
 def select_snapshot(found: Sequence[SnapshotInfo], request: RestoreRequest, base: str) -> SnapshotInfo:
-    """Return the named snapshot, or else the newest successful one. A partial snapshot has to be named."""
+    """Return the named snapshot, or else the newest successful one, with data if any of them has some."""
     before = _parse_cutoff(request.before)
     if not request.key:
         found = [s for s in found if s.state == "SUCCESS" and not s.snapshot.startswith(safety.PREFIX)]
@@ -217,7 +221,7 @@ def select_snapshot(found: Sequence[SnapshotInfo], request: RestoreRequest, base
     if not candidates:
         missing = f"Snapshot {request.key} was not found" if request.key else "No successful snapshot was found"
         raise Failure(SNAPSHOT_MISSING, f"{missing} in {request.place.bucket}/{base}")
-    return candidates[-1]
+    return ([s for s in candidates if not s.empty] or candidates)[-1]
 
 
 def _select_contents(

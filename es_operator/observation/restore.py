@@ -9,6 +9,14 @@ from msgspec import Struct
 from common.sdk import Destination
 from common.snapshot.result import BaseResult
 
+INTERNAL_PREFIXES = (".", "ilm-history-", "security-auditlog-", "top_queries-")
+"""The names that servers, their plugins and Kibana use. A restore skips those that conflict with a live index."""
+
+
+def is_user_index(name: str) -> bool:
+    """Whether an index, or the data stream that it backs, is not one that even an unused cluster can have."""
+    return not name.removeprefix(".ds-").startswith(INTERNAL_PREFIXES)
+
 
 class RestoreResult(BaseResult, frozen=True, kw_only=True):
     """The result of one restore. `key` is the name of the selected snapshot."""

@@ -13,10 +13,8 @@ from collections.abc import Sequence
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES
 from es_operator.api.versions import Version
 from es_operator.observation.auth import SECURITY_INDEX
-from es_operator.observation.restore import Inventory, Selection, SnapshotContents
+from es_operator.observation.restore import INTERNAL_PREFIXES, Inventory, Selection, SnapshotContents
 
-INTERNAL_PREFIXES = (".", "ilm-history-", "security-auditlog-", "top_queries-")
-"""The names that servers, their plugins and Kibana use. They are skipped only if they conflict with a live index."""
 FIRST_WITH_FEATURE_STATES_ONLY = Version(8, 0, 0)
 """From this version on, a system index cannot be restored by name."""
 IN_CLUSTER = "the cluster has its own"

@@ -77,6 +77,9 @@ class Bucket:
     def list_(self, prefix: str) -> list[StoredObject]:
         return [o for o in self._objects if o.key.startswith(prefix)]
 
+    def scan(self, prefix: str, *, recursive: bool) -> list[StoredObject]:
+        return [o for o in self.list_(prefix) if recursive or "/" not in o.key.removeprefix(prefix)]
+
 
 def test_new_cluster_does_not_select_its_own_repository() -> None:
     """A scheduled snapshot may run before the restore does."""

@@ -92,7 +92,8 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
                 raise Failure("VolumeNotEmpty", "The volume already has data; restore under another name")
             return msgspec.json.decode(done.read_bytes(), type=JobResult)  # an earlier pod could not report it
         storage = open_storage(entrypoint.bucket_config_from(options))
-        complete = (m for m in catalog.Catalog(storage, f"{options.prefix}/").good() if options.key in ("", m.key))
+        folder = options.key.rpartition("/")[0] if options.key.startswith(f"{options.prefix}/") else options.prefix
+        complete = (m for m in catalog.Catalog.directly_under(storage, folder).good() if options.key in ("", m.key))
         if (chosen := max(complete, key=lambda manifest: manifest.taken, default=None)) is None:
             message = f"Found no complete snapshot {options.key or 'at all'} in {storage.name}/{options.prefix}"
             raise Failure(backups_program.SNAPSHOT_MISSING, message)
@@ -116,6 +117,6 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
 
 
 def _list(storage: Storage, request: list_program.ListRequest) -> list[listing.StoredSnapshot]:
-    index = catalog.index_objects(storage.list_(f"{request.prefix}/"))
+    index = catalog.index_objects(list(storage.scan(f"{request.prefix}/", recursive=False)))
     found = listing.newest_first(list_program.described_snapshots(storage, index, request.prefix))
     return list(filter(None, [listing.select(found, request.select)])) if request.select else found

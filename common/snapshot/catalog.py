@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from functools import partial
-from itertools import islice
+from itertools import chain, islice
 
 import msgspec
 from msgspec import Struct
@@ -136,14 +136,19 @@ class Catalog:
         self.locked: dict[str, Lock] = {}
         """The expired snapshots that `prune` kept because of Object Lock, oldest first."""
 
+    @classmethod
+    def directly_under(cls, bucket: Storage, prefix: str) -> Catalog:
+        """Return the snapshots in one folder. Deeper keys are copies, or belong to other clusters."""
+        return cls(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix)
+
     def good(self) -> Iterator[Manifest]:
-        """Yield the snapshots whose object has the size in its manifest, newest first."""
+        """Yield the snapshots that are not empty and have the size in their manifest, newest first."""
         for key, manifest in read_manifests(self._bucket, self._index.manifests):
             if self._index.is_complete(manifest, key):
                 yield manifest
 
     def corrupt(self) -> Iterator[Manifest]:
-        """Yield the snapshots whose object exists but does not match its manifest, newest first."""
+        """Yield the snapshots whose object exists, but is empty or does not match its manifest, newest first."""
         for key, manifest in read_manifests(self._bucket, self._index.manifests):
             if manifest.key in self._index.objects and not self._index.is_complete(manifest, key):
                 yield manifest
@@ -167,9 +172,12 @@ class Catalog:
         manifests = read_manifests(self._bucket, self._index.manifests)
         own = [(key, m) for key, m in manifests if _belongs_to(m, owner, schedule)]
         good = [m for key, m in own if self._index.is_complete(m, key)]
-        deleted = self.delete([m for m in expired(good, count, max_age, now) if m.key not in keep], now)
+        newest = max((m.taken for m in good), default=0.0)
+        empty = [m for key, m in own if m.empty and key == m.key + MANIFEST_SUFFIX and m.taken < newest]
+        deleted = self.delete([m for m in (*expired(good, count, max_age, now), *empty) if m.key not in keep], now)
         for key, manifest in own:
-            if key == manifest.key + MANIFEST_SUFFIX and manifest.key not in self._index.objects:
+            unlisted = key == manifest.key + MANIFEST_SUFFIX and manifest.key not in self._index.objects
+            if unlisted and self._bucket.size(manifest.key) is None:  # it may have been written during the listing
                 self._bucket.delete_unless_locked(key, now)
         return deleted
 
@@ -250,7 +258,7 @@ def add_snapshot(
     On Failure, no complete snapshot was written. Retention applies only to the snapshots of a schedule.
     """
     count, max_age = (request.count, request.max_age) if request.schedule else (None, None)
-    catalog = partial(Catalog, bucket, f"{request.prefix}/")
+    catalog = partial(Catalog.directly_under, bucket, request.prefix)
     prune = partial(prune_and_list, catalog, request.owner, request.schedule, count, max_age)
     with prune_if_full(lambda: prune(clock())):
         bucket.keyring.recipients()  # first, so that a bad key or bucket costs the application no snapshot
@@ -267,7 +275,7 @@ def upload_object(
     bucket: Storage, request: UploadRequest, name: str, chunks: Iterable[bytes], moment: float, expected_bytes: int = 0
 ) -> Manifest:
     """Hash, encrypt and upload a snapshot as `<time>-<name>`. Its manifest is returned, but not yet written."""
-    recipients, stream = bucket.keyring.recipients(), HashingStream(chunks)
+    recipients, stream = bucket.keyring.recipients(), HashingStream(_require_contents(chunks))
     key = f"{request.prefix}/{datetime.fromtimestamp(moment, UTC):%Y%m%dT%H%M%SZ}-{name}{key_suffix(recipients)}"
     log.info("Uploading snapshot", extra={"key": key})
     size = bucket.upload(key, encrypt(stream, recipients), part_bytes_for(expected_bytes))
@@ -280,6 +288,15 @@ def upload_object(
         schedule=request.schedule,
         recipients=recipients or msgspec.UNSET,
     )
+
+
+def _require_contents(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    rest = filter(None, chunks)
+    if (first := next(rest, None)) is None:
+        raise Failure(
+            failure.SNAPSHOT_EMPTY, "The application sent an empty snapshot, which was not stored; see its log"
+        )
+    return chain([first], rest)
 
 
 def _belongs_to(manifest: Manifest, owner: Owner, schedule: str) -> bool:
@@ -297,7 +314,9 @@ class BucketIndex(Struct, frozen=True, kw_only=True):
     """Newest first."""
 
     def is_complete(self, manifest: Manifest, at: str) -> bool:
-        """Whether the manifest stored under the key `at` belongs to an object of the recorded size."""
+        """Whether the manifest stored under the key `at` belongs to a non-empty snapshot of the recorded size."""
+        if manifest.empty:
+            return False
         stored = self.objects.get(manifest.key)
         return stored is not None and stored.size == manifest.size and at == manifest.key + MANIFEST_SUFFIX
 
@@ -305,7 +324,9 @@ class BucketIndex(Struct, frozen=True, kw_only=True):
 def index_objects(listed: Sequence[StoredObject]) -> BucketIndex:
     """Index a bucket listing."""
     objects = {o.key: o for o in listed}
-    manifests = [o for o in listed if o.key.endswith(MANIFEST_SUFFIX) and not o.key.rpartition("/")[2].startswith(".")]
+    manifests = [
+        o for key, o in objects.items() if key.endswith(MANIFEST_SUFFIX) and not key.rpartition("/")[2].startswith(".")
+    ]
     manifests.sort(key=lambda o: (o.modified, o.key), reverse=True)
     return BucketIndex(objects=objects, manifests=tuple(manifests))
 

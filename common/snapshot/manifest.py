@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import hashlib
 from datetime import datetime
 from typing import Annotated
 
 from msgspec import UNSET, Meta, Struct, UnsetType
 
 MANIFEST_SUFFIX = ".json"
+_EMPTY_SHA256 = hashlib.sha256().hexdigest()
 
 
 class Owner(Struct, frozen=True, rename="camel", kw_only=True):
@@ -54,6 +56,11 @@ class Manifest(Struct, frozen=True, rename="camel", kw_only=True):
     """When the application had sent the snapshot, in milliseconds since the epoch; 0 if unknown."""
     recipients: tuple[str, ...] | UnsetType = UNSET
     """The public keys of an encrypted object."""
+
+    @property
+    def empty(self) -> bool:
+        """Whether the snapshot has no contents. An encrypted one has a size nevertheless."""
+        return self.sha256 == _EMPTY_SHA256
 
     @property
     def taken(self) -> float:

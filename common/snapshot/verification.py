@@ -27,6 +27,8 @@ def checked_contents(storage: Storage, key: str, inspect: Contents | None = None
     yield from inspect(hashed) if inspect else hashed
     if manifest is not None and hashed.sha256 != manifest.sha256:
         raise Failure(failure.CHECKSUM_MISMATCH, f"{key} does not match the checksum in its manifest")
+    if not hashed.size:
+        raise Failure(failure.SNAPSHOT_EMPTY, f"{key} is empty, so it cannot be restored")
 
 
 def check_snapshots(

@@ -50,4 +50,4 @@ def belongs_to_series(style: KeyStyle, prefix: str, key: str) -> bool:
     rest = key.removeprefix(listing_prefix(style, prefix))
     if style == "backup":
         return _SERIES_SUFFIX.fullmatch(rest) is not None
-    return style != "once" or not rest
+    return not rest if style == "once" else "/" not in rest

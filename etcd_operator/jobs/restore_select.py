@@ -48,7 +48,7 @@ def select_snapshot(bucket: Storage, query: SnapshotQuery) -> SelectedSnapshot:
     if query.key:
         manifest = read_manifest(bucket, query.key)
     else:
-        manifest = newest_matching(catalogue_under(bucket, query.prefix).good(), query)
+        manifest = newest_matching(Catalog.directly_under(bucket, query.prefix).good(), query)
     key = manifest.key if manifest is not None else query.key or newest_legacy_backup(bucket, query)
     if not key:
         limits = [" before that time"] if query.before is not None else []
@@ -80,11 +80,6 @@ def verify_snapshot(bucket: Storage, key: str, manifest: Manifest | None, versio
         hash_kv=manifest.hash_kv if manifest is not None else 0,
         compact_revision=manifest.compact_revision if manifest is not None else 0,
     )
-
-
-def catalogue_under(bucket: Storage, prefix: str) -> Catalog:
-    """Return the snapshots directly under a prefix. Deeper keys belong to other clusters."""
-    return Catalog(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix)
 
 
 def newest_matching(good: Iterable[Manifest], query: SnapshotQuery) -> Manifest | None:
@@ -144,7 +139,7 @@ def download_selected(bucket: Storage, query: SnapshotQuery, selected: SelectedS
 
 def _reject_newer_corrupt(bucket: Storage, query: SnapshotQuery, selected: SelectedSnapshot) -> None:
     """Raise Failure if a newer snapshot is truncated. A restore skips it, but a drill has to report it."""
-    for manifest in catalogue_under(bucket, query.prefix).corrupt():
+    for manifest in Catalog.directly_under(bucket, query.prefix).corrupt():
         if manifest.time > selected.time:
             message = f"{bucket.name}/{manifest.key} does not have the recorded size of {manifest.size} bytes"
             raise Failure(failure.CHECKSUM_MISMATCH, f"{message}; the newest restorable snapshot is {selected.key}")

@@ -94,16 +94,16 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
 
 def choose_snapshot(bucket: Storage, request: RestoreRequest) -> Manifest:
     """Return the requested snapshot, or else the newest complete one before the requested time."""
-    below = f"{request.prefix}/shard-{request.shard}/"
+    below = f"{request.prefix}/shard-{request.shard}"
     before = datetime.fromisoformat(request.before).timestamp() if request.before else float("inf")
     # Not by the time of the upload, which says nothing about a copy.
-    for manifest in sorted(Catalog(bucket, below).good(), key=lambda m: m.taken, reverse=True):
+    for manifest in sorted(Catalog.directly_under(bucket, below).good(), key=lambda m: m.taken, reverse=True):
         fits = manifest.taken < before and request.schedule in ("", manifest.schedule)
         if request.key == manifest.key or (not request.key and fits):
             return manifest
     what = f"Snapshot {request.key} is missing or incomplete" if request.key else "There is no complete snapshot"
     cutoff = f" from before {request.before}" if request.before else ""
-    raise Failure(SNAPSHOT_MISSING, f"{what} in {bucket.name}/{below}{cutoff}")
+    raise Failure(SNAPSHOT_MISSING, f"{what} in {bucket.name}/{below}/{cutoff}")
 
 
 def _require_empty(data: Path) -> None:

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.sdk import Failure
+from common.snapshot.catalog import Catalog
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING
 from common.snapshot.listing import RecoveryPoint
 from common.snapshot.manifest import Manifest
@@ -24,7 +25,6 @@ from etcd_operator.jobs.replay.timelines import (
 )
 from etcd_operator.jobs.restore_select import (
     SnapshotQuery,
-    catalogue_under,
     newest_matching,
     select_snapshot,
     verify_snapshot,
@@ -123,7 +123,7 @@ def _newer_snapshot(bucket: Storage, target: Target, end: Replay | None) -> Mani
     """Return the full snapshot that is closer to the target, because no streamer had recorded its revision by then."""
     if end is None or target.revision is not None or target.timeline:
         return None
-    good = catalogue_under(bucket, end.prefix).good()
+    good = Catalog.directly_under(bucket, end.prefix).good()
     newest = newest_matching((m for m in good if target.time is None or m.complete_by <= target.time), SnapshotQuery())
     if newest is None:
         return None

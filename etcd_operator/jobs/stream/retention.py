@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from itertools import islice, takewhile
 
 from common.control.condition import epoch
@@ -69,7 +69,9 @@ def prune_segments(store: StreamStore, now: float) -> None:
     timelines = store.timeline_ids()
     for timeline in timelines:
         records = store.base_records(timeline)
-        existing: Collection[str] = store.snapshot_sizes()  # after the records, so that it has a new base's snapshot
+        listed = store.snapshot_sizes()  # spares a request for each base, but does not prove that one is gone
+        keys = (record.snapshot_key for record in records)
+        existing = {key for key in keys if key in listed or store.bucket.size(key) is not None}
         oldest = min((record.revision for record in records if record.snapshot_key in existing), default=None)
         if oldest is None and timeline == timelines[-1] and not _is_abandoned(store, timeline, now):
             continue

@@ -131,7 +131,7 @@ class Maintenance:
                 raise
             if contents != self._pruned:  # first, because a merge needs room in the bucket
                 prune_stream_snapshots(
-                    store, Catalog(store.bucket, f"{store.prefix}/"), self._request, session.owner, now
+                    store, Catalog.directly_under(store.bucket, store.prefix), self._request, session.owner, now
                 )
                 prune_segments(store, now)
                 self._pruned = contents

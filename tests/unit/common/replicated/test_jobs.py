@@ -1,12 +1,16 @@
 """The Job programs, on the volume backend."""
 
 import json
+from dataclasses import replace
 from itertools import count
 
 import pytest
 
 from common.replicated import jobs
+from common.snapshot.backends import open_storage
+from common.snapshot.storage import BucketConfig
 from tests.support.sample_application import CACHE
+from tests.unit.common.snapshot.test_catalog_retention import store
 
 
 @pytest.fixture
@@ -19,11 +23,11 @@ def run(tmp_path, monkeypatch):
     pods = count()
     monkeypatch.setattr(jobs.socket, "gethostname", lambda: f"job-{next(pods):05}")
 
-    def run(program, *arguments):
+    def run(program, *arguments, backups=CACHE.backups):
         own = ["--longest=60"] if program == "snapshot" else [f"--data={tmp_path}/volume/current"]
         place = ["--provider=volume", "--bucket=backups", f"--directory={tmp_path}/backups", "--prefix=db"]
         owner = ["--owner=default/db", "--owner-uid=1", f"--termination-log={tmp_path}/result"]
-        code = jobs.programs(CACHE, CACHE.backups)[program]([*own, *place, *owner, *arguments])
+        code = jobs.programs(CACHE, backups)[program]([*own, *place, *owner, *arguments])
         return code, json.loads((tmp_path / "result").read_text())
 
     return run
@@ -55,3 +59,22 @@ def test_existing_data_is_never_overwritten(run, tmp_path):
     run("snapshot", "--host=db")
     (tmp_path / "volume/current").mkdir()
     assert run("restore")[1]["reason"] == "VolumeNotEmpty"
+
+
+@pytest.mark.parametrize("chunks", [[], [b"", b""]])
+def test_an_empty_snapshot_fails_and_changes_nothing(run, tmp_path, chunks):
+    arguments = ("snapshot", "--host=db", "--schedule=often", "--keep=1")
+    run(*arguments)
+    before = set((tmp_path / "backups").rglob("*"))
+    code, result = run(*arguments, backups=replace(CACHE.backups, take=lambda _: chunks))
+    assert (code, result.get("reason")) == (1, "SnapshotEmpty")
+    assert set((tmp_path / "backups").rglob("*")) == before
+
+
+@pytest.mark.parametrize(("key", "data"), [("db/empty.tar", b""), ("db/archive/copy.tar", b"other")])
+def test_an_empty_or_deeper_snapshot_is_never_the_newest(run, tmp_path, key, data):
+    storage = open_storage(BucketConfig(provider="volume", bucket="backups", directory=f"{tmp_path}/backups"))
+    store(storage, key, 4e9, data)
+    _, result = run("snapshot", "--host=db", "--schedule=often", "--keep=1")
+    assert result["newest"] == [result["taken"]]
+    assert run("restore")[1]["taken"] == result["taken"]

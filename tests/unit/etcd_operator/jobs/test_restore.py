@@ -13,6 +13,7 @@ from typing import Any
 import msgspec
 import pytest
 
+from common.snapshot.catalog import Catalog
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.result import decode_result
@@ -20,7 +21,7 @@ from common.snapshot.storage import StoredObject
 from etcd_operator.jobs import restore_volume
 from etcd_operator.jobs.restore import parser
 from etcd_operator.jobs.restore_fetch import WAL_BYTES, empty_snapshot, ensure_free_space, needs_restore
-from etcd_operator.jobs.restore_select import SnapshotQuery, catalogue_under, newest_matching, version_conflict
+from etcd_operator.jobs.restore_select import SnapshotQuery, newest_matching, version_conflict
 from etcd_operator.jobs.restore_volume import SPARE_BYTES, MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.observation.restore import resolve_source
 from etcd_operator.observation.restore_result import (
@@ -73,8 +74,8 @@ def test_deeper_keys_belong_to_another_cluster() -> None:
     """`production` and `production/staging` are two prefixes: one cluster's data must not go into the other."""
     ours, theirs = (msgspec.structs.replace(taken(h, 1), key=key) for h, key in ((1, "p/1.db"), (2, "p/other/2.db")))
     bucket: Any = Shared(ours, theirs)
-    assert list(catalogue_under(bucket, "p").good()) == [ours]
-    assert list(catalogue_under(bucket, "p/other").good()) == [theirs]
+    assert list(Catalog.directly_under(bucket, "p").good()) == [ours]
+    assert list(Catalog.directly_under(bucket, "p/other").good()) == [theirs]
 
 
 @pytest.mark.parametrize(

@@ -21,11 +21,18 @@ TESTS = (
     "tests/integration/snapshot/test_contract.py",
     "tests/integration/snapshot/test_encryption.py",
 )
+IMPORT_ALL = """
+from importlib import import_module
+from pkgutil import walk_packages
+for package in ("common", "etcd_operator", "es_operator", "prom_operator"):
+    for module in walk_packages(import_module(package).__path__, f"{package}."):
+        if not module.name.endswith("__main__"):
+            print(import_module(module.name).__name__)
+"""
 CREATE_CA = """
 import time
 from common.certificates.generate import generate_ca
 from common.certificates.parse import parse_certificate
-import es_operator.operator, etcd_operator.operator, prom_operator.operator
 print(parse_certificate(generate_ca("db", time.time()).certificate).common_name)
 """
 
@@ -37,7 +44,13 @@ def python(request, tmp_path_factory):
         yield scripts / "python"
 
 
-def test_the_installed_operators_load_and_create_a_ca(python, tmp_path):
+def test_every_installed_module_can_be_imported(python, tmp_path):
+    done = subprocess.run([python, "-I", "-c", IMPORT_ALL], cwd=tmp_path, capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr
+    assert "etcd_operator.jobs.streamer.program" in done.stdout.splitlines()
+
+
+def test_the_installed_package_creates_a_ca(python, tmp_path):
     done = subprocess.run([python, "-I", "-c", CREATE_CA], cwd=tmp_path, capture_output=True, text=True)
     assert done.stdout == "db\n", done.stderr
 

@@ -111,10 +111,12 @@ class Session:
 
     async def reaches_leader(self) -> bool:
         """Whether a voter completes a linearizable read, which takes a round trip to the leader. Alarms allow it."""
+        # A token from before a restore would make the read hang.
+        kv = self._rpc.KVStub(self._channel.without_token) if isinstance(self._channel, LoginChannel) else self._kv
         request = self._rpc.RangeRequest(key=HEALTH_KEY, count_only=True)
         for _ in range(_MAX_READ_ATTEMPTS):
             try:
-                await self._call(self._kv.Range(request, timeout=self._read_timeout))
+                await self._call(kv.Range(request, timeout=self._read_timeout))
             except EtcdError as error:
                 if "leader changed" not in str(error):
                     return isinstance(error, PermissionDeniedError)  # etcd checks permissions after the round trip

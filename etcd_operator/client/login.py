@@ -61,6 +61,11 @@ class LoginChannel:
     def __getattr__(self, name: str) -> object:
         return getattr(self._channel, name)
 
+    @property
+    def without_token(self) -> object:
+        """The same connection, for calls that carry no token."""
+        return self._channel
+
     def unary_unary(self, method: str, *args: object, **options: object) -> Callable[..., Awaitable[object]]:
         """Return the function with which a stub calls a method."""
         call: Callable[..., Awaitable[object]] = self._channel.unary_unary(method, *args, **options)

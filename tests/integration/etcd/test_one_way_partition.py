@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.client.cluster import EtcdError, session
+from etcd_operator.client.login import token_of
 from etcd_operator.client.members import query_cluster
 from etcd_operator.jobs.backup_source import SnapshotClient, select_member
 from etcd_operator.observation import calls
@@ -124,3 +125,20 @@ async def test_alarms_and_authentication_neither_fake_nor_hide_the_partition(etc
     etcd.mute(ADDRESSES[muted.pod])
     observed = await observe(etcd, root)
     assert [member.pod for member in observed.members if not member.alive] == [muted.pod]
+
+
+async def test_corrupt_alarm_does_not_make_a_member_count_as_down(etcd):
+    """The healthy members must have a quorum for the corrupt one to be replaced."""
+    await observe_until(all_alive, etcd)
+    async with rpc.insecure_channel(f"127.0.0.1:{etcd.port}") as channel:
+        await rpc.MaintenanceStub(channel).Alarm(rpc.AlarmRequest(action="ACTIVATE", memberID=1, alarm="CORRUPT"))
+    assert (await observe_until(all_alive, etcd)).alarms
+
+
+@pytest.mark.parametrize("etcd", ["etcd-3.5.21"], indirect=True)
+async def test_token_from_before_a_restore_does_not_make_a_member_count_as_down(etcd, tmp_path):
+    """This release ignores the token of a status request, but a read waits for the Raft index in it."""
+    etcd.enable_auth("secret")
+    root = with_passwords(None, str(tmp_path), ["secret"])
+    token_of(root).value = "abcdefghijklmnop.1000000"
+    assert all_alive(await observe(etcd, root))

@@ -61,8 +61,8 @@
 - title: etcd faults and risks
   entries:
     NoLeader: No leader responds. | Check the pods and the network between them.
-    MembersDown: Some members do not respond, or the cluster has fewer voters than desired. | If it lasts, check the
-      pods and their nodes.
+    MembersDown: Some members do not respond or do not reach the leader, or the cluster has fewer voters than desired. |
+      If it lasts, check the pods, their nodes and the network between them.
     WaitingForMembers: No quorum responds, but the volumes may still hold the data, so the operator waits. | Fix what
       keeps the pods from starting.
     QuorumAtRisk: A member is not removed because that would endanger the quorum. | Bring the other members back.

@@ -11,7 +11,9 @@ from tests.support.simulation.invariants import InvariantViolation
 
 pytestmark = pytest.mark.timeout(600)
 KNOWN_SEEDS = {
-    "keep_a_learner_that_never_starts": 254,
+    "keep_a_learner_that_never_starts": 255,
+    "count_a_member_that_cannot_send": 92,
+    "create_objects_in_the_middle_of_an_import": 110,
     "restart_pods_on_terminating_claims": 70,
     "ignore_the_maintenance_window": 76,
 }

@@ -118,8 +118,7 @@ def test_restore_waits_for_members_that_have_not_started_unless_it_is_annotated(
         eventually(lambda: State(not etcd.pods(), "the member runs"), WITHIN)
         restore = {"apiVersion": V1, "kind": "EtcdRestore", "metadata": {"name": name}}
         etcd.cluster.apply({**restore, "spec": {"clusterName": etcd.name, "source": source}}, etcd.namespace)
-        too_large = {"name": "etcd", "resources": {"requests": {"cpu": "1000"}}}
-        edit(hibernated=False, podTemplate={"spec": {"containers": [too_large]}})
+        edit(hibernated=False, podTemplate={"spec": {"schedulingGates": [{"name": "example.com/later"}]}})
         await_message(name, "the members have no quorum")
 
     restore_before_the_members_start("back")

@@ -34,9 +34,10 @@ def test_no_pod_started_or_restarted(upgraded, name):
     assert upgraded.workload(name) == before
 
 
-def test_the_encrypted_stream_stores_no_key_in_plain_text(upgraded):
-    keys = [key for key in upgraded.bucket.objects("encrypted/.stream/") if not key.endswith(".json")]
-    assert keys
+def test_the_encrypted_stream_stores_no_data_in_plain_text(upgraded):
+    """Its other objects are JSON records, which are not encrypted."""
+    keys = [key for key in upgraded.bucket.objects("encrypted/") if key.removesuffix(".age").endswith((".db", ".seg"))]
+    assert {key.split(".")[-2] for key in keys} == {"db", "seg"}
     assert [key for key in keys if not upgraded.bucket.read(key).startswith(b"age-encryption.org/")] == []
 
 

@@ -33,13 +33,20 @@ def next_progress(observed: Observation) -> MoveProgress:
         return MoveProgress(first.name) if first is not None else MoveProgress()
     existing = observed.workload_for(group)
     if observed.move.finishing and existing is not None and existing.replicas <= group.spec_count:
-        return MoveProgress()
+        return observed.move if _awaits_extra_pvc(observed, group) else MoveProgress()
     if not has_current_template(observed, group) or any(pvc.terminating for pvc in observed.replacing):
         return MoveProgress(group.name, finishing=observed.move.finishing)
     if not remaining_pvcs(observed, group):
         return MoveProgress(group.name, finishing=True)
     pvc = None if observed.move.finishing else _pvc_to_replace(observed, group)
     return MoveProgress(group.name, pvc.uid if pvc is not None else "")
+
+
+def _awaits_extra_pvc(observed: Observation, group: NodeGroup) -> bool:
+    """Whether the extra node's PVC has yet to be deleted, and would be retained without the record of the move."""
+    extra = group.node(group.spec_count)
+    remains = any(pvc.node == extra and pvc.drained and not pvc.terminating for pvc in observed.claims)
+    return remains and group.node_set.storage.when_scaled_down == "Retain"
 
 
 def _pvc_to_replace(observed: Observation, group: NodeGroup) -> Pvc | None:

@@ -192,7 +192,7 @@ def record_cluster_on_pvcs(observed: Observation) -> Plan | None:
 
 
 def delete_drained_pvcs(observed: Observation) -> Plan | None:
-    """Delete the PVC of a node that was drained and removed, and unmark one whose node is back in the spec.
+    """Delete the PVC of a node that was drained and removed, and unmark one that the spec needs or retains again.
 
     The StatefulSet's `whenScaled: Delete` is not used: if it is left behind, a manual scale-down deletes volumes that
     were never drained.
@@ -204,9 +204,23 @@ def delete_drained_pvcs(observed: Observation) -> Plan | None:
         if pvc.node in observed.layout.nodes:
             why = f"Keeping PVC {pvc.name}: its node is back in the spec"
             steps.append(Step(calls.KeepClaim(pvc.name, pvc.uid), why))
+        elif _is_retained(observed, pvc):
+            why = f"Keeping PVC {pvc.name}: storage.whenScaledDown is now Retain"
+            steps.append(Step(calls.KeepClaim(pvc.name, pvc.uid), why))
         elif pvc.node in observed.leaving or observed.pod(pvc.node) or terminating_pvc_blocker(observed):
             continue
         elif observed.cluster is not None and observed.cluster.is_complete_without(pvc.node):
             why = f"Deleting PVC {pvc.name}: its node was drained and removed"
             steps.append(Step(calls.DeleteDrainedClaim(pvc.name, pvc.uid, pvc.node), why))
     return Plan(tuple(steps)) if steps else None
+
+
+def _is_retained(observed: Observation, pvc: Pvc) -> bool:
+    """Whether the policy keeps the PVC of a removed node. That of a move's extra node is always deleted."""
+    group = observed.layout.group(pvc.group)
+    if group is not None and observed.move.group == group.name and pvc.node == group.node(group.spec_count):
+        return False
+    if group is not None and group.node_set.storage.when_scaled_down == "Retain":
+        return True
+    workload = observed.workload(pvc.group)
+    return workload is not None and not workload.volumes_go

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from common.control import accepted_spec
 from common.operations.observe import observe_imbalance, observe_operations
-from common.operations.window import Window
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, Pod, World
 from common.workload.pvc_expansion import allows_expansion
 from prom_operator.server.observation.workload import Workload
@@ -21,7 +20,7 @@ def with_routine_operations(observe: Observe) -> Observe:
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
         operations = observe_operations(resource, world.owned(key, STATEFUL_SET), world)
-        if resource.submitted is not None and operations.window != Window():
+        if resource.submitted is not None:
             resource = _without_scale_down(key, resource, world)
         observed = observe_moves(await observe(key, resource, world), resource, world)
         classes = {pvc.storage_class for pvc in observed.claims if operations.max_size}
@@ -30,7 +29,7 @@ def with_routine_operations(observe: Observe) -> Observe:
         accepted = accepted_spec.fallback(resource) if resource.submitted is None else None
         if accepted is None or not operations.window.is_closed:
             return observed
-        previous = await observe(key, _scaled(accepted, resource.spec.replicas, observed.shard_count), world)
+        previous = await observe(key, _with_immediate_fields(accepted, observed), world)
         previous = replace(observe_moves(previous, accepted, world), operations=operations, edit_rejected=False)
         return replace(observed, previous=previous)
 
@@ -47,6 +46,17 @@ async def _observe_balance(observed: Workload, world: World) -> Workload:
     found = [await observe_imbalance(pods, len(pods), world, world.lookup) for pods in crowded]
     first = min(filter(None, found), key=lambda imbalance: not imbalance.movable, default=None)
     return replace(observed, crowded=bool(crowded), imbalance=first)
+
+
+def _with_immediate_fields(accepted: CustomResource, submitted: Workload) -> CustomResource:
+    """Add the fields that do not wait for a window: the counts, and the policies for what a scale-down removes."""
+    fields = ["shard_retention_policy"]
+    # Another PVC policy would end an adoption, which restarts the pods. The core sets Retain without that.
+    if all(shard.adoption is None for shard in submitted.shards):
+        fields.append("persistent_volume_claim_retention_policy")
+    policies = {name: getattr(submitted.spec, name) for name in fields if hasattr(accepted.spec, name)}
+    scaled = _scaled(accepted, submitted.spec.replicas, submitted.shard_count)
+    return replace(scaled, spec=replace(scaled.spec, **policies))
 
 
 def _without_scale_down(key: Key, fallback: CustomResource, world: World) -> CustomResource:

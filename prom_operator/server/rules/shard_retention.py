@@ -25,7 +25,10 @@ def retention_seconds(observed: Workload) -> float:
 
 
 def expire_shards(observed: Workload) -> Plan | None:
-    """Record when each surplus shard was scaled down, and delete those whose period has passed."""
+    """Record when each surplus shard was scaled down, and delete those whose period has passed.
+
+    None is deleted while an edit is rejected: a spec that is newer than the recorded one may have a longer period.
+    """
     period, surplus = retention_seconds(observed), [s for s in observed.shards if s.number >= observed.shard_count]
     if not period or not surplus:
         return None
@@ -35,7 +38,7 @@ def expire_shards(observed: Workload) -> Plan | None:
         record = f"{observed.meta.uid} {observed.meta.generation} {since}"
         if record != shard.retained:
             steps.append(Step(RetainShard(shard.name, shard.uid, record), f"Retaining shard {shard.name}", quiet=True))
-        elif observed.now >= since + period:
+        elif observed.now >= since + period and not observed.edit_rejected:
             delete = Delete(STATEFUL_SET.api_version, STATEFUL_SET.kind, observed.meta.namespace, shard.name, shard.uid)
             steps.append(Step(delete, f"Deleting surplus shard {shard.name}: its retention period has passed"))
         if observed.now < since + period:

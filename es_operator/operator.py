@@ -32,6 +32,7 @@ from es_operator.observation.environment import CSI_DRIVER, StorageClass
 from es_operator.observe import config as config_observe
 from es_operator.observe.cache import CLUSTER_KINDS
 from es_operator.observe.cluster import observe
+from es_operator.observe.retention import retained
 from es_operator.rules import config as config_rules
 from es_operator.watches import affected_keys
 
@@ -70,4 +71,5 @@ OPERATOR = Operator(
     affected=affected_keys,
     state=owned_state(kinds.PVC, kinds.SECRET, kinds.CONFIG_MAP),
     on_shutdown=enable_allocation_on_shutdown,
+    retained=retained,
 )

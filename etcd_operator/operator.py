@@ -40,6 +40,7 @@ from etcd_operator.controllers import restore as restores
 from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
+from etcd_operator.observe.retention import retained
 from etcd_operator.rules.standby.status import STANDBY_METRIC_HELP
 from etcd_operator.rules.storage.maintenance import SPACE_METRIC_HELP
 from etcd_operator.watches import affected
@@ -91,4 +92,5 @@ OPERATOR = Operator(
     affected=affected,
     shape_status=shape_status,
     state=stateful_objects,
+    retained=retained,
 )

@@ -53,6 +53,7 @@ from prom_operator.server.observe import views
 from prom_operator.server.observe.operations import with_routine_operations
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.reports import with_reports
+from prom_operator.server.observe.retention import retained
 from prom_operator.server.observe.rule_validation import validating_rules
 from prom_operator.server.observe.versions import with_versions
 from prom_operator.server.observe.workload import Observe
@@ -115,6 +116,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         shape_status=shape_status,
         dependents=(*SELECTABLE_KINDS, V1ALPHA1, V1BETA1),
         state=stateful_objects,
+        retained=retained,
         flags=FLAGS,
         why_unmanaged=why_unmanaged,
         background=maintain_kubelet_service,

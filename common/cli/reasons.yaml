@@ -17,6 +17,7 @@
       which.
     Degraded: For etcd and Elasticsearch, `True` when there is a fault, even if the cluster is still available.
     AtRisk: Set to `True` when a PVC is being deleted. etcd also reports risky configurations here.
+    RetentionApplied: Set to `False` while a pod still deletes backups under a retention that has since been raised.
     FieldsNotActedOn: Set to `True` when the spec has fields that have no effect. The message lists them.
     ValuesPlausible: Set to `False` when the spec has an [implausible value](../cli/input.md#implausible-values).
     SnapshotsSucceed: Whether the scheduled snapshots work. Only resources with a schedule have it.
@@ -63,6 +64,10 @@
       supports it, or restore the previous size.
     PVCTerminating: A PVC is being deleted, and its data can be lost as soon as its pod stops. | Take a snapshot at
       once, then follow [Data safety](../data-safety.md).
+    RetentionRaised: An object was changed, or a snapshot Job stopped, to keep
+      [what the spec retains](../data-safety.md#edits-that-protect-data).
+    RetentionPending: The pod of a continuous backup uses the previous retention until it is replaced. | If this lasts,
+      check the events of its Deployment.
     NotObserved: The operator could not check this condition, so it is `Unknown`. | Read the message and the
       `Accepted` condition.
     AwaitingImport: The resource was imported, and the operator waits a limited time for its PVCs, Secrets and
@@ -174,6 +179,8 @@
     EndpointUnreachable: The object store, STS or the Pod Identity agent does not respond. | Check the endpoint, DNS,
       network policies and the CA.
     StorageFull: The object store or backup PVC is full, or its quota is exceeded. | Free space, or keep fewer snapshots.
+    SnapshotEmpty: The snapshot has no data, so it replaces no earlier one. | Check that the cluster has its data, and
+      for Elasticsearch that the schedule's `indices` match it.
     StorageError: The object store returned another error. | Read the message.
     ObjectMissing: An object that the run needs is not in the bucket. | Check the key, or choose another snapshot.
     PrefixTaken: The prefix or key holds snapshots of another cluster, or its owner record is unreadable. | Use another

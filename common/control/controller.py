@@ -22,6 +22,7 @@ from common.control.planner import compute_plan
 from common.control.pod_creation import PodCreation
 from common.control.preexisting import Releaser
 from common.control.queue import WorkQueue
+from common.control.retention.act import Protector, with_outdated_pods
 from common.control.status_writer import StatusWriter
 from common.kube.apply import Applier
 from common.kube.client import Client
@@ -61,7 +62,10 @@ class Controller:
         self._applier = applier
         self._recorder = recorder
         self._failures = failures or FailureLog(world, recorder)
-        self._executor = Executor(operator, world, client, applier, on_result=self._on_result)
+        self._protector = Protector(operator, world, client, recorder, self._failures)
+        self._executor = Executor(
+            operator, world, client, applier, on_result=self._on_result, before_delete=self._protector.before_delete
+        )
         self._bookkeeper = Bookkeeper(operator, world, client, self.queue.add, self._on_record_denied)
         self._status = StatusWriter(operator, world, client, recorder, self._bookkeeper, self._failures)
         self._pod_creation = PodCreation(world, client, self._failures)
@@ -141,14 +145,16 @@ class Controller:
         self._failures.forget(key)
         self._pod_creation.forget(key)
         self._releaser.forget(key)
+        self._protector.forget(key)
         self._set_blocked(key, Plan())
         metrics.CLUSTER_METRICS.update(key, {})
         self._operator.instrumentation.planned(key, None)
 
     async def _plan_and_act(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> str:
+        outdated_pods = await self._protector.protect(key, resource)
         if (due := await self._pod_creation.check(key, resource)) is not None:
             self.queue.add_after(key, due)
-        plan = await self._compute_plan(key, resource, slot)
+        plan = with_outdated_pods(await self._compute_plan(key, resource, slot), outdated_pods)
         await self._releaser.release(key, resource, plan.steps)
         steps = needed_steps(plan.steps, self._applier)
         if await self._bookkeeper.rejects(key, resource, plan, steps):

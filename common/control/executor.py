@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from itertools import groupby
 
 from common.control import preexisting
@@ -72,6 +72,7 @@ class Executor:
         self, operator: Operator, world: World, client: Client, applier: Applier,
         on_skipped: Callable[[Key, NameTaken | Invalid], None] = lambda key, error: None,
         on_result: Callable[[Key, Step, Exception | None], None] = lambda key, step, error: None,
+        before_delete: Callable[[Key, Delete], Awaitable[None]] | None = None,
     ) -> None:  # fmt: skip
         """`on_result` is called after each step, and `on_skipped` for each optional object that cannot be applied."""
         self._operator = operator
@@ -80,6 +81,7 @@ class Executor:
         self._applier = applier
         self._on_skipped = on_skipped
         self._on_result = on_result
+        self._before_delete = before_delete
 
     async def execute(self, key: Key, group: Sequence[Step]) -> tuple[Step, ...]:
         """Run every lane of a batch, then raise the first failure or return the steps that changed something."""
@@ -146,6 +148,8 @@ class Executor:
                     await self._confirm_replicas(manifest, replicas)
                 return await self._applier.apply(manifest)
             case Delete() as delete:
+                if self._before_delete is not None:
+                    await self._before_delete(key, delete)
                 return await execute_delete(self._client, delete, self._operator.name)
             case Call() as call:
                 await self._operator.act(call, key, self._world, self._client)

@@ -22,6 +22,7 @@ class Subject(NamedTuple):
 
 
 STEP, POD, RECORD = "step", "pod", "record"
+RETENTION = "retention"
 RECONCILE = Subject("reconcile")
 """Whatever a reconcile does besides its steps, such as observing."""
 

@@ -13,6 +13,7 @@ from common.control import accepted_spec, legacy
 from common.control.key import Key, owner_key
 from common.control.metrics import Instrumentation
 from common.control.plan import Call, Plan
+from common.control.retained import Retained
 from common.kube.client import Client
 from common.kube.informer import Watch
 from common.kube.json_types import JsonDict
@@ -271,6 +272,8 @@ class Operator(Generic[SpecT, ObservationT, StatusT]):
     instrumentation: Instrumentation = field(default_factory=Instrumentation)
     unwatched: tuple[Resource, ...] = ()
     """Kinds that it applies or deletes without a watch, such as those of an optional CRD."""
+    retained: Callable[[Key, CustomResource, World], Retained] | None = None
+    """Returns what a spec retains, which the core enforces in every state. The spec may be paused or invalid."""
 
     def __post_init__(self) -> None:
         declare((*(watch.resource for watch in self.watches), *self.unwatched, *(k.resource for k in self.kinds)))

@@ -20,6 +20,7 @@ from common.control.plan import (
     refused_plan,
     with_rejection,
 )
+from common.control.retention.observe import observe_retained, with_protection
 from common.kube.resource import STATEFUL_SET
 from common.resources.kind import CustomResource, InvalidResource
 from common.workload.claim_templates import with_live_claim_templates
@@ -42,7 +43,14 @@ async def compute_plan(
 
     `acquire_slot` is awaited once, before analysis: an observation is small, but a plan holds all the objects.
     """
-    resource = resource.submitted or resource
+    plan = await _plan_with_fallback(operator, key, resource.submitted or resource, world, acquire_slot)
+    retained = observe_retained(operator, key, resource, world)
+    return plan if retained is None else with_protection(plan, retained, world)
+
+
+async def _plan_with_fallback(
+    operator: Operator, key: Key, resource: CustomResource, world: World, acquire_slot: Callable[[], Awaitable[None]]
+) -> Plan:
     if (conflict := _name_conflict(key, world)) is not None and resource.problem is None:
         return refused_plan(conflict)
     if (blocked := one_shot.blocked(resource, world) or inventory.await_import(resource, world)) is not None:

@@ -13,6 +13,7 @@ from common.control import cli
 from common.control.key import Key, owner_key
 from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
 from common.control.plan import Call
+from common.control.retained import WHEN_DELETED, WHEN_SCALED, Retained
 from common.control.storage import GrowClaim
 from common.kube import resource as kinds
 from common.kube.client import Client
@@ -27,6 +28,7 @@ from common.replicated.observation import AppSpecT, FactsT, RecordState
 from common.replicated.observe import connections, observe
 from common.resources.kind import CustomResource
 from common.snapshot.act import create_restored_cluster
+from common.snapshot.limits import schedule_limits
 from common.snapshot.observation import ON_DEMAND_LABEL
 from common.snapshot.restore import CreateCluster
 from common.workload.pvc_expansion import expand_pvc
@@ -60,7 +62,15 @@ def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Oper
     owned = (watch_owned(name, resource, view) for resource, view in _VIEWS.items())
     watches = (*owned, identities(kinds.SECRET, own=name, key_of=owner_key))
     state = owned_state(kinds.PVC, kinds.CONFIG_MAP, kinds.SECRET)
-    return Operator(name, each.kinds, watches, each.observe, each.analyze, each.act, affected, state=state)
+    return Operator(
+        name, each.kinds, watches, each.observe, each.analyze, each.act, affected, state=state, retained=_retained
+    )
+
+
+def _retained(key: Key, resource: CustomResource, world: World) -> Retained:
+    if not resource.kind.is_cluster:
+        return Retained()
+    return Retained(volumes=lambda name: (WHEN_DELETED, WHEN_SCALED), backups=schedule_limits(resource.spec.snapshots))
 
 
 async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, client: Client) -> None:

@@ -8,6 +8,7 @@ from typing import NamedTuple
 import msgspec
 from msgspec.structs import replace
 
+from common.control import retained
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.kube.json_types import JsonDict
 from common.operations.moves import VolumeSpec
@@ -44,7 +45,7 @@ from es_operator.observation.workloads import Pod, Workload
 VERSION_ANNOTATION = "triad.dev/version"
 IMAGE_ANNOTATION = "triad.dev/original-image"
 """The image before the mirror was applied, so that a cluster whose upgrade is blocked follows a change of mirror."""
-WHEN_SCALED_DOWN_ANNOTATION = "triad.dev/when-scaled-down"
+WHEN_SCALED_DOWN_ANNOTATION = retained.WHEN_SCALED_DOWN_ANNOTATION
 """Records the PVC policy for drained nodes on the StatefulSet, so that it outlives the node set's removal."""
 DEFAULTS_ANNOTATION = "triad.dev/pod-defaults"
 """Annotation of pods that have the preStop hook and the node attribute, which 0.1.0 did not set."""

@@ -32,3 +32,6 @@ CACHE = sdk.ReplicatedApplication(
     used_bytes=int,
     backups=sdk.Backups(take, load),
 )
+
+if __name__ == "__main__":
+    sdk.run_application(CACHE)

@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from common.cli.applications import Application
 from common.cli.preview.forecast import Edit, Forecast, unknown_effect
+from common.cli.preview.protection import assume_protection
 from common.control import accepted_spec, one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
 from common.control.condition import timestamp
@@ -48,6 +49,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         return Forecast(messages=("The resource is being deleted, so the operator ignores the edit.",))
     if one_shot.is_final(resource.kind, resource.status):
         return Forecast(messages=("It has already run, and an edit does not repeat it.",))
+    protection = assume_protection(edit, resource)
     plan = await compute_plan(edit.operator, edit.key, resource, edit.after)
     if plan.reasons and plan.reasons[0].code in _REPEATED_RESTORE:
         return Forecast(messages=(plan.reasons[0].message,))
@@ -61,7 +63,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
     return replace(
         forecast,
-        messages=(*forecast.messages, *messages),
+        messages=(*forecast.messages, *protection, *messages),
         unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
         findings=(*plan_findings(resource, plan), *forecast.findings),
     )
@@ -83,6 +85,10 @@ async def _across_windows(forecast: Callable[[Edit], Awaitable[Forecast]], edit:
     effects = attrgetter("restarts", "added", "removed", "data_loss")
     if effects(eventual) == effects(immediate):
         return eventual
+    # What does not wait runs with the rest of the previous spec, and so can delete what the whole edit would keep.
+    known = {(loss.kind, loss.name) for loss in eventual.data_loss}
+    earlier = (loss for loss in immediate.data_loss if (loss.kind, loss.name) not in known)
+    eventual = replace(eventual, data_loss=(*earlier, *eventual.data_loss))
     if window.changes_at is None:
         return replace(eventual, blocked=Reason(verdict.MAINTENANCE_PENDING, "No maintenance window is valid"))
     return replace(eventual, deferred_until=timestamp(window.changes_at))

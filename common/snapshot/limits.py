@@ -1,0 +1,20 @@
+"""Converts the retention of schedules to the limits that the core enforces on their workloads. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+
+from common.control.retained import COUNT_FLAG, MAX_AGE_FLAG, BackupLimits
+from common.snapshot.api import Retention, SnapshotSchedule
+from common.snapshot.observation import SCHEDULE_LABEL
+
+
+def backup_limits(retention: Retention) -> BackupLimits:
+    """Return the values of the flags that carry out a retention policy."""
+    return {COUNT_FLAG: retention.count, MAX_AGE_FLAG: retention.oldest}
+
+
+def schedule_limits(schedules: Iterable[SnapshotSchedule]) -> Callable[[Mapping[str, str]], BackupLimits | None]:
+    """Return the `Retained.backups` of a cluster with these schedules."""
+    limits = {schedule.name: backup_limits(schedule.retention) for schedule in schedules}
+    return lambda labels: limits.get(labels.get(SCHEDULE_LABEL, ""))

@@ -1,0 +1,17 @@
+"""Tells the core which volumes and backups a spec retains."""
+
+from __future__ import annotations
+
+from common.control.retained import WHEN_DELETED, WHEN_SCALED, Retained
+from common.sdk import CustomResource, Key, World
+from common.snapshot.limits import backup_limits
+from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
+
+
+def retained(key: Key, resource: CustomResource, world: World) -> Retained:
+    """Return what a resource of any kind retains. The policy also covers surplus shards and adopted StatefulSets."""
+    spec = resource.spec
+    if isinstance(spec, PrometheusSnapshotSpec):
+        return Retained(backups=lambda labels: backup_limits(spec.retention))
+    policy = getattr(spec, "persistent_volume_claim_retention_policy", None) or {}
+    return Retained(volumes=lambda name: [when for when in (WHEN_DELETED, WHEN_SCALED) if policy.get(when) != "Delete"])

@@ -1,5 +1,7 @@
 """Prometheus on full volumes. Samples are pushed with remote write: its OTLP receiver acknowledges failed writes."""
 
+import threading
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from http.client import HTTPConnection
 
@@ -76,15 +78,25 @@ class PrometheusApplication(scenario.Application):
     def await_repair(self, damaged):
         """Wait until these pods, by UID, are replaced. Return the lowest number of ready pods meanwhile."""
         counts = []
+        done = threading.Event()
+
+        def keep_probing():  # in a thread, because a write to a deleted pod can block for longer than its restart
+            while not done.wait(0.5):
+                self.probe()
 
         def replaced():
-            self.probe()
             ready = self.ready_pods()
             counts.append(len(ready))
             settled = self.server.resource()["status"]["updatedReplicas"] == len(ready) == len(self.pvcs)
             return State(settled and set(damaged).isdisjoint(ready.values()), str(self.conditions()))
 
-        eventually(replaced, scenario.RECOVERED_WITHIN_SECONDS, "the repair of the write-ahead logs")
+        with ThreadPoolExecutor(1) as pool:
+            probing = pool.submit(keep_probing)
+            try:
+                eventually(replaced, scenario.RECOVERED_WITHIN_SECONDS, "the repair of the write-ahead logs")
+            finally:
+                done.set()
+        probing.result()
         return min(counts)
 
 

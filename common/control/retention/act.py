@@ -179,7 +179,7 @@ class Protector:
         self._refresh(kind, meta, response)
         stored = msgspec.json.decode(response)
         if merge_patch(stored, change(stored)):
-            raise Invalid(422, "Reverted", f"An admission policy reverts the retention of {kind.kind} {meta.name}")
+            raise Invalid(422, "Unmet", f"An admission policy reverts the retention of {kind.kind} {meta.name}")
         note = f"Updated {kind.kind} {meta.name} to keep what the spec retains"
         self._recorder.record(resource, "Normal", "RetentionRaised", "Act", note)
 

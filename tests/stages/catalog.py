@@ -94,7 +94,7 @@ RELEASE = (
     Stage("flux", "make gitops-test GITOPS=flux", _files("gitops", "flux"), builds=(ENFORCER, "flux")),
     _e2e("velero", "recreation", "velero", ("velero",)),
     Stage("promises", "make e2e E2E=promises", _files("e2e", "all_three"), builds=(ENFORCER,)),
-    _e2e("etcd-clusters", "etcd", "etcd coreos_cases remediation maintenance forward"),
+    _e2e("etcd-clusters", "etcd", "etcd coreos_cases remediation maintenance forward learners"),
     _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),
     _e2e("etcd-point-in-time", "etcd", "continuous point_in_time api_server"),
     _e2e("etcd-operations", "operations", "etcd"),
@@ -110,6 +110,9 @@ RELEASE = (
     _e2e("es-s3", "es", "s3_access restore"),
     _e2e("es-takeover", "es", "takeover"),
     _e2e("es-config", "es", "config options"),
+    Stage(
+        "es-releases", ".venv/bin/python -m pytest tests/integration/es_releases", ("tests/integration/es_releases",)
+    ),
     _e2e("es-upgrades", "es", "upgrade"),
     _e2e("es-load", "es", "figures"),
     _e2e("opensearch", "es", "opensearch"),
@@ -174,7 +177,7 @@ GATE = (
     "etcd-standby",
     "etcd-operations",
     "prom-operations",
-    "es-config",
+    "es-releases",
     "sdk-example",
     "prom-rollouts",
     "watched-namespaces",

@@ -14,7 +14,8 @@ from tests.e2e.full_disks import scenario
 from tests.e2e.nodes.remote_write import HEADERS, request_body
 from tests.e2e.prom.conftest import GROUP, PORT, Server, account
 
-SAMPLES = 200
+SAMPLES = 40
+LARGE_WRITE_SERIES = 20_000  # such a write takes about 90 KB of the write-ahead log
 PADDING_SERIES = 300  # so that each write needs new blocks in the write-ahead log
 
 
@@ -38,8 +39,8 @@ class PrometheusApplication(scenario.Application):
         self.server.create(replicas=2, storage=storage("300Mi", storage_class), enableRemoteWriteReceiver=True)
         self.server.wait(2)
 
-    def write(self, number):
-        body, failures = request_body(number, "item", *(f"padding_{n}" for n in range(PADDING_SERIES))), []
+    def write(self, number, padding=PADDING_SERIES):
+        body, failures = request_body(number, "item", *(f"padding_{n}" for n in range(padding))), []
         addresses = {pod["metadata"]["name"]: pod["status"].get("podIP") for pod in self.server.pods()}
         for pod in self.pvcs:
             try:
@@ -116,7 +117,12 @@ def test_one_prometheus_replica(application):
     assert application.pvc_uids() == uids
     assert application.ready_pods()["prometheus-p-0"] == pods["prometheus-p-0"]
     assert all(application.try_write() for _ in range(5))
-    assert application.conditions().get("AtRisk", {}).get("status") != "True"
+
+    def not_at_risk():
+        condition = application.conditions().get("AtRisk", {})
+        return State(condition.get("status") != "True", str(condition))
+
+    eventually(not_at_risk, 60, "the first reading of the new pod")
     # A damaged write-ahead log shows only when it is read.
     application.cluster.delete("v1", "Pod", application.namespace, "prometheus-p-1")
     eventually(lambda: State(not application.try_write(), "writes succeed"), 60, "the pod to stop")
@@ -131,21 +137,37 @@ def test_samples_from_before_the_disks_filled_survive_on_ext4(cluster, namespace
     application = PrometheusApplication(cluster, namespace, "ext4")
     volumes = [application.volume(pod) for pod in application.pvcs]
     application.recover()
-    assert all(application.try_write() for _ in range(SAMPLES))
+    for number in range(SAMPLES):
+        application.write(-number, padding=LARGE_WRITE_SERIES)
     before = application.samples()
     pods = application.ready_pods()
 
-    def reported_or_crashed(type_, text):
-        application.probe()
-        message = application.conditions().get(type_, {}).get("message", "")
-        return State(text in message or application.server.restarts() > 0, message)
+    def await_report(type_, text):
+        """An operator that restarts the pods instead goes on to the comparison of the samples."""
+        restarts = application.server.restarts()
 
-    application.fill(*application.pvcs)
-    application.server.edit(logLevel="warn")
-    eventually(lambda: reported_or_crashed("Reconciled", "full volume"), 120, "the rollout to wait")
+        def reported_or_restarted():
+            application.probe()
+            message = application.conditions().get(type_, {}).get("message", "")
+            replaced = set(application.ready_pods().values()) - set(pods.values())
+            return State(text in message or bool(replaced) or application.server.restarts() != restarts, message)
+
+        eventually(reported_or_restarted, 120, f"{type_} to say {text!r}")
+
+    # The volumes fill in the middle of one record. A write that fails as a whole would not damage the log.
     for volume in volumes:
-        volume.release(8 << 20)
-    eventually(lambda: reported_or_crashed("AtRisk", "the repair needs"), 120, "the restart to wait for more room")
+        volume.fill()
+        volume.release(32 << 10)
+    with pytest.raises(OSError, match="500"):
+        application.write(0, padding=LARGE_WRITE_SERIES)
+    for volume in volumes:
+        volume.fill()
+    await_report("DisksHaveRoom", ", ".join(application.pvcs.values()))
+    application.server.edit(logLevel="warn")
+    await_report("Reconciled", "full volume")
+    for volume in volumes:
+        volume.release(1 << 20)  # enough to write again, but not to copy the log
+    await_report("AtRisk", "the repair needs")
     served = application.ready_pods() == pods and application.samples()
     for volume in volumes:
         volume.free()

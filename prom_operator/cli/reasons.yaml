@@ -35,8 +35,8 @@
       them among several instances.
     WouldDeleteVolumes: A new volume name would recreate the StatefulSet and delete its PVCs. | First set
       `spec.persistentVolumeClaimRetentionPolicy.whenDeleted` to `Retain` in a separate edit.
-    VolumeMoveInProgress: The edit removes the shard or the PVC template of a replica whose volume is being moved. |
-      Wait. The edit takes effect when that replica runs again.
+    VolumeMoveInProgress: The edit removes the shard or the PVC template of a replica whose volume is being moved, or
+      would start it on a full volume. | Wait. The edit takes effect when that replica runs again.
     OutdatedSpec: The last accepted spec is older than the one that prometheus-operator applied, so it is not used as a
       fallback. | Correct the current spec.
 - title: Prometheus workloads

@@ -96,6 +96,14 @@ class ReplicaMove(Struct, frozen=True, kw_only=True):
         """Whether the pod must not run. Its StatefulSet must then not exist, since it would recreate the pod."""
         return self.record.phase in ("Copying", "Copied") and not self.is_overtaken
 
+    @property
+    def needs_room(self) -> bool:
+        """Whether the pod is stopped, and would lose samples if it started on a volume as full as its old one.
+
+        A user accepts that loss by deleting the staging PVC.
+        """
+        return self.stops_pod and self.record.source_full is True and not self.staging.terminating
+
 
 class MoveJob(Struct, frozen=True):
     """A Job that checks or copies a volume."""

@@ -22,7 +22,7 @@ from prom_operator.server.objects import moves as objects
 from prom_operator.server.objects.moves import Task, move_job_name
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMove
-from prom_operator.server.observation.workload import ShardPod, Workload
+from prom_operator.server.observation.workload import ShardPod, Workload, requested_bytes
 from prom_operator.server.rules.full_rollouts import confirm_writes
 from prom_operator.server.rules.rollout import immutable_changes, is_on_delete
 from prom_operator.server.rules.static_volumes import REQUEUE_REFUSED_SECONDS, static_volume_problem
@@ -40,12 +40,14 @@ _PROGRESS = {
 
 
 def refuse_interrupting_move(observed: Workload) -> None:
-    """Raise Refused if an edit would leave a replica's data on the staging PVC, or pods without a StatefulSet."""
+    """Refuse an edit that would strand a replica's data, start it without room, or leave pods without a StatefulSet."""
     if (move := observed.move) is None:
         return
     pod, name, field = move.record.pod, move.record.stateful_set, ""
     has_volume = observed.pvc_template is not None and observed.pvc_name(pod) == move.record.pvc
-    if move.record.phase == "Copied" and move.source is None and not has_volume:
+    strands_data = move.record.phase == "Copied" and move.source is None and not has_volume
+    lacks_room = move.needs_room and not (has_volume and _keeps_room(observed, move))
+    if strands_data or lacks_room:
         field = "spec.storage"
     elif name not in observed.stateful_sets:
         controlled = any(shard.name == name for shard in observed.shards)
@@ -54,6 +56,14 @@ def refuse_interrupting_move(observed: Workload) -> None:
     if field:
         message = f"{field}: the edit takes effect once the data of {pod} is on its new volume"
         raise Refused("VolumeMoveInProgress", message, REQUEUE_WAIT_SECONDS, field=field)
+
+
+def _keeps_room(observed: Workload, move: ReplicaMove) -> bool:
+    """Whether the spec neither sends the replica back to its old volume, nor on to a smaller one than was checked."""
+    if move.record.spec_digest == objects.spec_digest(observed):
+        return True
+    size = requested_bytes(observed.pvc_template or {}) or 0
+    return move.source is None and size >= move.staging.requested
 
 
 def replicas_to_move(observed: Workload) -> list[tuple[str, ObservedPVC]]:
@@ -118,14 +128,11 @@ def _check(observed: Workload, move: ReplicaMove) -> Plan:
 
 
 def _copy(observed: Workload, move: ReplicaMove) -> Plan:
-    """Go back whenever the pod should run again, or has run. Only its StatefulSet can replace another, lost pod.
-
-    A start on a full volume loses samples, so only an edit sends a pod back there.
-    """
+    """Go back whenever the pod should run again, or has run. Only its StatefulSet can replace another, lost pod."""
     pod, started = move.record.pod, observed.move_jobs.get(move_job_name(move, "copy")) is not None
     stopping = _stop(observed, move)
     lost = set(_other_pods(observed, pod)) - {other.name for other in observed.pods}
-    interrupted = (lost or _failure(observed, move, "copy")) and move.record.source_full is not True
+    interrupted = (lost or _failure(observed, move, "copy")) and not move.needs_room
     if interrupted or not _is_desired(observed, move) or (started and stopping):
         return _record(move, "Checking", f"Starting {pod} on its old volume")
     verified = f"The copy of the data of {pod} is verified"
@@ -168,6 +175,8 @@ def _finish(observed: Workload, move: ReplicaMove) -> Plan:
 
 def _is_desired(observed: Workload, move: ReplicaMove) -> bool:
     """Whether the old PVC is still to be replaced, and by a PVC like the staging one."""
+    if move.needs_room and move.source is not None:  # an edit of the volumes is refused meanwhile
+        return True
     listed = any(pvc.uid == move.record.source_uid for _, pvc in replicas_to_move(observed))
     return listed and move.record.spec_digest == objects.spec_digest(observed) and not move.staging.terminating
 
@@ -210,11 +219,10 @@ def _failure(observed: Workload, move: ReplicaMove, task: Task) -> Plan | None:
     pod, too_small = move.record.pod, job.result.reason == VOLUME_TOO_SMALL
     state = f"stays stopped, with its data on PVC {move.staging.name}" if task == "restore" else "keeps its old volume"
     remedy = "Raise the size in spec.storage" if too_small else "Change spec.storage"
+    if task == "copy" and move.needs_room:
+        state = "stays stopped, because its old volume is full and the copy failed"
+        remedy = f"Either delete PVC {move.staging.name} to start it there, which can lose its newest samples"
     message = f"{pod} {state}: {job.result.message or job.result.reason}. {remedy}, or delete Job {job.name} to retry"
-    if move.record.phase == "Copying" and move.record.source_full is True:
-        message += (
-            ". It stays stopped because that volume is full: an edit starts it there, which can lose recent samples"
-        )
     return wait(DATA_DOES_NOT_FIT if too_small else MOVE_FAILED, message, None)
 
 

@@ -25,6 +25,7 @@ from common.kube.json_types import JsonDict
 from common.kube.objects import Object, ObjectMeta, StatefulSet
 from common.kube.resource import JOB, POD, PVC, SECRET, STATEFUL_SET, Resource
 from common.resources.kind import CustomResource
+from common.workload.names import MANAGED_BY
 from common.workload.payload import decode_spec
 
 _NOT_IN_EFFECT = "Until this succeeds, data that the spec retains can be deleted."
@@ -109,15 +110,24 @@ class Protector:
             meta = stateful_set.metadata
             if meta.generation > 1:
                 version = (meta.uid, meta.generation, _is_observed(stateful_set))
-                if version not in self._searched.get(key, ()) and _lacks_pvcs(stateful_set, pvcs):
-                    pvcs = await self._list_pvcs(key)
+                if version not in self._searched.get(key, ()):
+                    pvcs = await self._with_unwatched_pvcs(key, stateful_set, pvcs)
                 searched.add(version)
             await self._release_pvcs(resource, stateful_set, pvcs)
         self._searched[key] = searched
 
-    async def _list_pvcs(self, key: Key) -> list[Object]:
+    async def _with_unwatched_pvcs(self, key: Key, stateful_set: StatefulSet, cached: list[Object]) -> list[Object]:
+        if _lacks_pvcs(stateful_set, cached):
+            return await self._list_pvcs(key)
+        # Only a removed replica can have one. The selector spares each cluster a list of all others' PVCs.
+        managers = sorted({pvc.metadata.labels.get(MANAGED_BY, "") for pvc in cached})
+        if not managers:
+            return cached
+        return [*cached, *await self._list_pvcs(key, f"{MANAGED_BY} notin ({','.join(managers)})")]
+
+    async def _list_pvcs(self, key: Key, label_selector: str = "") -> list[Object]:
         """A StatefulSet also owns a PVC that a user created in advance, which may lack the watched labels."""
-        pvcs, _ = await self._client.list_(PVC, key.namespace, Object, only_metadata=True)
+        pvcs, _ = await self._client.list_(PVC, key.namespace, Object, label_selector, only_metadata=True)
         return pvcs
 
     async def _release_pvcs(self, resource: CustomResource, stateful_set: StatefulSet, pvcs: list[Object]) -> None:

@@ -178,6 +178,19 @@ def test_unlabeled_pvc_is_released_and_keeps_its_other_owners(site):
     assert resource.objects(PVC)[0]["metadata"]["ownerReferences"] == [owner]
 
 
+def test_unlabeled_pvc_of_a_removed_replica_is_released(site):
+    cluster, namespace = site
+    metadata = {"name": "prometheus-scaled-db-prometheus-scaled-1"}
+    spec = STORAGE["volumeClaimTemplate"]["spec"] | {"accessModes": ["ReadWriteOnce"]}
+    cluster.apply({"apiVersion": "v1", "kind": PVC, "metadata": metadata, "spec": spec}, namespace)
+    resource = Resource(*site, "Prometheus", when_deleted("Prometheus", "Delete") | {"replicas": 2}, "scaled")
+    pvcs = resource.await_owned_pvcs(2)
+    resource.edit(replicas=1)
+    resource.until(lambda: len(resource.objects("Pod")) == 1)
+    resource.edit(**{POLICY: None})
+    resource.until(lambda: resource.kept(PVC) == pvcs)
+
+
 def test_denied_release_is_reported_until_it_succeeds(site):
     resource = Resource(*site, "Prometheus", when_deleted("Prometheus", "Delete"))
     pvcs = resource.await_owned_pvcs()

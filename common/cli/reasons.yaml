@@ -17,7 +17,7 @@
       which.
     Degraded: For etcd and Elasticsearch, `True` when there is a fault, even if the cluster is still available.
     AtRisk: Set to `True` when a PVC is being deleted. etcd also reports risky configurations here.
-    RetentionApplied: Set to `False` while a pod still deletes backups under a retention that has since been raised.
+    RetentionApplied: Set to `False` while a pod still deletes backups or samples under a previous retention.
     FieldsNotActedOn: Set to `True` when the spec has fields that have no effect. The message lists them.
     ValuesPlausible: Set to `False` when the spec has an [implausible value](../cli/input.md#implausible-values).
     SnapshotsSucceed: Whether the scheduled snapshots work. Only resources with a schedule have it.
@@ -66,8 +66,8 @@
       once, then follow [Data safety](../data-safety.md).
     RetentionRaised: An object was changed, or a snapshot Job stopped, to keep
       [what the spec retains](../data-safety.md#edits-that-protect-data).
-    RetentionPending: The pod of a continuous backup uses the previous retention until it is replaced. | If this lasts,
-      check the events of its Deployment.
+    RetentionPending: The pod of a continuous backup or of a retained Prometheus shard uses the previous retention until
+      it is replaced. | Follow the message.
     NotObserved: The operator could not check this condition, so it is `Unknown`. | Read the message and the
       `Accepted` condition.
     AwaitingImport: The resource was imported, and the operator waits a limited time for its PVCs, Secrets and

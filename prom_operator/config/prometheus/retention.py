@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.kube.json_types import JsonDict
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import parse
 from common.sdk import Version
 from prom_operator.api.v1 import PrometheusSpec
@@ -43,6 +43,13 @@ def retention_section(
         if name in (f"{_FLAG_PREFIX}time", f"{_FLAG_PREFIX}size"):
             section[name.removeprefix(_FLAG_PREFIX)] = arg.value or ""
     return {key: value for key, value in {**section, "percentage": percentage}.items() if value} or None
+
+
+def retention_flags(pod_template: JsonMapping) -> tuple[str, ...]:
+    """Return the retention flags in a pod template, sorted."""
+    containers = (pod_template.get("spec") or {}).get("containers") or ()
+    args = (str(arg) for container in containers for arg in container.get("args") or ())
+    return tuple(sorted(arg for arg in args if arg.startswith("--storage.tsdb.retention")))
 
 
 def _replaced_args(spec: PrometheusSpec) -> list[object]:

@@ -97,6 +97,8 @@ class Shard(Struct, frozen=True, kw_only=True):
     """The kind and name of each ConfigMap and Secret that its pod template mounts."""
     resumed_replicas: int | None = None
     """Its spec.replicas from before hibernation stopped it."""
+    retention_flags: tuple[str, ...] = ()
+    """The arguments in its pod template that limit the age and the size of Prometheus's data."""
 
     @property
     def partition(self) -> int:

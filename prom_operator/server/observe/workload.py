@@ -34,6 +34,7 @@ from common.workload.names import KIND
 from common.workload.payload import decode_spec, stored_data
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import can_expand_to
+from prom_operator.config.prometheus.retention import retention_flags
 from prom_operator.config.references import NOT_READ, Reference, Value, reloader_variables
 from prom_operator.server import names
 from prom_operator.server.observation import workload
@@ -192,6 +193,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             has_zone="TOPOLOGY_ZONE" in reloader_variables((template.get("spec") or {}).get("containers") or ()),
             mounts=mounted_objects(template),
             resumed_replicas=item.resumed_replicas if HIBERNATED_REPLICAS in annotations_ else None,
+            retention_flags=retention_flags(template),
         )
 
 

@@ -6,8 +6,11 @@ The period starts again after a gap in the generations, because the shard may ha
 
 from __future__ import annotations
 
-from common.sdk import STATEFUL_SET, Delete, Plan, Refused, Step
+from collections.abc import Iterator
+
+from common.sdk import STATEFUL_SET, Condition, Delete, Manifest, Plan, Refused, Step, format_names
 from common.workload.pod_template import as_mapping
+from prom_operator.config.prometheus.retention import retention_flags
 from prom_operator.config.syntax import duration_ms, not_a_duration
 from prom_operator.server.observation.calls import RetainShard
 from prom_operator.server.observation.workload import Shard, Workload
@@ -44,6 +47,19 @@ def expire_shards(observed: Workload) -> Plan | None:
         if observed.now < since + period:
             waits.append(since + period - observed.now)
     return Plan(tuple(steps), requeue_after=min(waits, default=None))
+
+
+def report_outdated_flags(observed: Workload, desired: Manifest) -> Iterator[Condition]:
+    """Report the retained shards whose retention differs from the desired StatefulSet's. They are not updated."""
+    retained = [shard for shard in observed.shards if shard.number >= observed.shard_count and observed.retains_shards]
+    outdated = [shard for shard in retained if shard.retention_flags != retention_flags(desired["spec"]["template"])]
+    if outdated:
+        flags = " ".join(outdated[0].retention_flags) or "the default retention"
+        message = (
+            f"The retained StatefulSet {format_names([shard.name for shard in outdated])} still deletes samples "
+            f"according to {flags}. To update it, raise spec.shards until its pods have restarted"
+        )
+        yield Condition("RetentionApplied", "False", "RetentionPending", message)
 
 
 def _surplus_since(observed: Workload, shard: Shard) -> int:

@@ -43,7 +43,7 @@ from prom_operator.server.rules.pod_validation import (
     refuse_url,
 )
 from prom_operator.server.rules.rollout import immutable_changes, one_shard_at_a_time
-from prom_operator.server.rules.shard_retention import expire_shards
+from prom_operator.server.rules.shard_retention import expire_shards, report_outdated_flags
 from prom_operator.server.rules.status import config_complete, selection_counts, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
 from prom_operator.server.rules.validation import parsed_version, refuse_headers, refuse_name
@@ -247,10 +247,13 @@ def apply(observed: Observation) -> Plan:
     selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
     bindings = update_bindings(observed.bindings, rendered.skipped, selected, observed.selected)
     plan = status.combine_plans(plan, expire_shards(observed))
+    conditions = list(prometheus_conditions(observed, rendered))
+    if observed.retention is None or not rendered.configuration:  # otherwise the configuration overrides the flags
+        conditions += report_outdated_flags(observed, desired[0])
     return replace(
         plan,
         steps=(*_create_empty_config(observed, rendered), *plan.steps, *bindings),
-        conditions=with_deferral(prometheus_conditions(observed, rendered), deferred),
+        conditions=with_deferral(conditions, deferred),
         reasons=(*([waiting] if waiting else []), *plan.reasons),
         metrics=selection_counts(SELECTABLE_KINDS, selected, rendered.skipped),
     )

@@ -93,3 +93,19 @@ def test_plan_reports_a_pvc_that_only_the_immediate_scale_down_deletes():
     renamed = {"volumeClaimTemplate": {**STORAGE["volumeClaimTemplate"], "metadata": {"name": "new"}}}
     losses = predicted_losses({"replicas": 1, "storage": renamed}, policy={"whenScaled": "Delete"})
     assert losses == ["prometheus-x-db-prometheus-x-1"]
+
+
+@pytest.mark.parametrize(
+    ("version", "edit", "reported"),
+    [
+        ("v3.5.0", {"retention": "30d"}, True),
+        ("v3.5.0", {"retentionSize": ""}, True),
+        ("v3.5.0", {}, False),
+        ("v3.14.0", {"retention": "30d"}, False),  # the configuration file has the retention
+    ],
+)
+def test_retention_that_does_not_reach_a_retained_shard_is_reported(version, edit, reported):
+    cluster = Deployed(version=version, shards=2, retention="7d", retentionSize="500MB")
+    plan = cluster.edit(shards=1, shardRetentionPolicy={"whenScaled": "Retain"}, **edit)
+    messages = [found.message for found in plan.conditions if found.type == "RetentionApplied"]
+    assert [SURPLUS in message and "time=7d" in message for message in messages] == ([True] if reported else [])

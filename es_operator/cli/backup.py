@@ -91,7 +91,7 @@ class ElasticsearchBackups(Backup):
         elif schedules := self.hub_spec(request.subject.resource).snapshots:
             safety = f"of what is replaced, in the repository of schedule {schedules[0].name}"
         else:
-            safety = "impossible without a schedule; to replace anything, add one or use --skip-safety-snapshot"
+            safety = "NONE, because the cluster has no schedule"
         return [
             *rows,
             ("Replaces", "; ".join(replaced)),

@@ -33,8 +33,6 @@ async def is_registered(snapshots: SnapshotClient, repository: str) -> bool:
 
 async def await_repository(snapshots: SnapshotClient, repository: str, name: str) -> None:
     """Wait for the repository, which a cluster that has just started or got its schedule lacks. Raises Failure."""
-    if not repository:
-        raise _failure(name, "the cluster has no snapshot schedule, in whose repository it would be stored")
     for _ in range(REGISTRATION_POLLS):
         if await is_registered(snapshots, repository):
             return

@@ -62,7 +62,7 @@ def restore_task(
         "rename-replacement": rename.replacement if rename is not None else None,
         "feature-state": list(spec.feature_states),
         "safety-repository": None if spec.skip_safety_snapshot else safety_repository or None,
-        "require-safety-snapshot": not (spec.skip_safety_snapshot or new_cluster),
+        "require-safety-snapshot": bool(safety_repository) and not (spec.skip_safety_snapshot or new_cluster),
         "path-style": to.path_style,
         "global-state": spec.include_global_state,
         "earlier-paths": place.earlier_paths,

@@ -46,7 +46,10 @@ async def forecast(edit: Edit) -> Forecast:
     if found is None or found[1].spec is None:
         creates = restores and spec.template is not None
         return Forecast(messages=(f"Cluster {spec.cluster_name} is created from spec.template.",) if creates else ())
-    effects = predict_restore(spec, await closed_indices(*found, edit.before)) if restores else Forecast()
+    effects = Forecast()
+    if restores:
+        closed = await closed_indices(*found, edit.before)
+        effects = predict_restore(spec, closed, scheduled=bool(found[1].hub.snapshots))
     if edit.after.offline and not restores and spec.destination is not None:
         return Forecast(unknown=("Whether the nodes restart to reach the destination: its Secret cannot be read.",))
     return replace(effects, restarts=await _restarts_for_destination(dataclasses.replace(edit, key=found[0])))

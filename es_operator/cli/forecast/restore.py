@@ -29,15 +29,20 @@ async def closed_indices(key: Key, cluster: CustomResource, world: World) -> lis
         return None
 
 
-def predict_restore(restore: ElasticsearchRestoreSpec, closed: Sequence[str] | None) -> Forecast:
+def predict_restore(
+    restore: ElasticsearchRestoreSpec, closed: Sequence[str] | None, *, scheduled: bool = True
+) -> Forecast:
     """Return what a restore replaces in a cluster that has these closed indices."""
     losses = tuple(
         DataLoss(v1.RESOURCE.kind, restore.cluster_name, f"The restore replaces {what}")
         for what in _replaced(restore, closed or ())
     )
-    safety = "spec.skipSafetySnapshot is set, so this cannot be undone."
-    if not restore.skip_safety_snapshot:
-        safety = "A safety snapshot of the replaced data is taken first. Without a working schedule, the restore fails."
+    if restore.skip_safety_snapshot:
+        safety = "spec.skipSafetySnapshot is set, so this cannot be undone."
+    elif scheduled:
+        safety = "A safety snapshot of the replaced data is taken first. If it fails, nothing is restored."
+    else:
+        safety = "The cluster has no snapshot schedule to store a safety snapshot, so this cannot be undone."
     unknown = "Whether the restore replaces closed indices: the nodes could not be queried."
     return Forecast(
         data_loss=losses,

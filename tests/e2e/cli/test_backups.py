@@ -114,9 +114,8 @@ def test_elasticsearch(cluster, namespace, triad, flags):
     triad("restore", "search", "--indices", "tour", "--rename", "(.+)", "old-$1", "--yes")
     assert tour.application.count("old-tour") == tour.application.count("tour") - 1
     tour.application.call("POST", "/tour/_close")
-    overwrite = ("restore", "search", "--from", taken["metadata"]["name"], "--indices", "to*", "--yes")
-    assert "no snapshot schedule" in triad(*overwrite, code=1).stderr
-    done = triad(*overwrite, "--skip-safety-snapshot")
+    done = triad("restore", "search", "--from", taken["metadata"]["name"], "--indices", "to*", "--yes")
+    assert "NONE, because the cluster has no schedule" in done.stderr
     assert "the closed indices tour" in done.stderr
     tour.verify(tour.application)
 

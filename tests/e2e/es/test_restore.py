@@ -84,8 +84,7 @@ def test_snapshot_passes_its_drill_and_seeds_a_cluster_that_has_indices_of_its_o
 
     rename = {"pattern": "(.+)", "replacement": "old-$1"}
     desired = {"clusterName": "again", "source": {"snapshotName": "one"}, "indices": ["books"], "rename": rename}
-    desired |= {"includeGlobalState": True, "skipSafetySnapshot": True}  # this cluster has no schedule
-    search.apply("ElasticsearchRestore", "look-back", desired)
+    search.apply("ElasticsearchRestore", "look-back", desired | {"includeGlobalState": True})
     await_phase(search, "ElasticsearchRestore", "look-back", "Succeeded")
     after = uuids(second)
     assert after.pop("old-books")

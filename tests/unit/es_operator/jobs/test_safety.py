@@ -120,7 +120,7 @@ async def test_a_restore_that_fails_halfway_names_its_safety_snapshot():
         await restore(env)
 
 
-async def test_a_new_cluster_without_a_repository_is_restored_and_the_status_says_so():
+async def test_a_cluster_without_a_repository_is_restored_and_the_status_says_so():
     env = holding(one="SUCCESS")
     result = await restore(env, global_state=True)
     assert (result.safety_snapshot, result.unprotected) == ("", True)
@@ -134,12 +134,11 @@ async def job_request(objects, key):
     return msgspec.structs.replace(request, repository="restore-u", client=make_request().client)
 
 
-@pytest.mark.parametrize("scheduled", [True, False])
-@pytest.mark.parametrize("exemption", [None, "skipped", "new cluster"])
-async def test_nothing_is_overwritten_without_a_repository_unless_exempt(scheduled, exemption, monkeypatch):
+@pytest.mark.parametrize("exemption", [None, "skipped", "new cluster", "no schedule"])
+async def test_nothing_is_overwritten_without_a_repository_unless_exempt(exemption, monkeypatch):
     monkeypatch.setattr(safety, "REGISTRATION_POLL_SECONDS", 0, raising=False)
     objects = FakeCaches()
-    objects.cluster(place=PLACE if scheduled else None)
+    objects.cluster(place=None if exemption == "no schedule" else PLACE)
     key = objects.restore(source={"destination": PLACE}, skipSafetySnapshot=exemption == "skipped")
     if exemption == "new cluster":
         (target,) = objects.world.custom[v1.KIND.key].of(key.namespace)

@@ -21,5 +21,11 @@ def test_replaced_data(fields, closed, replaced):
     assert not predicted.unknown
 
 
+@pytest.mark.parametrize("scheduled", [True, False])
+def test_safety_snapshot_is_promised_only_with_a_schedule(scheduled):
+    predicted = predict_restore(ElasticsearchRestoreSpec(cluster_name="c"), ["users"], scheduled=scheduled)
+    assert ("cannot be undone" in predicted.messages[-1]) != scheduled
+
+
 def test_closed_indices_are_unknown_without_the_nodes():
     assert predict_restore(ElasticsearchRestoreSpec(cluster_name="c"), None).unknown

@@ -7,7 +7,13 @@ from common.kube.quantity import to_bytes
 from common.sdk import Call, Conflict
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.evidence import deletion_releases_data, holds_last_copy, lost_voters, voters_at_risk
+from etcd_operator.observation.evidence import (
+    corrupt_voters,
+    deletion_releases_data,
+    holds_last_copy,
+    lost_voters,
+    voters_at_risk,
+)
 from etcd_operator.observation.members import NOSPACE, Member, ObservedPvc
 from etcd_operator.rules.live_import.checks import promotion_blocker, removal_blocker
 from etcd_operator.rules.membership.remediation import corrupt_members, has_healthy_quorum_without, is_lost
@@ -186,8 +192,8 @@ def unmet_restore_precondition(call: calls.RestoreCall, observed: Observation) -
             return _restore_blocker(observed, id_)
         case calls.ConfirmStopped():
             return "" if members_stopped(observed) and not observed.replicas else "pods are still running"
-        case calls.ConfirmLoss(lost=lost):
-            return _loss_blocker(observed, lost)
+        case calls.ConfirmLoss(lost=lost, corrupt=corrupt):
+            return _loss_blocker(observed, lost, corrupt)
         case calls.ConfirmVolume(pod=pod, uid=uid):
             return "" if observed.volume_uid(pod) == uid else f"the volume of {pod} changed after it was selected"
     raise TypeError(f"Unknown restore call {type(call).__name__}")
@@ -204,11 +210,13 @@ def _restore_blocker(observed: Observation, id_: str) -> str:
     return _terminating_pvc_blocker(observed)
 
 
-def _loss_blocker(observed: Observation, lost: tuple[str, ...]) -> str:
+def _loss_blocker(observed: Observation, lost: tuple[str, ...], corrupt: tuple[str, ...]) -> str:
     if observed.has_quorum:
         return "the cluster has a quorum"
     if observed.denying:
         return "members are running but deny the operator access"
+    if intact := [pod for pod in corrupt if pod not in corrupt_voters(observed)]:
+        return f"the data of {', '.join(intact)} is not corrupt"
     back = [pod for pod in lost if pod not in lost_voters(observed)]
     return f"the volume of {', '.join(back)} is not lost" if back else _terminating_pvc_blocker(observed)
 

@@ -97,11 +97,13 @@ class EtcdBackups(Backup):
             saved = "NONE, because of --skip-safety-snapshot"
         elif subject.live.condition("Available").get("status") == "False":
             saved = (
-                "NONE if most members have lost their data; otherwise the restore waits for a quorum to take it, "
+                "NONE if most members have lost or corrupt data; otherwise the restore waits for a quorum to take it, "
                 "unless you add --skip-safety-snapshot"
             )
         else:
             saved = f"taken first, below {safety.url(self.prefix(subject, safety))}; if it fails, the restore waits"
+        if not spec.snapshots and not request.options.get("skipSafetySnapshot"):
+            saved += "; NONE if the source's destination refuses it, because the cluster has no schedule"
         revision = _revision(api, subject.live)
         current = f" (now at revision {revision})" if revision else ""
         replaced, lost, work = "including users and roles", "since the snapshot", "downloaded the snapshot"

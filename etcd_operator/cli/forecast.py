@@ -249,11 +249,13 @@ def _restore(edit: Edit, resource: CustomResource) -> Forecast:
     request = next((request for request in requests if request.resource_name == edit.key.name), None)
     if request is None:
         return Forecast()
-    safety = "It waits for a safety snapshot, unless a majority of the members has lost its data."
+    spec = spec_of(cluster)
+    safety = "It waits for a safety snapshot, unless a majority of the members has lost or corrupt data."
     if request.skip_safety_snapshot:
         safety = "The safety snapshot is skipped, so this cannot be undone."
+    elif spec is not None and not spec.snapshots:
+        safety += " The cluster has no schedule, so none is taken if the source's destination refuses it."
     pods = [p.metadata.name for p in edit.before.owned(key, POD) if pod_ordinal(name, p.metadata.name) >= 0]
-    spec = spec_of(cluster)
     waves = ["All members stop for the restore"]
     if spec is None or not spec.storage.ephemeral:
         waves.append("The restore containers are removed, one member at a time")

@@ -215,5 +215,5 @@
     ConfirmClaimsStay: Checks that the PVCs of the affected pods are not being deleted.
     ConfirmRestore: Checks that the restore has not started and that no other one is running.
     ConfirmStopped: Checks that the members have stopped.
-    ConfirmLoss: Checks that the data and the quorum are really lost before a rebuild.
+    ConfirmLoss: Checks that the data and the quorum are really lost before a rebuild or restore.
     ConfirmVolume: Checks that the survivor still has the PVC that it was selected for.

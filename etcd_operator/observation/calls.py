@@ -155,6 +155,8 @@ class ConfirmLoss(RestoreCall, frozen=True):
     """Confirm that these voters' new volumes are empty, there is no quorum, and stopping the pods releases no PVC."""
 
     lost: tuple[str, ...]
+    corrupt: tuple[str, ...] = ()
+    """The voters that must still report corrupt data."""
 
 
 class ConfirmVolume(RestoreCall, frozen=True):

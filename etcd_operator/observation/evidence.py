@@ -26,6 +26,13 @@ def lost_voters(observed: Observation) -> tuple[str, ...]:
     return tuple(pod for pod in _replaced_voters(observed) if _new_volume_is_empty(observed, pod))
 
 
+def corrupt_voters(observed: Observation) -> tuple[str, ...]:
+    """Return the pods of the recorded voters that keep exiting because their data is corrupt."""
+    voters = {pod for pod, entry in observed.recorded_volumes.items() if entry.voter and not entry.vote_uncertain}
+    corrupt = {pod.name for pod in observed.pods if pod.sign is DataFault.BROKEN and not pod.ready}
+    return tuple(sorted((voters & corrupt).difference(lost_voters(observed))))
+
+
 def unverified_voters(observed: Observation) -> tuple[str, ...]:
     """Return the pods of the recorded voters whose PVC was replaced and that have not reported it empty."""
     return tuple(pod for pod in _replaced_voters(observed) if not _new_volume_is_empty(observed, pod))

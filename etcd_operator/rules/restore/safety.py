@@ -1,7 +1,8 @@
 """The snapshot of the data that a restore in place overwrites.
 
 The old data is deleted after the restore, so this is its only copy. Members that do not respond may only be starting,
-and a destination can be fixed, so neither is a reason to go without it.
+and a schedule's destination can be fixed, so neither is a reason to go without it. A cluster without a schedule uses
+the destination that it restores from, which may be read-only on purpose.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from msgspec.structs import replace
 from common.sdk import Apply, Delete, Destination, Plan, Step, wait
 from common.snapshot.arguments import default_destination, key_prefix
 from common.snapshot.backup_volumes import volume_problem
+from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.jobs import build_job
 from etcd_operator.objects.backup import SnapshotOptions, observed_source, snapshot_task
 from etcd_operator.observation.backup import ObservedSnapshotJob
@@ -18,7 +20,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import SafetySnapshot
 from etcd_operator.observation.restore import SKIP_SAFETY_SNAPSHOT, RestoreRequest
 from etcd_operator.rules.backup.snapshots import current_attempt
-from etcd_operator.rules.state.quorum import loss_is_certain, quorum_is_lost
+from etcd_operator.rules.state.quorum import corruption_prevents_quorum, loss_is_certain, quorum_is_lost
 
 SAFETY_SNAPSHOT_BLOCKED = "SafetySnapshotBlocked"
 TIMEOUT_SECONDS = 1800.0
@@ -26,7 +28,7 @@ RETRY_SECONDS = 120.0
 MAX_AGE_SECONDS = 300.0
 """A restore that is delayed for longer than this takes a new safety snapshot."""
 POLL_SECONDS = 5.0
-QUORUM_LOST = SafetySnapshot(skipped="too many members had lost their data to form a quorum")
+QUORUM_LOST = SafetySnapshot(skipped="too many members had lost or corrupt data to form a quorum")
 """A live read must confirm this outcome before the restore starts."""
 
 
@@ -41,6 +43,9 @@ def safety_snapshot(
         return SafetySnapshot(skipped=f"the restore has the annotation {SKIP_SAFETY_SNAPSHOT}")
     if _quorum_cannot_return(observed):
         return QUORUM_LOST
+    if not observed.spec.snapshots and run is not None and not run.running and run.reason in PERMANENT_REASONS:
+        refusal = f"the source's destination refused it: {run.reason}: {run.message}"
+        return SafetySnapshot(skipped=f"the cluster has no schedule, and {refusal}")
     destination = default_destination(observed.spec.snapshots) or restored_from
     if blocker := _blocker(observed, destination):
         return _blocked(request, blocker)
@@ -78,7 +83,7 @@ def _quorum_cannot_return(observed: Observation) -> bool:
         return False
     if (rebuild := observed.recovery_state.rebuild) is not None:
         return rebuild.stage != "Starting"  # the loss was proven before the rebuild stopped the members
-    return quorum_is_lost(observed) and loss_is_certain(observed)
+    return corruption_prevents_quorum(observed) or (quorum_is_lost(observed) and loss_is_certain(observed))
 
 
 def _blocker(observed: Observation, destination: Destination) -> str:

@@ -23,7 +23,7 @@ from etcd_operator.objects.restore_containers import cleans_up_at_start
 from etcd_operator.observation.auth import managed_auth_after_restore
 from etcd_operator.observation.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.evidence import deletion_releases_data, lost_voters
+from etcd_operator.observation.evidence import corrupt_voters, deletion_releases_data, lost_voters
 from etcd_operator.observation.recovery import (
     ActiveRestore,
     FinishedRecovery,
@@ -136,7 +136,7 @@ def _restore_in_place(observed: Observation) -> Plan | None:
     if isinstance(safety, Plan):
         return safety
     state, reason = _initial_state(observed, request, request.source, run.outcome.chosen, safety)
-    checks = [ConfirmLoss(lost_voters(observed))] if safety == QUORUM_LOST else []
+    checks = [ConfirmLoss(lost_voters(observed), corrupt_voters(observed))] if safety == QUORUM_LOST else []
     return save_recovery_state(observed, state, reason, *checks, ConfirmRestore(request.id))
 
 

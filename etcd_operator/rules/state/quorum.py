@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.evidence import lost_voters
+from etcd_operator.observation.evidence import corrupt_voters, lost_voters
 from etcd_operator.observation.members import DataFault
 from etcd_operator.observation.state import ClusterRecord, pod_of_url
 
@@ -39,6 +39,16 @@ def quorum_is_lost(observed: Observation) -> bool:
     )
 
 
+def corruption_prevents_quorum(observed: Observation) -> bool:
+    """Whether too few voters remain once the corrupt ones count as lost. An uncertain vote counts as intact."""
+    corrupt = corrupt_voters(observed)
+    if not corrupt or observed.denying or observed.handshake_errors:
+        return False
+    lost, _ = count_lost_voters(observed, _uncertain_voters(observed))
+    _, voters = count_lost_voters(observed)
+    return _lacks_majority(lost + len(corrupt), voters)
+
+
 def survivors_have_quorum(observed: Observation) -> bool:
     """Whether a majority of the voters in the most up-to-date survivor's member list still have their data.
 
@@ -53,7 +63,7 @@ def survivors_have_quorum(observed: Observation) -> bool:
 
 def loss_is_certain(observed: Observation) -> bool:
     """Whether quorum is lost even if the uncertain votes are not counted."""
-    uncertain = [pod for pod, entry in observed.recorded_volumes.items() if entry.vote_uncertain]
+    uncertain = _uncertain_voters(observed)
     return not uncertain or _lacks_majority(*count_lost_voters(observed, uncertain))
 
 
@@ -73,6 +83,10 @@ def remaining_voters(observed: Observation) -> dict[str, int]:
     lost = lost_voters(observed)
     kept = {pod: entry for pod, entry in record.volumes.items() if entry.voter and pod not in lost}
     return unrecorded | {pod: entry.id or record.joined_members().get(pod, entry.id) for pod, entry in kept.items()}
+
+
+def _uncertain_voters(observed: Observation) -> list[str]:
+    return [pod for pod, entry in observed.recorded_volumes.items() if entry.vote_uncertain]
 
 
 def _lacks_majority(lost: int, voters: int) -> bool:

@@ -10,6 +10,7 @@ import pytest
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import AWS_SECRET, ENDPOINT, Bucket
+from tests.e2e.etcd import members
 from tests.e2e.etcd.conftest import V1, V1BETA2, Etcd, LocalOperator
 from tests.e2e.etcd.keys import BackgroundWriter, Keys
 from tests.e2e.installed import Installed
@@ -135,6 +136,17 @@ def test_restore_waits_for_members_that_have_not_started_unless_it_is_annotated(
     ask(etcd, "EtcdRestore", "undo", clusterName=etcd.name, source={"key": saved})
     etcd.settle(1)
     assert keys.get("key") == "new"
+
+
+def test_corrupt_cluster_is_restored_without_a_safety_snapshot(etcd, bucket):
+    etcd.create(size=1, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
+    keys_of(etcd).put("key", "saved")
+    ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
+    members.corrupt(etcd, "db-0")
+    etcd.kill("db-0")
+    assert "No safety snapshot was taken" in ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)["message"]
+    etcd.settle(1)
+    assert keys_of(etcd).get("key") == "saved"
 
 
 def test_old_data_is_deleted_from_a_read_write_once_pod_volume(etcd, bucket):

@@ -14,6 +14,7 @@ from etcd_operator.analyze import analyze
 from etcd_operator.api import coreos_v1beta2_restore, v1, v1_restore
 from etcd_operator.controllers import restore
 from etcd_operator.observation.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped
+from etcd_operator.observation.members import DataFault
 from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState
 from etcd_operator.observation.restore_result import RestoreResult
 from etcd_operator.observe.restore import _is_scaled_to_zero, request_for
@@ -93,7 +94,8 @@ BLOCKED = {
     "the members have no quorum": verified(replace(STARTING, pods=())),
     "Secret keys does not exist": verified(cluster("abc", snapshots=SCHEDULES), missing_secrets=("keys",)),
     "PVC backups does not exist": verified(cluster("abc", snapshots=ON_VOLUME), volumes={"backups": "missing"}),
-    "failed: AccessDenied": verified(cluster("abc"), job(ended=NOW - 1, reason="AccessDenied")),
+    "failed: AccessDenied": verified(cluster("abc", snapshots=SCHEDULES), job(ended=NOW - 1, reason="AccessDenied")),
+    "failed: EndpointUnreachable": verified(cluster("abc"), job(ended=NOW - 1, reason="EndpointUnreachable")),
     "cannot start: Unschedulable": verified(cluster("abc"), job(started=NOW - 120, complaint="Unschedulable")),
     "did not finish in 1800 s": verified(cluster("abc"), job(started=NOW - 1800)),
     "was lost": verified(cluster("abc"), job(ended=NOW - 120, succeeded=True)),
@@ -148,6 +150,35 @@ def test_lost_quorum_needs_no_safety_snapshot_once_a_live_read_confirms_it(lost)
     assert unmet_restore_precondition(check, observed) == ""
     assert "is not lost" in unmet_restore_precondition(check, STARTING)
     assert "No safety snapshot was taken: too many members" in final_status(observed)["message"]
+
+
+def crashing(members, faulty, fault=DataFault.BROKEN, **fields):
+    observed = cluster(members, down=members, known=False, **fields)
+    pods = (replace(pod, sign=fault) if m in faulty else pod for m, pod in zip(members, observed.pods, strict=True))
+    return verified(replace(observed, pods=tuple(pods)))
+
+
+@pytest.mark.parametrize(("members", "corrupt", "lost"), [("a", "a", ""), ("abc", "bc", ""), ("abc", "b", "c")])
+def test_corrupt_majority_needs_no_safety_snapshot_once_a_live_read_confirms_it(members, corrupt, lost):
+    observed = crashing(members, corrupt, lost=lost)
+    assert written_by(analyze(observed)).restoring is not None
+    check = confirmations(analyze(observed))[0]
+    assert unmet_restore_precondition(check, observed) == ""
+    assert "is not corrupt" in unmet_restore_precondition(check, crashing(members, "", lost=lost))
+    assert "No safety snapshot was taken: too many members" in final_status(observed)["message"]
+
+
+@pytest.mark.parametrize(
+    ("faulty", "fault"), [("b", DataFault.BROKEN), ("abc", DataFault.FULL), ("abc", DataFault.UNUSABLE)]
+)
+def test_restore_waits_while_a_majority_may_have_intact_data(faulty, fault):
+    assert written_by(analyze(crashing("abc", faulty, fault))).restoring is None
+
+
+def test_cluster_without_a_schedule_is_restored_from_a_read_only_destination():
+    observed = verified(cluster("abc"), job(ended=NOW - 1, reason="AccessDenied"))
+    assert written_by(analyze(observed)).restoring is not None
+    assert "No safety snapshot was taken: the cluster has no schedule" in final_status(observed)["message"]
 
 
 async def waiting_restore():

@@ -104,7 +104,7 @@ spec:
     - from:
         - podSelector:
             matchLabels: {app.kubernetes.io/managed-by: prometheus-operator}
-    # The operator checks that the configuration was reloaded, and that Prometheus and Thanos Ruler can write.
+    # The operator checks that the configuration was reloaded, and that the servers can write.
     - from:
         - namespaceSelector:
             matchLabels: {kubernetes.io/metadata.name: default} # the operator's namespace
@@ -113,6 +113,7 @@ spec:
       ports:
         - port: 8080
         - port: 9090
+        - port: 9093
         - port: 10902
   egress:
     - to:

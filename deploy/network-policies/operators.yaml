@@ -41,6 +41,7 @@ spec:
         - port: 2381 # etcd metrics
         - port: 8080 # the etcd streamer and the config reloader
         - port: 9090 # Prometheus
+        - port: 9093 # Alertmanager
         - port: 9200 # Elasticsearch
         - port: 9300 # its transport port, on which a CA rotation checks that a node trusts the new CA
         - port: 10902 # Thanos Ruler

@@ -66,7 +66,7 @@
       rollouts wait. | Raise the size in `spec.storage`. See [Full volumes](../prometheus/failure-modes.md#full-volumes).
     NoWriteFails: No pod reports failing writes any longer.
     WritesNotChecked: The operator cannot read a server's metrics, so a full volume would go unnoticed. | Allow it
-      to connect to port 9090 of the pods, or 10902 for a ThanosRuler.
+      to connect to port 9090 of the pods, 9093 for an Alertmanager, or 10902 for a ThanosRuler.
     WALDamaged: Writes have failed, and Prometheus may discard the samples that followed when it next starts. | Delete
       the pod once its volume has room, if its data is on a PVC.
     WALRepairPending: A pod writes again after a failure, and has yet to restart to repair its write-ahead log. | Wait,

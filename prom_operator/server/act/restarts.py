@@ -7,7 +7,7 @@ import asyncio
 from common.sdk import POD, PVC, Client, Conflict, Object, Pod
 from prom_operator.server.observation import calls
 from prom_operator.server.observe.reloader import Unreachable
-from prom_operator.server.observe.writes import read_wal_counters
+from prom_operator.server.observe.writes import read_counters
 
 
 async def confirm_restart(call: calls.ConfirmClaims | calls.ConfirmReplicas, namespace: str, client: Client) -> None:
@@ -34,7 +34,7 @@ async def _confirm_replicas(call: calls.ConfirmReplicas, namespace: str, client:
 
 async def _confirm_no_failure(known: calls.KnownFailures) -> None:
     try:
-        counters = await read_wal_counters(known.endpoint)
+        counters = await read_counters(known.endpoint)
     except Unreachable:  # DisksHaveRoom reports this, and a restart may be what the pod needs
         return
     if counters.failed > known.failed:

@@ -268,7 +268,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def pods_needing_room(self) -> tuple[str, ...]:
-        """The pods that would lose samples if they restarted on a full PVC. Under `plan`, only the status is known."""
+        """The pods that would lose data if they restarted on a full PVC. Under `plan`, only the status is known."""
         if self.pvc_template is None:
             return ()
         writes = [PodWrites(pod.name) for pod in self.pods if pod.ready] if self.writes is None else self.writes
@@ -282,7 +282,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         terminating = (ObservedPVC(name=name, uid="", terminating=True) for name in self.terminating_claims)
         busy = f"the move of the volume of {self.move.record.pod}" if self.move and self.move.stops_pod else ""
         if self.pods_needing_room and not self.operations.hibernation.stopped:
-            busy = busy or f"room on the volume of {self.pods_needing_room[0]}, and the repair of its write-ahead log"
+            busy = busy or f"room on the volume of {self.pods_needing_room[0]}; see DisksHaveRoom and AtRisk"
         return stop_blocker(
             () if self.operations.hibernation.stopped else terminating, persistent=persistent, busy=busy
         )

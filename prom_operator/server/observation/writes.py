@@ -13,12 +13,14 @@ from msgspec.structs import replace
 
 from common.sdk import Condition
 from common.workload.full_volumes import VOLUME_FULL
-from prom_operator.server.names import RULER, ServerNames
+from prom_operator.server.names import ALERTMANAGER, RULER, ServerNames
 
 DISKS = "DisksHaveRoom"
 REPAIR_PENDING = "WALRepairPending"
 ROOM_APPLICATION = "prometheus-room-check"
 MAX_MISSED_CHECKS = 3
+WAL_COUNTERS = ("prometheus_tsdb_wal_writes_failed_total", "prometheus_tsdb_wal_page_flushes_total")
+"""Agents and Thanos Ruler export them too."""
 WAL_SIZE = "prometheus_tsdb_wal_storage_size_bytes"
 DATA_METRICS = ("prometheus_tsdb_storage_blocks_bytes", "prometheus_tsdb_head_chunks_storage_size_bytes", WAL_SIZE)
 """The sizes that count towards `retentionSize`. An agent has only the last."""
@@ -31,9 +33,11 @@ class MetricsEndpoint(NamedTuple):
     port: int
     tls: bool
     path: str
+    counters: tuple[str, str] = WAL_COUNTERS
+    """The metrics of the failed and of the attempted writes."""
 
 
-class WalCounters(NamedTuple):
+class WriteCounters(NamedTuple):
     """The counters of one process."""
 
     failed: float
@@ -48,7 +52,7 @@ class PodWrites(Struct, frozen=True):
     pod: str
     failing: bool | None = None
     """None until the readings show it."""
-    counters: WalCounters | None = None
+    counters: WriteCounters | None = None
     missed: int = 0
     problem: str = ""
     """Why the pod cannot be checked, after several attempts."""
@@ -81,7 +85,7 @@ class PodWrites(Struct, frozen=True):
             return reported_full and not self.problem
         return self.has_failed and (not self.has_resumed or self.was_failing or reported_full)
 
-    def answered(self, now: WalCounters) -> PodWrites:
+    def answered(self, now: WriteCounters) -> PodWrites:
         """Add a reading. Without an attempt to write, there is no evidence of a change."""
         before, failing = self.counters, self.failing
         if not now.failed:
@@ -103,5 +107,7 @@ def reports_full_volume(conditions: Iterable[Condition]) -> bool:
 
 
 def metrics_port(names: ServerNames) -> int:
-    """Return the port on which a kind of server exports the counters of its WAL."""
+    """Return the port on which a kind of server exports the counters of its writes."""
+    if names is ALERTMANAGER:
+        return 9093
     return 10902 if names is RULER else 9090

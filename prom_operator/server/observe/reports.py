@@ -11,7 +11,6 @@ from common.control import accepted_spec
 from common.sdk import POD, CustomResource, Key, Kind, World
 from common.workload.full_volumes import exited_on_full_volume
 from prom_operator.api.ignored import ignored_fields
-from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import ROOM_APPLICATION
 from prom_operator.server.observe.budgets import observe_budgets
@@ -37,7 +36,7 @@ def with_reports(observe: Observe) -> Observe:
         server = observed.names.container
         unready = (pod for pod in world.owned(key, POD) if not pod.ready)
         out_of_space = tuple(pod.metadata.name for pod in unready if exited_on_full_volume(pod, server))
-        pod_writes = () if observed.names is ALERTMANAGER else writes.observe(observed, world, tls=tls)
+        pod_writes = writes.observe(observed, world, tls=tls)
         measured = bool(out_of_space) or any(item.has_failed for item in pod_writes or ())
         return replace(
             observed,

@@ -1,4 +1,4 @@
-"""Read the WAL counters and the data size of the pods in the background, so that no reconcile waits."""
+"""Read the write counters and the data size of the pods in the background, so that no reconcile waits."""
 
 from __future__ import annotations
 
@@ -11,15 +11,17 @@ from msgspec.structs import replace
 
 from common.kube.objects import ContainerStatus
 from common.sdk import POD, Key, Pod, World
-from prom_operator.server.names import ALL_SERVERS, RULER
+from prom_operator.server.names import ALERTMANAGER, ALL_SERVERS, RULER
 from prom_operator.server.objects.pod import route_prefix
+from prom_operator.server.observation.silences import SILENCE_COUNTERS, SILENCE_COUNTERS_SINCE, SilenceWrites
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import (
     DATA_METRICS,
+    WAL_COUNTERS,
     WAL_SIZE,
     MetricsEndpoint,
     PodWrites,
-    WalCounters,
+    WriteCounters,
     metrics_port,
 )
 from prom_operator.server.observe.reloader import Listener, Unreachable, read_metrics
@@ -27,9 +29,7 @@ from prom_operator.server.observe.reloader import Listener, Unreachable, read_me
 INTERVAL_SECONDS = 20.0
 FAILING_INTERVAL_SECONDS = 2.0
 """The samples that a pod accepts between the end of a failure and its restart are lost."""
-_COUNTERS = ("prometheus_tsdb_wal_writes_failed_total", "prometheus_tsdb_wal_page_flushes_total")
-"""Agents and Thanos Ruler export them too."""
-_METRICS = (*_COUNTERS, *DATA_METRICS)
+_METRICS = (*WAL_COUNTERS, *SILENCE_COUNTERS, *DATA_METRICS)
 _FILTER = urlencode([("name[]", name) for name in _METRICS])  # older releases ignore it
 _SAMPLE = re.compile(rf"^({'|'.join(_METRICS)}) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$".encode(), re.MULTILINE)
 USAGE_STEP, MIN_USAGE_BYTES = 1.01, 16 << 20
@@ -48,6 +48,9 @@ class WriteChecks:
     def observe(self, observed: Workload, world: World, *, tls: bool) -> tuple[PodWrites, ...] | None:
         """Return the latest results. Returns None outside a running operator."""
         key = observed.key
+        if observed.names is ALERTMANAGER and not _reports_saved_silences(observed):
+            self._targets.pop(key, None)
+            return ()
         if world.enqueue is None:
             return None
         pods = self._pods(key, world)
@@ -55,8 +58,7 @@ class WriteChecks:
             self._targets.pop(key, None)
             return tuple(PodWrites(pod.metadata.name, problem="spec.listenLocal is set") for pod in pods)
         if pods:
-            prefix = "" if observed.names is RULER else quote(route_prefix(observed.spec))
-            self._targets[key] = MetricsEndpoint("", metrics_port(observed.names), tls, f"{prefix}/metrics?{_FILTER}")
+            self._targets[key] = _endpoint(observed, tls=tls)
             if key not in self._tasks:
                 self._tasks[key] = asyncio.create_task(self._check_forever(key, world))
         return tuple(self._known(key, pod) for pod in pods)
@@ -75,7 +77,8 @@ class WriteChecks:
 
     def _known(self, key: Key, pod: Pod) -> PodWrites:
         """A pod that has answered keeps its endpoint, because an edit of the spec applies only to the next one."""
-        known = self._results.get(key, {}).get(_process(key, pod)) or PodWrites(pod.metadata.name)
+        writes_type = SilenceWrites if ALL_SERVERS[key.kind] is ALERTMANAGER else PodWrites
+        known = self._results.get(key, {}).get(_process(key, pod)) or writes_type(pod.metadata.name)
         return (
             known if known.counters else replace(known, endpoint=self._targets[key]._replace(address=pod.status.pod_ip))
         )
@@ -95,23 +98,35 @@ class WriteChecks:
                 known.pop(key, None)
 
 
+def _reports_saved_silences(observed: Workload) -> bool:
+    """Without a PVC, the saved silences do not outlive the pod in any case."""
+    has_counters = observed.version is None or observed.version >= SILENCE_COUNTERS_SINCE
+    return has_counters and observed.pvc_template is not None
+
+
+def _endpoint(observed: Workload, *, tls: bool) -> MetricsEndpoint:
+    prefix = "" if observed.names is RULER else quote(route_prefix(observed.spec))
+    counters = SILENCE_COUNTERS if observed.names is ALERTMANAGER else WAL_COUNTERS
+    return MetricsEndpoint("", metrics_port(observed.names), tls, f"{prefix}/metrics?{_FILTER}", counters)
+
+
 async def _check(known: PodWrites) -> PodWrites:
     assert known.endpoint is not None  # noqa: S101 - set for every pod that is checked
     try:
-        return known.answered(await read_wal_counters(known.endpoint))
+        return known.answered(await read_counters(known.endpoint))
     except Unreachable as error:
         return known.unanswered(str(error))
 
 
-async def read_wal_counters(endpoint: MetricsEndpoint) -> WalCounters:
+async def read_counters(endpoint: MetricsEndpoint) -> WriteCounters:
     """Return the counters of a server, or raise Unreachable."""
     body = await read_metrics(endpoint.address, Listener(endpoint.port, endpoint.tls), endpoint.path)
     values = {name.decode(): float(value) for name, value in _SAMPLE.findall(body)}
-    if not values.keys() >= set(_COUNTERS):
-        raise Unreachable(f"no WAL metrics on port {endpoint.port}")
-    failed, attempted = (values[name] for name in _COUNTERS)
+    if not values.keys() >= set(endpoint.counters):
+        raise Unreachable(f"no metric {endpoint.counters[0]} on port {endpoint.port}")
+    failed, attempted = (values[name] for name in endpoint.counters)
     used = sum(values.get(name, 0) for name in DATA_METRICS)
-    return WalCounters(failed, attempted, int(used) if WAL_SIZE in values and math.isfinite(used) else None)
+    return WriteCounters(failed, attempted, int(used) if WAL_SIZE in values and math.isfinite(used) else None)
 
 
 def _verdict(writes: PodWrites) -> tuple[bool | None, bool, str, int | None]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.sdk import Condition, format_names
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
+from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.observation.workload import Shard, Workload
 from prom_operator.server.observation.writes import DISKS, REPAIR_PENDING, metrics_port
 from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
@@ -93,6 +94,7 @@ def _full_message(observed: Workload, failing: list[str]) -> str:
         message = full_volume_message([f"{template['metadata']['name']}-{pod}" for pod in pods], "spec.storage", state)
     if not failing:
         return message
+    contents = "silences" if observed.names is ALERTMANAGER else "samples"
     if template is not None and not observed.terminating_claims:
-        message += ". Do not delete the pod before there is room: a restart on a full volume loses stored samples"
-    return f"Pod {format_names(failing)} stores no samples; its log has the error. {message}"
+        message += f". Do not delete the pod before there is room: a restart on a full volume loses stored {contents}"
+    return f"Pod {format_names(failing)} stores no {contents}; its log has the error. {message}"

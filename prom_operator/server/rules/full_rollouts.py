@@ -39,8 +39,8 @@ def confirm_writes(observed: Workload, stateful_set: str) -> list[Step]:
 def rollout_blocker(names: set[str]) -> Reason:
     """Return the reason for the rollouts of these StatefulSets."""
     message = (
-        f"The rollout of StatefulSet {format_names(sorted(names))} waits, because a restart on a full volume loses "
-        "samples. See the conditions DisksHaveRoom and AtRisk"
+        f"The rollout of StatefulSet {format_names(sorted(names))} waits, because writes have failed and a restart "
+        "on a full volume loses data. See the conditions DisksHaveRoom and AtRisk"
     )
     return Reason(VOLUME_FULL, message)
 

@@ -18,6 +18,7 @@ from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
 from common.sdk import JOB, POD, PVC, Apply, Delete, Plan, Refused, Step, proceed, wait
 from common.snapshot.failure import VOLUME_TOO_SMALL
 from common.workload.pvc import ObservedPVC
+from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects import moves as objects
 from prom_operator.server.objects.moves import Task, move_job_name
 from prom_operator.server.observation import calls
@@ -119,6 +120,9 @@ def _check(observed: Workload, move: ReplicaMove) -> Plan:
         return failed
     if observed.operations.window.is_closed:
         return combine_plans(_await_window(pod), _delete_jobs(observed))
+    if observed.names is ALERTMANAGER and pod in observed.pods_needing_room:
+        remedy = "Free some space on it, or delete the pod to give up those that no other replica has"
+        return _moving(f"Waiting for {pod} to save its silences before moving its full volume. {remedy}")
     waiting = _run(observed, move, "check") or _await_stateful_set(observed, pod) or _await_others(observed, pod)
     unused = calls.ConfirmUnused(move.record.pvc, except_pod=pod)
     checks = (step.action for step in confirm_writes(observed, move.record.stateful_set))

@@ -9,7 +9,7 @@ from aiohttp.test_utils import RawTestServer
 from common.sdk import Conflict
 from prom_operator.server.act.restarts import confirm_restart
 from prom_operator.server.observation.calls import ConfirmReplicas
-from prom_operator.server.observation.writes import MetricsEndpoint, PodWrites, WalCounters
+from prom_operator.server.observation.writes import MetricsEndpoint, PodWrites, WriteCounters
 from tests.support.prom.deployed import actions
 from tests.support.prom.simulated import Simulated
 
@@ -30,7 +30,7 @@ async def test_rollout_does_not_start_if_a_write_has_failed_since_the_last_readi
 
     async with RawTestServer(metrics, host="127.0.0.1") as server:
         endpoint = MetricsEndpoint("127.0.0.1", server.port, False, "/metrics")
-        writes = PodWrites("prometheus-x-0", endpoint=endpoint).answered(WalCounters(0, 5))
+        writes = PodWrites("prometheus-x-0", endpoint=endpoint).answered(WriteCounters(0, 5))
         (call,) = actions(await asyncio.to_thread(world.plan_with, writes=(writes,)), ConfirmReplicas)
         await confirm_restart(call, "default", world)
         failed = 1

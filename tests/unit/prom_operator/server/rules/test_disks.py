@@ -10,7 +10,7 @@ from common.control.plan import Condition
 from prom_operator.api.v1 import KIND
 from prom_operator.controllers.prometheus.analyze import analyze
 from prom_operator.server.observation.workload import RunningPod
-from prom_operator.server.observation.writes import PodWrites, WalCounters
+from prom_operator.server.observation.writes import PodWrites, WriteCounters
 from tests.support.prom.observations import Cluster, prometheus
 from tests.unit.prom_operator.server.rules.test_stuck_pods import deleted, rolling
 
@@ -22,7 +22,7 @@ FULL = Condition("DisksHaveRoom", "False", "VolumeFull", "as reported")
 def after(*readings):
     writes = PodWrites(POD)
     for reading in readings:
-        writes = writes.unanswered("no answer") if reading is None else writes.answered(WalCounters(*reading))
+        writes = writes.unanswered("no answer") if reading is None else writes.answered(WriteCounters(*reading))
     return (writes,)
 
 

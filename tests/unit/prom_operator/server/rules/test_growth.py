@@ -3,7 +3,7 @@
 import pytest
 
 from common.control.storage import GrowClaim
-from prom_operator.server.observation.writes import PodWrites, WalCounters
+from prom_operator.server.observation.writes import PodWrites, WriteCounters
 from tests.support.prom.deployed import CLOSED, Deployed, actions, condition
 
 MAX_SIZE, ROOM = "triad.dev/storage-max-size", "VolumesHaveRoom"
@@ -12,7 +12,7 @@ MAX_SIZE, ROOM = "triad.dev/storage-max-size", "VolumesHaveRoom"
 def plan(*mebibytes, kind="Prometheus", annotations=None, **fields):
     world = Deployed(kind)
     world.annotate({MAX_SIZE: "10Gi", **CLOSED} if annotations is None else annotations)
-    readings = (WalCounters(0, 1, used and used << 20) for used in mebibytes)
+    readings = (WriteCounters(0, 1, used and used << 20) for used in mebibytes)
     writes = tuple(PodWrites(pod).answered(reading) for pod, reading in zip(world.pods, readings, strict=False))
     return world.plan_with(**{"writes": writes, **fields})
 
@@ -56,5 +56,5 @@ def test_an_annotation_without_effect_is_reported(fields, text):
 
 
 def test_a_change_of_size_alone_does_not_mean_that_writes_succeed_again():
-    writes = PodWrites("p").answered(WalCounters(0, 5, 1)).answered(WalCounters(2, 7, 2))
-    assert writes.answered(WalCounters(2, 7, 1)).failing
+    writes = PodWrites("p").answered(WriteCounters(0, 5, 1)).answered(WriteCounters(2, 7, 2))
+    assert writes.answered(WriteCounters(2, 7, 1)).failing

@@ -5,7 +5,7 @@ import pytest
 from common.control.storage import GrowClaim
 from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import Condition, Delete, timestamp
-from prom_operator.server.observation.writes import PodWrites, WalCounters
+from prom_operator.server.observation.writes import PodWrites, WriteCounters
 from tests.support.prom.deployed import CLOSED, Deployed, actions, condition
 from tests.support.prom.observations import applied
 from tests.support.prom.simulated import storage
@@ -23,7 +23,7 @@ def writes_of(world, *readings):
     for pod, own in zip(world.pods, readings, strict=False):
         writes = PodWrites(pod)
         for reading in own:
-            writes = writes.answered(WalCounters(*reading, 1000))
+            writes = writes.answered(WriteCounters(*reading, 1000))
         found.append(writes)
     return tuple(found)
 

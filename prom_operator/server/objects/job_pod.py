@@ -13,7 +13,7 @@ from common.workload.manifests import owner_reference, pod_security
 from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
 from prom_operator.server.names import OPERATOR, RULER
 from prom_operator.server.objects.pod import GROUP, USER, is_distroless, pod_overrides
-from prom_operator.server.observation.moves import KIND_LABEL
+from prom_operator.server.observation.volume_jobs import KIND_LABEL
 from prom_operator.server.observation.workload import ServerSpec, Workload
 
 NOBODY_UID, DISTROLESS_UID, THANOS_UID = 65534, 65532, 1001

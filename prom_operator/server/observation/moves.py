@@ -11,8 +11,6 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, Struct, UnsetType
 
-from common.snapshot.observation import ObservedJob
-from common.snapshot.result import BaseResult
 from common.workload.pvc import ObservedPVC
 
 RECORD_ANNOTATION = "triad.dev/move"
@@ -20,8 +18,6 @@ RECORD_ANNOTATION = "triad.dev/move"
 ORIGIN_ANNOTATION = "triad.dev/moved-from"
 """On the new PVC: the UID of the staging PVC, and the digest of the spec that it was created with."""
 APPLICATION = "prometheus-volume-move"
-KIND_LABEL = "triad.dev/moved-kind"
-"""Job pods have it in place of the usual label, with which they would count as pods of the server."""
 
 Phase = Literal["Checking", "Copying", "Copied", "Restored"]
 
@@ -103,25 +99,3 @@ class ReplicaMove(Struct, frozen=True, kw_only=True):
         A user accepts that loss by deleting the staging PVC.
         """
         return self.stops_pod and self.record.source_full is True and not self.staging.terminating
-
-
-class MoveJob(Struct, frozen=True):
-    """A Job that checks or copies a volume."""
-
-    uid: str
-    state: ObservedJob[BaseResult]
-    ended_at: float = 0.0
-    """In seconds since the epoch."""
-
-
-class MoveJobs(Struct, frozen=True, kw_only=True):
-    """The Jobs of a server's moves, or those that measure its volumes."""
-
-    jobs: tuple[MoveJob, ...] = ()
-    with_pods: frozenset[str] = frozenset()
-    """The names of the Jobs, existing or not, that still have pods."""
-    image: str = ""
-
-    def get(self, name: str) -> ObservedJob[BaseResult] | None:
-        """Return the state of a Job."""
-        return next((job.state for job in self.jobs if job.state.name == name), None)

@@ -25,9 +25,10 @@ from prom_operator.config.references import Reference, Value
 from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
 from prom_operator.server.observation.budgets import Budgets
-from prom_operator.server.observation.moves import MoveJobs, ReplicaMove
+from prom_operator.server.observation.moves import ReplicaMove
 from prom_operator.server.observation.owned import GoverningService, OwnedFile
 from prom_operator.server.observation.reloads import PodReload
+from prom_operator.server.observation.volume_jobs import VolumeJobs
 from prom_operator.server.observation.writes import PodWrites, reports_full_volume
 
 INPUT_HASH = "prometheus-operator-input-hash"
@@ -187,7 +188,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     shrinking_refused: bool = False
     """The status rejects this generation for its smaller volumes, as releases without volume moves did."""
     move: ReplicaMove | None = None
-    move_jobs: MoveJobs = MoveJobs()
+    move_jobs: VolumeJobs = VolumeJobs()
     owned: tuple[OwnedFile, ...] = ()
     service: GoverningService = GoverningService()
     budgets: Budgets = Budgets()
@@ -205,7 +206,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The WAL writes of each ready pod; None if pods are not checked."""
     out_of_space: tuple[str, ...] = ()
     """The pods whose server last exited on a full volume, and is not ready again."""
-    room_jobs: MoveJobs = MoveJobs()
+    room_jobs: VolumeJobs = VolumeJobs()
     versions_record: str | None = None
     """The desired value of VERSIONS_ANNOTATION; None if the submitted spec names all versions."""
     status_of_0_1_0: bool = False

@@ -2,25 +2,20 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-
 import msgspec
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.control.condition import epoch
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import STORAGE_CLASS
 from common.operations.moves import recorded_moves
-from common.sdk import JOB, POD, PVC, CustomResource, Key, PersistentVolumeClaim, Pod, World
-from common.snapshot.observe import JOB_NAME, job_image, observe_job
-from common.snapshot.result import BaseResult
-from common.workload import names
+from common.sdk import POD, PVC, CustomResource, PersistentVolumeClaim, World
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import StorageClass
 from prom_operator.server.observation import moves
-from prom_operator.server.observation.moves import MoveJob, MoveJobs, MoveRecord, ReplicaMove
+from prom_operator.server.observation.moves import MoveRecord, ReplicaMove
 from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, pvc_template
+from prom_operator.server.observe.volume_jobs import observe_jobs
 
 
 def observe_moves(observed: Workload, resource: CustomResource, world: World) -> Workload:
@@ -76,23 +71,3 @@ def _observe_move(staging: PersistentVolumeClaim, world: World) -> ReplicaMove |
         pod_uid="" if pod is None else pod.metadata.uid,
         pod_terminating=pod is not None and pod.metadata.deletion_timestamp is not None,
     )
-
-
-def observe_jobs(key: Key, world: World, application: str, *, with_pods: bool) -> MoveJobs:
-    """Observe the Jobs of a server that have this application label. Finding their pods takes a scan of all pods."""
-    pods: dict[str, list[Pod]] = defaultdict(list)
-    for pod in world.store(POD).all() if with_pods else ():
-        labels = pod.metadata.labels
-        owner = Key(labels.get(moves.KIND_LABEL, ""), pod.metadata.namespace, labels.get(names.INSTANCE, ""))
-        if owner == key and labels.get(names.APPLICATION) == application:
-            pods[labels.get(JOB_NAME, "")].append(pod)
-    jobs = (
-        MoveJob(
-            job.metadata.uid,
-            observe_job(job, pods.get(job.metadata.name, ()), BaseResult),
-            epoch(job.end and job.end.last_transition_time),
-        )
-        for job in world.owned(key, JOB)
-        if job.metadata.labels.get(names.APPLICATION) == application
-    )
-    return MoveJobs(jobs=tuple(jobs), with_pods=frozenset(pods), image=job_image())

@@ -15,8 +15,8 @@ from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import ROOM_APPLICATION
 from prom_operator.server.observe.budgets import observe_budgets
 from prom_operator.server.observe.managed_pods import MANAGED_PODS
-from prom_operator.server.observe.moves import observe_jobs
 from prom_operator.server.observe.reloads import ReloadChecks
+from prom_operator.server.observe.volume_jobs import observe_jobs
 from prom_operator.server.observe.workload import Observe
 from prom_operator.server.observe.writes import WriteChecks
 

@@ -21,7 +21,7 @@ from common.workload.pvc import ObservedPVC
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.objects.room import room_job
 from prom_operator.server.observation.calls import ConfirmReplicas, known_failures
-from prom_operator.server.observation.moves import MoveJob
+from prom_operator.server.observation.volume_jobs import VolumeJob
 from prom_operator.server.observation.workload import Shard, ShardPod, Workload
 from prom_operator.server.rules.rollout import is_on_delete
 
@@ -129,7 +129,7 @@ def _measurement(observed: Workload, pod: str) -> ObservedJob[BaseResult] | None
     return next((job for job in valid if job.name == name), None)
 
 
-def _has_expired(observed: Workload, job: MoveJob) -> bool:
+def _has_expired(observed: Workload, job: VolumeJob) -> bool:
     return job.state.ended and observed.now - job.ended_at > MEASUREMENT_VALID_SECONDS
 
 

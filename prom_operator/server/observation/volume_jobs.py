@@ -1,0 +1,33 @@
+"""The state of the Jobs that mount a server's data volumes."""
+
+from __future__ import annotations
+
+from msgspec import Struct
+
+from common.snapshot.observation import ObservedJob
+from common.snapshot.result import BaseResult
+
+KIND_LABEL = "triad.dev/moved-kind"
+"""Job pods have it in place of the usual label, with which they would count as pods of the server."""
+
+
+class VolumeJob(Struct, frozen=True):
+    """A Job that checks or copies a volume."""
+
+    uid: str
+    state: ObservedJob[BaseResult]
+    ended_at: float = 0.0
+    """In seconds since the epoch."""
+
+
+class VolumeJobs(Struct, frozen=True, kw_only=True):
+    """The Jobs of a server's moves, or those that measure its volumes."""
+
+    jobs: tuple[VolumeJob, ...] = ()
+    with_pods: frozenset[str] = frozenset()
+    """The names of the Jobs, existing or not, that still have pods."""
+    image: str = ""
+
+    def get(self, name: str) -> ObservedJob[BaseResult] | None:
+        """Return the state of a Job."""
+        return next((job.state for job in self.jobs if job.state.name == name), None)

@@ -98,7 +98,8 @@ def test_restore_is_undone_with_its_safety_snapshot(etcd, bucket):
 
 
 def test_restore_waits_for_members_that_have_not_started_unless_it_is_annotated(etcd, bucket):
-    etcd.create(size=1, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
+    storage = STORAGE | {"whenDeleted": "Delete"}
+    etcd.create(size=1, version=VERSION, storage=storage, tls=PLAIN, snapshots=schedules(bucket))
     keys = keys_of(etcd)
     keys.put("key", "old")
     ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
@@ -106,6 +107,10 @@ def test_restore_waits_for_members_that_have_not_started_unless_it_is_annotated(
 
     def edit(**spec):
         etcd.cluster.patch(V1, "EtcdCluster", etcd.namespace, etcd.name, {"spec": spec})
+
+    def pvc_owners():
+        pvc = etcd.cluster.get("v1", "PersistentVolumeClaim", etcd.namespace, "data-db-0")
+        return pvc["metadata"].get("ownerReferences")
 
     def await_message(name, text):
         def reported():
@@ -132,6 +137,9 @@ def test_restore_waits_for_members_that_have_not_started_unless_it_is_annotated(
     skip = {"metadata": {"annotations": {"triad.dev/skip-safety-snapshot": "true"}}}
     etcd.cluster.patch(V1, "EtcdRestore", etcd.namespace, "undo", skip)
     await_message("undo", "No safety snapshot was taken")
+    assert pvc_owners()
+    edit(storage={"whenDeleted": "Retain"})  # an edit that protects data does not wait for the restore
+    eventually(lambda: State(not pvc_owners(), "the PVC has an owner"), 60)
     edit(podTemplate=None)
     ask(etcd, "EtcdRestore", "undo", clusterName=etcd.name, source={"key": saved})
     etcd.settle(1)

@@ -154,6 +154,15 @@ def test_pvc_outlives_the_resource_after_an_edit_to_retain(site, kind, state):
     assert kind in SERVERS or any(name.endswith("-ca") for name in resource.kept("Secret"))
 
 
+def test_pvc_of_a_standby_outlives_it_after_an_edit_to_retain(site):
+    standby = {"standby": {"destination": {"bucket": "primary", "prefix": "production/db"}}}
+    resource = Resource(*site, "EtcdCluster", when_deleted("EtcdCluster", "Delete") | standby)
+    pvcs = resource.await_owned_pvcs()
+    resource.edit(storage={"whenDeleted": "Retain"})
+    resource.delete()
+    assert resource.kept(PVC) == pvcs
+
+
 def test_pvc_is_deleted_after_an_edit_back_to_delete(site):
     resource = Resource(*site, "EtcdCluster", when_deleted("EtcdCluster", "Delete"))
     resource.await_owned_pvcs()

@@ -203,7 +203,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     reloads: tuple[PodReload, ...] | None = None
     """The last reload of each pod that has been ready; None if pods are not checked, as under `plan`."""
     writes: tuple[PodWrites, ...] | None = None
-    """The WAL writes of each ready pod; None if pods are not checked."""
+    """The writes of each ready pod; None if pods are not checked."""
     out_of_space: tuple[str, ...] = ()
     """The pods whose server last exited on a full volume, and is not ready again."""
     room_jobs: VolumeJobs = VolumeJobs()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from etcd_operator.observation.learner_guard import GUARDED_PROBE
 from tests.e2e.restricted import restricted
 
 
@@ -38,7 +39,7 @@ def unmanaged_manifests(name: str, version: str, storage: str) -> list[dict[str,
         "resources": {"requests": {"cpu": "100m", "memory": "128Mi"}},
         "startupProbe": {"tcpSocket": {"port": 2381}, "periodSeconds": 2, "failureThreshold": 900},
         "livenessProbe": {"httpGet": {"path": "/livez", "port": 2381}, "timeoutSeconds": 5, "failureThreshold": 6},
-        "readinessProbe": {"httpGet": {"path": "/readyz", "port": 2381}, "timeoutSeconds": 5, "periodSeconds": 5},
+        "readinessProbe": {"httpGet": {"path": "/readyz", "port": 2381}, "timeoutSeconds": 5, **GUARDED_PROBE},
         "volumeMounts": [{"name": "data", "mountPath": "/var/etcd"}],
     }
     claim = {

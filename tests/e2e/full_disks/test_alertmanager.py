@@ -1,7 +1,5 @@
 """Alertmanager on a full volume, where it replaces its saved silences with an empty file when it stops."""
 
-from datetime import UTC, datetime, timedelta
-
 from deploy.install.cluster import pod_is_ready
 from deploy.install.waiting import State, eventually
 from tests.e2e.full_disks import scenario
@@ -28,15 +26,7 @@ def test_rollout_waits_until_the_silences_can_be_saved(cluster, namespace):
     alertmanager.apply(**SPEC)
     eventually(lambda: State(bool(ready_pods()), "no pod is ready"), 120)
     original = ready_pods()
-    now = datetime.now(UTC)
-    silence = {
-        "matchers": [{"name": "a", "value": "b", "isRegex": False}],
-        "startsAt": now.isoformat(),
-        "endsAt": (now + timedelta(hours=1)).isoformat(),
-        "createdBy": "test",
-        "comment": "night",
-    }
-    alertmanager.ask(0, "silences", method="POST", body=silence)
+    alertmanager.add_silence("night")
     volume = scenario.Volume(cluster, namespace, PVC)
     eventually(lambda: reports_full_volume("DisksHaveRoom"), scenario.REPORTED_WITHIN_SECONDS)
 

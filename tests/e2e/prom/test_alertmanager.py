@@ -56,6 +56,18 @@ class Alertmanager:
         """Wait until the members have formed a cluster, or time out."""
         eventually(lambda: self.together(members), READY_WITHIN, f"a cluster of {members} members")
 
+    def add_silence(self, comment: str) -> None:
+        """Create a silence of one hour on the first member."""
+        now = datetime.now(UTC)
+        silence = {
+            "matchers": [{"name": "a", "value": "b", "isRegex": False, "isEqual": True}],
+            "startsAt": now.isoformat(),
+            "endsAt": (now + timedelta(hours=1)).isoformat(),
+            "createdBy": "test",
+            "comment": comment,
+        }
+        self.ask(0, "silences", method="POST", body=silence)
+
     def silences(self, member: int) -> list[str]:
         """Return the comments of the active silences."""
         return [s["comment"] for s in self.ask(member, "silences") if s["status"]["state"] == "active"]
@@ -86,12 +98,7 @@ def test_silences_outlive_every_pod(cluster: Cluster, namespace: str) -> None:
     alertmanager = Alertmanager(cluster, namespace)
     alertmanager.apply(replicas=2)
     alertmanager.wait(2)
-    now = datetime.now(UTC)
-    silence = {
-        "matchers": [{"name": "a", "value": "b", "isRegex": False, "isEqual": True}], "comment": "night",
-        "startsAt": now.isoformat(), "endsAt": (now + timedelta(hours=1)).isoformat(), "createdBy": "me",
-    }  # fmt: skip
-    alertmanager.ask(0, "silences", method="POST", body=silence)
+    alertmanager.add_silence("night")
     eventually(lambda: State(alertmanager.silences(1) == ["night"], "the silence is not replicated yet"), 30)
 
     first = {p["metadata"]["uid"] for p in alertmanager.pods()}

@@ -121,7 +121,7 @@ def _check(observed: Workload, move: ReplicaMove) -> Plan:
     if observed.operations.window.is_closed:
         return combine_plans(_await_window(pod), _delete_jobs(observed))
     if observed.names is ALERTMANAGER and pod in observed.pods_needing_room:
-        remedy = "Free some space on it, or delete the pod to give up those that no other replica has"
+        remedy = "Free space on the volume, or delete the pod and lose the silences that no other replica has"
         return _moving(f"Waiting for {pod} to save its silences before moving its full volume. {remedy}")
     waiting = _run(observed, move, "check") or _await_stateful_set(observed, pod) or _await_others(observed, pod)
     unused = calls.ConfirmUnused(move.record.pvc, except_pod=pod)

@@ -113,6 +113,7 @@ class Controller:
             else:
                 await self._report_error(key, failure, time.perf_counter() - started_at)
         finally:
+            self._executor.live_checks.end(key)
             self.queue.done(key)
         metrics.RECONCILES.labels(self._operator.name, result).inc()
         metrics.RECONCILE_SECONDS.labels(self._operator.name).observe(time.perf_counter() - started_at)
@@ -197,6 +198,7 @@ class Controller:
     async def _compute_plan(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> Plan:
         slots = self._plan_slots if resource.status else self._new_plan_slots
         self._unobserved_since.setdefault(key, self._world.now)
+        self._executor.live_checks.begin(key)
         existing = self._stateful_set_uids(key)
         plan = await compute_plan(self._operator, key, resource, self._world, lambda: slot.enter_async_context(slots))
         del self._unobserved_since[key]

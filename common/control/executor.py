@@ -8,6 +8,7 @@ from itertools import groupby
 
 from common.control import preexisting
 from common.control.key import Key
+from common.control.live_checks import LiveChecks
 from common.control.operator import Operator, World
 from common.control.plan import Action, Apply, Call, Delete, Manifest, Step, Tolerated
 from common.kube.apply import Applier, dry_run_create
@@ -82,6 +83,7 @@ class Executor:
         self._on_skipped = on_skipped
         self._on_result = on_result
         self._before_delete = before_delete
+        self.live_checks = LiveChecks(operator, world, client)
 
     async def execute(self, key: Key, group: Sequence[Step]) -> tuple[Step, ...]:
         """Run every lane of a batch, then raise the first failure or return the steps that changed something."""
@@ -97,8 +99,9 @@ class Executor:
         executed = []
         for step in lane:
             try:
-                if await self._execute_step(key, step):
-                    executed.append(step)
+                async with self.live_checks.confirmed(key, step):
+                    if await self._execute_step(key, step):
+                        executed.append(step)
             except Exception as error:
                 self._on_result(key, step, error)
                 if isinstance(error, NameTaken | Invalid) and _is_optional(step.action, error):

@@ -10,6 +10,7 @@ from typing import Any, Generic
 from typing_extensions import TypeVar
 
 from common.control import accepted_spec, legacy
+from common.control.admission import Admission, Operation
 from common.control.key import Key, owner_key
 from common.control.metrics import Instrumentation
 from common.control.plan import Call, Plan
@@ -274,6 +275,8 @@ class Operator(Generic[SpecT, ObservationT, StatusT]):
     """Kinds that it applies or deletes without a watch, such as those of an optional CRD."""
     retained: Callable[[Key, CustomResource, World], Retained] | None = None
     """Returns what a spec retains, which the core enforces in every state. The spec may be paused or invalid."""
+    blocker: Callable[[Admission, World], Operation | None] | None = None
+    """Returns what an operation waits for, from the caches alone. Required if a step has an `admission`."""
 
     def __post_init__(self) -> None:
         declare((*(watch.resource for watch in self.watches), *self.unwatched, *(k.resource for k in self.kinds)))

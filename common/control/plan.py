@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Generic, Literal, cast
+from typing import ClassVar, Generic, Literal, cast
 
 import msgspec
 from typing_extensions import TypeVar
 
+from common.control.admission import Admission, OperationStatus
 from common.kube.json_types import JsonMapping
 from common.resources.renamed import RenamedFields
 
@@ -45,6 +46,9 @@ class Delete(msgspec.Struct, frozen=True):
 class Call(msgspec.Struct, frozen=True):
     """A call to the application's API. Each operator defines subclasses and executes them in its `act`."""
 
+    destructive: ClassVar[bool] = False
+    """Set it in a call that stops a pod, or gives up a copy of the data. The PVCs are then read live before it."""
+
 
 Action = Apply | Delete | Call
 
@@ -66,6 +70,7 @@ class Step(msgspec.Struct, frozen=True):
     quiet: bool = False
     healing: bool = False
     lane: str = ""
+    admission: Admission | None = None
 
 
 class Reason(msgspec.Struct, frozen=True, omit_defaults=True, repr_omit_defaults=True):
@@ -134,6 +139,8 @@ class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=Tru
     """Annotations of the resource itself, recorded before the steps unless it is new. None removes one."""
     unready_pods: tuple[str, ...] = ()
     """Pods that no Service sends requests to yet. A new or edited cluster does not become Ready before them."""
+    operations: tuple[OperationStatus, ...] = ()
+    """What runs and what waits. The core reports it in `status.operations`, or as a condition."""
 
     def with_status(self, status: _Struct, *conditions: Condition) -> Plan[_Struct]:
         """Return the plan with a typed status, and with these conditions in addition."""

@@ -9,6 +9,7 @@ import msgspec
 
 from common.control import accepted_spec, implausible, inventory, legacy, one_shot
 from common.control.key import Key
+from common.control.operation_status import with_operation_status
 from common.control.operator import Operator, World
 from common.control.plan import (
     Action,
@@ -44,6 +45,7 @@ async def compute_plan(
     `acquire_slot` is awaited once, before analysis: an observation is small, but a plan holds all the objects.
     """
     plan = await _plan_with_fallback(operator, key, resource.submitted or resource, world, acquire_slot)
+    plan = with_operation_status(plan, resource.kind)
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
 

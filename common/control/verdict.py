@@ -12,9 +12,10 @@ from common.control.plan import Condition, Plan, SpecFinding
 MAX_MESSAGE_LENGTH = 1500
 MAINTENANCE_PENDING, HIBERNATED, HIBERNATION_REFUSED = "MaintenancePending", "Hibernated", "HibernationRefused"
 STANDBY = "Standby"
+OPERATIONS = "OperationsInProgress"
 _STATE_TYPES = frozenset({
     "Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
-    STANDBY,
+    STANDBY, OPERATIONS,
 })  # fmt: skip
 """These describe how far the work has come."""
 _BAD_WHEN_TRUE = frozenset({

@@ -60,6 +60,11 @@ class Watch(Generic[T]):
     compact: bool = False
     """For a `decode` that reduces most objects to their identity; see `common.kube.compact`."""
 
+    @property
+    def codec(self) -> Codec[T]:
+        """Decodes responses into the view."""
+        return Codec(self.view, self.decode) if self.decode else codec_for(self.view)
+
 
 def identities(
     resource: Resource, label_selector: str = "", *, own: str = "", key_of: Callable[[Object], Hashable | None] = no_key
@@ -92,7 +97,7 @@ class Informer(Generic[T]):
         self.instrument_request: Callable[[str, Resource], AbstractContextManager[None]] = lambda *_: nullcontext()
         """Surrounds each `list` and `watch`, for metrics. A list that the fallback replaces does not fail."""
         self._client = client
-        self._codec: Codec[T] = Codec(watch.view, watch.decode) if watch.decode else codec_for(watch.view)
+        self._codec = watch.codec
         self.store.decode = self._codec.decode
         self._namespaces = tuple(dict.fromkeys(namespaces)) if watch.resource.namespaced else (None,)
         self._scope = [namespace for namespace in namespaces if namespace is not None]

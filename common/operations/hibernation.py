@@ -11,17 +11,21 @@ from collections.abc import Iterable, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.control.admission import Operation, OperationType
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
 from common.control.plan import Apply, Condition, Manifest, Plan, Reason, SpecFinding, Step
 from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, failing
 from common.kube.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, STATEFUL_SET
+from common.operations.gate import Gate
 from common.workload.pvc import ObservedPVC
 
 HIBERNATING = "Hibernating"
 REQUEUE_HIBERNATED_SECONDS = 3600.0
 """Certificates are still renewed."""
+RESUMING = "Resuming"
+_NO_PVCS = "persistent storage"
 
 
 class Hibernation(Struct, frozen=True, kw_only=True):
@@ -30,6 +34,34 @@ class Hibernation(Struct, frozen=True, kw_only=True):
     requested: bool = False
     stopped: bool = False
     """True if hibernation has scaled one of its StatefulSets to zero. Pods may still be terminating."""
+    resuming: bool = False
+    """True from a resume until the status has reported that the cluster serves."""
+
+
+def hibernation_operation(
+    hibernation: Hibernation, pvcs: Iterable[ObservedPVC], *, persistent: bool, serving: bool, obstacle: str = ""
+) -> Operation | None:
+    """Return the Hibernate or Resume operation. `pvcs` are those of the pods that it would stop."""
+    if not hibernation.requested:
+        starting = hibernation.stopped or (hibernation.resuming and not serving)
+        return Operation(OperationType.RESUME, "the start after hibernation", started=True) if starting else None
+    obstacle = (_terminating(pvcs) or obstacle) if persistent else _NO_PVCS
+    return Operation(OperationType.HIBERNATE, "hibernation", hibernation.stopped, obstacle)
+
+
+def hibernation_blocker(gate: Gate) -> Reason | None:
+    """Return why the pods of a cluster that should hibernate must not stop yet."""
+    operation = gate.find(OperationType.HIBERNATE)
+    if operation is None:
+        return None
+    blocker = gate.blocker(operation)
+    awaited = operation.obstacle if blocker is None else blocker.description
+    return stop_blocker((), persistent=operation.obstacle != _NO_PVCS, busy=awaited)
+
+
+def _terminating(pvcs: Iterable[ObservedPVC]) -> str:
+    names = [pvc.name for pvc in pvcs if pvc.terminating]
+    return f"PVC {format_names(names)}, which is being deleted; see the AtRisk condition" if names else ""
 
 
 def stop_blocker(pvcs: Iterable[ObservedPVC], *, persistent: bool, busy: str = "") -> Reason | None:
@@ -37,8 +69,7 @@ def stop_blocker(pvcs: Iterable[ObservedPVC], *, persistent: bool, busy: str = "
     if not persistent:
         message = "Not hibernating: the pods have no PVCs, so stopping them would delete the data"
         return Reason(HIBERNATION_REFUSED, message)
-    if terminating := [pvc.name for pvc in pvcs if pvc.terminating]:
-        busy = busy or f"PVC {format_names(terminating)}, which is being deleted; see the AtRisk condition"
+    busy = busy or _terminating(pvcs)
     return Reason(HIBERNATING, f"Waiting to hibernate for {busy}") if busy else None
 
 
@@ -89,7 +120,7 @@ def with_hibernation(plan: Plan, hibernation: Hibernation, pods: Sequence[str]) 
     elif hibernation.requested:
         code, message = HIBERNATING, f"Stopping {format_names(pods) or 'the pods'}"
     else:
-        code, message = "Resuming", "Preparing to start the pods"
+        code, message = RESUMING, "Preparing to start the pods"
     health = {
         "Available": Condition("Available", "False", code, message),
         "Progressing": Condition("Progressing", "False" if settled else "True", code, message),

@@ -11,9 +11,11 @@ import yaml
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.control.admission import OperationType
 from common.control.condition import epoch
+from common.control.operation_status import is_reported_running
 from common.control.plan import Plan, SpecFinding
-from common.control.verdict import failing
+from common.control.verdict import HIBERNATED, failing
 from common.kube.objects import HIBERNATED_REPLICAS, StatefulSet
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations import api
@@ -62,11 +64,17 @@ def read_operations(
         window = Window(changes_at=open_until) if open_until > now else Window(is_closed=True)
     return Operations(
         window=Window() if ignore_windows else window,
-        hibernation=Hibernation(requested=hibernated, stopped=stopped),
+        hibernation=Hibernation(requested=hibernated, stopped=stopped, resuming=not hibernated and _was_down(resource)),
         rebalances=rebalancing == "Move",
         max_size=max_size,
         problems=tuple(reader.problems),
     )
+
+
+def _was_down(resource: CustomResource) -> bool:
+    """Whether the status last reported a hibernation or a resume. Earlier releases have only the condition."""
+    reported = (is_reported_running(resource, type_) for type_ in (OperationType.HIBERNATE, OperationType.RESUME))
+    return any(reported) or resource.condition(HIBERNATED).get("status") == "True"
 
 
 def with_operations(plan: Plan, operations: Operations, now: float, deferred: Sequence[str] = ()) -> Plan:

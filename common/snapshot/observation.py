@@ -11,6 +11,7 @@ from common.control.condition import timestamp
 from common.control.key import Key
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
+from common.operations.gate import Gate
 from common.resources.renamed import RenamedFields
 from common.snapshot.api import Destination
 from common.snapshot.backup_volumes import ClaimState
@@ -224,3 +225,6 @@ class OnDemandSnapshot(OnDemandObservation, Generic[T, C], frozen=True, kw_only=
     destination: Destination | None = None
     run: ObservedRun[T] | None = None
     missing_secrets: tuple[str, ...] = ()
+    cluster: Key | None = None
+    gate: Gate | None = None
+    """The cluster's operations. Without them, the snapshot waits only for `cluster_hibernated`."""

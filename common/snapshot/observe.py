@@ -17,6 +17,7 @@ from common.control.operator import World
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import HIBERNATED_REPLICAS, Job, ObjectMeta, Pod
 from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET, STATEFUL_SET
+from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
 from common.snapshot.backup_volumes import ClaimState
@@ -91,14 +92,20 @@ def observe_snapshot_request(key: Key, resource: CustomResource, job_suffix: str
 
 
 def observe_snapshot_run(
-    observed: OnDemandSnapshot[T, C], cluster: Key, world: World, job_format: SnapshotJobFormat[T]
+    observed: OnDemandSnapshot[T, C],
+    cluster: Key,
+    world: World,
+    job_format: SnapshotJobFormat[T],
+    gate: Gate | None = None,
 ) -> OnDemandSnapshot[T, C]:
     """Add the Job of an on-demand snapshot, and the destination's Secret if it is missing."""
     run = next((run for run in observe_runs(cluster, world, job_format) if run.name == observed.job_name), None)
     secrets = observed.destination.secret_names if observed.destination is not None else ()
     missing = find_missing_secrets(observed.key, world, secrets)
     stopped = any(HIBERNATED_REPLICAS in found.metadata.annotations for found in world.owned(cluster, STATEFUL_SET))
-    return msgspec.structs.replace(observed, run=run, missing_secrets=missing, cluster_hibernated=stopped)
+    return msgspec.structs.replace(
+        observed, run=run, missing_secrets=missing, cluster_hibernated=stopped, cluster=cluster, gate=gate
+    )
 
 
 def observe_snapshot_jobs(

@@ -4,13 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
+from msgspec.structs import replace
+
+from common.control.admission import Admission, Operation, OperationType
 from common.control.condition import timestamp
 from common.control.key import Key
+from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Condition, Plan, Reason, Refused, Step
+from common.operations.gate import Gate
 from common.resources.kind import MAX_LABEL_LENGTH
 from common.snapshot.api import Destination
 from common.snapshot.jobs import JobTemplate, build_job
 from common.snapshot.observation import C, ObservedRun, OnDemandObservation, OnDemandSnapshot, SnapshotOutcome, T
+from common.snapshot.operations import CLUSTER_HIBERNATED, STARTING, run_operation, waiting_reason
 
 FINAL_PHASES = frozenset({"Succeeded", "Failed"})
 POLL_SECONDS = 30.0  # for changes that no watch reports, such as the creation of the cluster
@@ -19,6 +25,12 @@ POLL_SECONDS = 30.0  # for changes that no watch reports, such as the creation o
 def pending_plan(code: str, message: str, *steps: Step) -> Plan:
     """Return the plan of a resource that has not started yet."""
     return in_progress_plan(code, {"phase": "Pending", "message": message}, steps, POLL_SECONDS)
+
+
+def waiting_plan(reason: Reason) -> Plan:
+    """Return the plan of a resource that waits for its turn. Other operations may be queued behind it."""
+    delay = POLL_SECONDS if reason.code == CLUSTER_HIBERNATED else REQUEUE_WAIT_SECONDS
+    return replace(pending_plan(reason.code, reason.message), requeue_after=delay)
 
 
 def in_progress_plan(code: str, status: Mapping[str, object], steps: tuple[Step, ...], requeue_after: float) -> Plan:
@@ -72,10 +84,9 @@ def analyze_on_demand_snapshot(
         raise Refused(problem.code, problem.message)
     if observed.cluster_invalid:
         return pending_plan("ClusterInvalid", f"Cluster {cluster} has an invalid spec; see its conditions")
-    if observed.cluster_hibernated:
-        return pending_plan(
-            "ClusterHibernated", f"Cluster {cluster} is hibernated; the snapshot waits until it resumes"
-        )
+    operation = run_operation(OperationType.SNAPSHOT, observed.meta)
+    if (waiting := waiting_reason(_gate(observed), operation, cluster)) is not None:
+        return waiting_plan(waiting)
     if observed.source is None:
         return pending_plan("ClusterMissing", f"There is no {product} cluster {cluster} in this namespace")
     if observed.destination is None:
@@ -86,7 +97,16 @@ def analyze_on_demand_snapshot(
     if isinstance(template, Plan):
         return template
     step = Step(Apply(build_job(observed.job_name, template)), "Taking an on-demand snapshot")
-    return pending_plan("Starting", "Creating the snapshot Job", step)
+    if observed.cluster is not None and observed.gate is not None:
+        step = replace(step, admission=Admission(observed.cluster, operation))
+    return pending_plan(STARTING, "Creating the snapshot Job", step)
+
+
+def _gate(observed: OnDemandSnapshot[T, C]) -> Gate:
+    if observed.gate is not None:
+        return observed.gate
+    hibernation = Operation(OperationType.HIBERNATE, "hibernation", started=True)
+    return Gate((hibernation,) if observed.cluster_hibernated else ())
 
 
 def running_plan(run: ObservedRun[T], started: float) -> Plan:

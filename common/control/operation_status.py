@@ -1,0 +1,35 @@
+"""Where a resource reports its operations: `status.operations`, or a condition if another project defines the kind."""
+
+from __future__ import annotations
+
+import msgspec
+from msgspec.structs import replace
+
+from common.control.admission import OperationType
+from common.control.plan import Condition, Plan
+from common.control.verdict import MAX_MESSAGE_LENGTH, OPERATIONS
+from common.resources.kind import CustomResource, Kind
+
+FIELD = "operations"
+MAX_REPORTED = 20
+WAITING = "Waiting"
+"""The reason of the condition while no operation runs. Otherwise it is the type of one that does."""
+
+
+def with_operation_status(plan: Plan, kind: Kind) -> Plan:
+    """Put the operations of a plan into its status. The legacy kinds have no place for them."""
+    operations = plan.operations[:MAX_REPORTED]
+    if not operations or kind.operations is None:
+        return plan
+    if kind.operations == "spec":
+        return replace(plan, status={**plan.status, FIELD: msgspec.to_builtins(list(operations))})
+    running = {operation.type for operation in operations if operation.state == "Running"}
+    reason = next((type_.value for type_ in OperationType if type_ in running), WAITING)
+    message = " ".join(f"{operation.message}." for operation in operations)[:MAX_MESSAGE_LENGTH]
+    return replace(plan, conditions=(*plan.conditions, Condition(OPERATIONS, "True", reason, message)))
+
+
+def is_reported_running(resource: CustomResource, type_: OperationType) -> bool:
+    """Whether the status reports a running operation of a type. The condition names only the first type."""
+    listed = (entry.get("type") for entry in resource.status.get(FIELD) or () if entry.get("state") == "Running")
+    return type_ in listed or resource.condition(OPERATIONS).get("reason") == type_

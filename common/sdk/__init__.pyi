@@ -25,6 +25,7 @@ from common.control.operator import Reconciler as Reconciler
 from common.control.operator import Reconcilers as Reconcilers
 from common.control.operator import World as World
 from common.control.operator import watch_owned as watch_owned
+from common.control.retained import Retained as Retained
 from common.kube.client import Client as Client
 from common.kube.errors import Conflict as Conflict
 from common.kube.informer import Watch as Watch
@@ -50,6 +51,17 @@ from common.control.plan import SpecFinding as SpecFinding
 from common.control.plan import Step as Step
 from common.control.plan import apply_all as apply_all
 from common.operations.window import defer as defer
+
+# isort: split
+# Operations
+from common.control.admission import Exemption as Exemption
+from common.control.admission import Operation as Operation
+from common.control.admission import OperationStatus as OperationStatus
+from common.control.admission import OperationStatuses as OperationStatuses
+from common.control.admission import OperationType as OperationType
+from common.operations.gate import Gate as Gate
+from common.operations.gate import admitted_steps as admitted_steps
+from common.operations.report import with_gate as with_gate
 
 # isort: split
 # Kubernetes objects
@@ -94,3 +106,80 @@ from common.testing.crashes import killed_after_each_write as killed_after_each_
 from common.testing.offline import observe_example as observe_example
 from common.testing.offline import plan_example as plan_example
 from common.testing.offline import plan_manifests as plan_manifests
+
+# isort: split
+# Supporting types
+from common.certificates.observation import ObservedCA as ObservedCA
+from common.certificates.observation import ObservedCertificate as ObservedCertificate
+from common.certificates.observation import ObservedCertificates as ObservedCertificates
+from common.control.admission import Admission as Admission
+from common.control.job_commands import JobCommand as JobCommand
+from common.control.metrics import Instrumentation as Instrumentation
+from common.control.operator import Flags as Flags
+from common.control.operator import StateObjects as StateObjects
+from common.control.plan import Action as Action
+from common.control.retained import BackupLimits as BackupLimits
+from common.kube.client import Listing as Listing
+from common.kube.client import Propagation as Propagation
+from common.kube.codec import Bookmark as Bookmark
+from common.kube.codec import Codec as Codec
+from common.kube.codec import ListMeta as ListMeta
+from common.kube.codec import WatchEvent as WatchEvent
+from common.kube.config import ClientConfig as ClientConfig
+from common.kube.errors import ApiError as ApiError
+from common.kube.informer import Fallback as Fallback
+from common.kube.json_types import JsonDict as JsonDict
+from common.kube.json_types import JsonMapping as JsonMapping
+from common.kube.objects import ContainerState as ContainerState
+from common.kube.objects import ContainerStates as ContainerStates
+from common.kube.objects import ContainerStatus as ContainerStatus
+from common.kube.objects import Data as Data
+from common.kube.objects import JobCondition as JobCondition
+from common.kube.objects import JobStatus as JobStatus
+from common.kube.objects import OwnerReference as OwnerReference
+from common.kube.objects import PodCondition as PodCondition
+from common.kube.objects import PodContainer as PodContainer
+from common.kube.objects import PodSpec as PodSpec
+from common.kube.objects import PodStatus as PodStatus
+from common.kube.objects import PVCSpec as PVCSpec
+from common.kube.objects import PVCStatus as PVCStatus
+from common.kube.objects import Requests as Requests
+from common.kube.objects import Secret as Secret
+from common.kube.objects import StatefulSetStatus as StatefulSetStatus
+from common.kube.store import HasMeta as HasMeta
+from common.kube.store import Store as Store
+from common.operations.api import MaintenanceWindow as MaintenanceWindow
+from common.operations.hibernation import Hibernation as Hibernation
+from common.operations.settings import Operations as Operations
+from common.operations.window import Window as Window
+from common.replicated.api import RestoreSource as RestoreSource
+from common.replicated.api import RestoreSpec as RestoreSpec
+from common.replicated.api import SnapshotInfo as SnapshotInfo
+from common.replicated.api import SnapshotSpec as SnapshotSpec
+from common.replicated.observation import JobResult as JobResult
+from common.replicated.observation import Workload as Workload
+from common.resources.fields import Resources as Resources
+from common.resources.fields import StatusCondition as StatusCondition
+from common.resources.kind import LegacyAPI as LegacyAPI
+from common.resources.kind import Problem as Problem
+from common.resources.kind import ValidationRule as ValidationRule
+from common.snapshot.api import AzureBlob as AzureBlob
+from common.snapshot.api import BackupVolume as BackupVolume
+from common.snapshot.api import ClientEncryption as ClientEncryption
+from common.snapshot.api import Encryption as Encryption
+from common.snapshot.api import GoogleStorage as GoogleStorage
+from common.snapshot.api import Provider as Provider
+from common.snapshot.api import Retention as Retention
+from common.snapshot.api import SnapshotSchedule as SnapshotSchedule
+from common.snapshot.api import StorageLocation as StorageLocation
+from common.snapshot.api import WebIdentity as WebIdentity
+from common.snapshot.backup_volumes import ClaimState as ClaimState
+from common.snapshot.job_settings import JobSettings as JobSettings
+from common.snapshot.observation import ObservedCronJob as ObservedCronJob
+from common.snapshot.observation import ObservedJob as ObservedJob
+from common.snapshot.observation import ObservedRun as ObservedRun
+from common.snapshot.observation import ObservedSnapshots as ObservedSnapshots
+from common.snapshot.observation import SnapshotEntry as SnapshotEntry
+from common.snapshot.observation import SnapshotOutcome as SnapshotOutcome
+from common.snapshot.result import BaseResult as BaseResult
+from common.workload.pvc import ObservedPVC as ObservedPVC

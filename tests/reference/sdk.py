@@ -2,27 +2,44 @@
 
 import ast
 import re
-from importlib.util import find_spec
-from pathlib import Path
 
-from tests.reference.markdown import escape, table
+from tests.reference.markdown import codes, escape, table
 from tests.reference.operators import ROOT
+from tests.support.signatures import parse
 
 
 def page():
     yield "# SDK"
     yield "The names of `common.sdk`. [Write an operator](../sdk/README.md) explains how they fit together."
-    for group in (ROOT / "common/sdk/__init__.pyi").read_text().split("# isort: split\n"):
-        yield "## " + group.partition("\n")[0].removeprefix("# ")
+    *groups, supporting = (ROOT / "common/sdk/__init__.pyi").read_text().split("# isort: split\n")
+    for group in groups:
+        yield heading(group)
         values, sections = [], []
-        for module, name in re.findall(r"from (\S+) import (\w+)", group):
-            node, text = dict(definitions(ast.parse(Path(find_spec(module).origin).read_text())))[name]
+        for name, (node, text) in exports(group).items():
             if isinstance(node, ast.Assign):
-                values.append((f"`{name}`", escape(text or describe_value(node.value))))
+                values.append((f"`{name}`", summary(node, text)))
             else:
                 sections += section(node, text)
         yield table(("Name", "Description"), values)
         yield from sections
+    yield heading(supporting)
+    yield "The signatures above use these types, directly or through each other. Import them to annotate your code."
+    rows = ((f"`{name}`", summary(*definition)) for name, definition in exports(supporting).items())
+    yield table(("Name", "Description"), sorted(rows))
+
+
+def heading(group):
+    return "## " + group.partition("\n")[0].removeprefix("# ")
+
+
+def exports(group):
+    """Return the node and the docstring of each name that a part of the stub imports."""
+    imported = re.findall(r"from (\S+) import (\w+)", group)
+    return {name: dict(definitions(parse(module)))[name] for module, name in imported}
+
+
+def summary(node, text):
+    return escape(text.partition("\n\n")[0] or describe_value(node.value))
 
 
 def definitions(parent):
@@ -57,6 +74,8 @@ def section(node, text):
         yield f"```python\n{signature(node)}\n```"
     yield from map(escape, text.split("\n\n"))
     if isinstance(node, ast.ClassDef):
+        if "StrEnum" in map(ast.unparse, node.bases):
+            yield f"Values: {codes(name for name, _ in definitions(node) if name.isupper())}."
         yield table(("Member", "Description"), members(node))
 
 

@@ -1,4 +1,4 @@
-"""The size, the types and the use of the public interface."""
+"""The names, the types and the use of the public interface."""
 
 import ast
 import subprocess
@@ -9,9 +9,15 @@ import pytest
 
 from common import sdk
 from tests.support.purity import read_modules
+from tests.support.signatures import exposed_types
 
 ROOT = Path(__file__).parents[3]
 EXAMPLES = ROOT / "deploy/examples"
+NOT_EXPORTED = {
+    ("common.kube.compare", "Manifest"),  # The same type as the exported Manifest.
+    ("common.kube.exec_plugin", "ExecPlugin"),  # ClientConfig creates it from a kubeconfig, for its own use.
+    ("common.kube.objects", "StatusCondition"),  # The name belongs to the conditions of custom resources.
+}
 MISTAKES = {
     "tier_operator.py": {
         "spec.max_memory}": ("spec.max_memroy}", '"TierSpec" has no attribute "max_memroy"'),
@@ -34,10 +40,31 @@ def imports(source):
             yield from ((alias.name, "") for alias in node.names)
 
 
-def test_it_has_at_most_80_names_and_all_resolve():
-    assert 0 < len(sdk.__all__) <= 80
+def test_all_names_resolve():
+    assert sdk.__all__
     assert all(getattr(sdk, name) is not None for name in sdk.__all__)
     assert not hasattr(sdk, "Controller")
+
+
+def test_every_type_in_a_public_signature_can_be_imported():
+    exported = {(module, name) for name, module in sdk._MODULES.items()}
+    exposed = {found for pair in exported for found in exposed_types(*pair)}
+    assert exposed - exported == NOT_EXPORTED
+
+
+@pytest.mark.parametrize(
+    ("name", "exposed"),
+    [
+        pytest.param("Operator", "Retained", id="field"),
+        pytest.param("main", "JobCommand", id="parameter"),
+        pytest.param("World", "Store", id="result of a method"),
+        pytest.param("Conflict", "ApiError", id="base class"),
+        pytest.param("ClusterSpec", "MaintenanceWindow", id="behind an alias"),
+        pytest.param("Watch", "HasMeta", id="bound of a type variable"),
+    ],
+)
+def test_signatures_are_searched_for_types(name, exposed):
+    assert exposed in {found for _, found in exposed_types(sdk._MODULES[name], name)}
 
 
 def test_a_rule_that_imports_it_does_not_load_the_client():

@@ -133,6 +133,7 @@ nav:
       - Monitor and respond to alerts: monitoring.md
       - Keep data safe: data-safety.md
       - Maintain:
+          - Combine operations: operations.md
           - Set a maintenance window: maintenance-windows.md
           - Hibernate a cluster: hibernation.md
           - Let volumes grow: volume-growth.md
@@ -173,6 +174,7 @@ nav:
       - Elasticsearch API: reference/elasticsearch-api.md
       - Prometheus API: reference/prometheus-api.md
       - Conditions and events: reference/conditions.md
+      - Operations: reference/operations.md
       - Metrics: reference/metrics.md
       - The triad command: reference/triad.md
       - Operator commands: reference/cli.md

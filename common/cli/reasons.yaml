@@ -30,6 +30,8 @@
       meanwhile. | To start the work now, run `triad maintain`.
     Hibernated: Set to `True` while all pods are stopped by [hibernation](../hibernation.md), and to `False` on the way
       there or back. | To start the pods, run `triad resume`.
+    OperationsInProgress: Set to `True` on the `monitoring.coreos.com` kinds while an [operation](../operations.md) runs or
+      waits. The message lists them. The reason is the [type](operations.md#types) of a running one, or `Waiting`.
     Balanced: Set to `False` when losing one node would be an outage, although another node could take a pod. See
       [Rebalancing](../rebalancing.md).
     VolumesHaveRoom: Set to `False` when a nearly full volume cannot [grow](../volume-growth.md) any further.
@@ -89,6 +91,8 @@
     ReconcileError: Reconciliation keeps failing before or after its steps. | Read the operator's log.
 - title: Routine operations
   entries:
+    OperationWaits: An edit, a snapshot or a restore waits for the operation that the message names. | If it lasts, see
+      [An operation keeps waiting](../operations.md#an-operation-keeps-waiting).
     NothingPending: No work waits for the next maintenance window.
     WindowOpen: A maintenance window is open.
     Hibernating: The pods are being stopped, or hibernation waits for an operation to finish. | If it lasts, read the

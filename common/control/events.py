@@ -14,7 +14,7 @@ from common.control.condition import changed_conditions, timestamp
 from common.control.failures import DENIALS, REQUEST_FAILED, STEP_FAILED
 from common.control.plan import Apply, Call, Condition, Delete, Plan, Step
 from common.control.status import plan_conditions
-from common.control.verdict import INFORMATIONAL
+from common.control.verdict import INFORMATIONAL, OPERATIONS
 from common.kube.client import Client
 from common.kube.errors import ApiError
 from common.kube.objects import ObjectMeta
@@ -162,6 +162,8 @@ def record_conditions(recorder: EventRecorder, resource: CustomResource, plan: P
     most_severe = next((type_ for type_ in OUTAGE_CONDITIONS if type_ in worsened), None)
     for condition in changed:
         if (condition.type == "Accepted" and condition.status == "True") or condition.reason in _HAVE_OWN_EVENT:
+            continue
+        if condition.type == OPERATIONS:  # their steps have events
             continue
         bad = is_warning(condition, before.get(condition.type))
         if condition.type in OUTAGE_CONDITIONS:  # one Warning when an incident begins or gets worse

@@ -11,6 +11,7 @@ from common.control.failures import Failure, failure_conditions
 from common.control.operator import Operator
 from common.control.plan import Condition, Plan
 from common.control.readiness import READY, RECONCILING, STALLED, after_failed_step, with_readiness
+from common.control.verdict import OPERATIONS
 from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.kind import CustomResource
 
@@ -86,7 +87,7 @@ def unobserved_status(resource: CustomResource, why: str, now: float) -> JsonDic
     kind = resource.kind
     if not resource.status or not (kind.accepted_spec or kind.one_shot) or one_shot.is_final(kind, resource.status):
         return resource.status
-    before: list[JsonDict] = resource.status.get("conditions") or []
+    before: list[JsonDict] = [c for c in resource.status.get("conditions") or () if c.get("type") != OPERATIONS]
     unknown = [condition for c in before if (condition := _unobserved(c, why)) is not None]
     replaced = {c["type"]: c for c in merge_conditions(before, unknown, now, resource.metadata.generation)}
     status = {name: value for name, value in resource.status.items() if name not in resource.kind.live_status}

@@ -6,7 +6,7 @@ application's own checks either, such as whether a quorum remains.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -45,15 +45,60 @@ class Gate(Struct, frozen=True):
 
     def blocker(self, operation: Operation) -> Operation | None:
         """Return what an operation waits for, or None if it is its turn. The gate need not contain the operation."""
-        for row in table.ROWS if self.operations else ():
-            for other in self.operations if operation.type in row.waiting else ():
-                if other.type in row.others and self._gives_way(operation, row.strength, other):
-                    return other
-        return None
+        if not self.operations:
+            return None
+        return _Decisions(self.including(operation).operations).blocker(operation)
 
     def admits(self, operation: Operation) -> bool:
         """Whether it is an operation's turn, and nothing else keeps it from starting."""
         return (operation.started or not operation.obstacle) and self.blocker(operation) is None
+
+    @property
+    def suspends_schedules(self) -> bool:
+        """Whether no scheduled snapshot may start: it would have to wait, or keep another operation waiting."""
+        decisions = _Decisions(self.operations)
+        blockers = filter(None, (decisions.blocker(one) for one in self.operations if not one.obstacle))
+        awaited = any(blocker.type is OperationType.SNAPSHOT and blocker.started for blocker in blockers)
+        return awaited or not self.admits(_SCHEDULED_SNAPSHOT)
+
+    @property
+    def deferred(self) -> tuple[str, ...]:
+        """The descriptions of the operations that wait for a maintenance window."""
+        decisions = _Decisions(self.operations)
+        return tuple(one.description for one in self.operations if decisions.blocker(one) == CLOSED_WINDOW)
+
+    def statuses(self) -> tuple[OperationStatus, ...]:
+        """Describe the operations, the running ones first. Of two that exclude each other, the earlier one runs."""
+        decisions = _Decisions(self.operations)
+        running: list[Operation] = []
+        waiting = []
+        for operation in (one for one in self.operations if one.type not in table.STATES):
+            if blocker := decisions.blocker(operation) or Gate(tuple(running)).blocker(operation):
+                waiting.append(_waiting_status(operation, blocker.description, blocker.type.value))
+            elif operation.obstacle:
+                waiting.append(_waiting_status(operation, operation.obstacle))
+            else:
+                running.append(replace(operation, started=True))
+        return (*map(_running_status, running), *waiting)
+
+
+class _Decisions:
+    """Finds the blocker of each operation once: a request counts only if nothing blocks it in turn."""
+
+    def __init__(self, operations: Iterable[Operation]) -> None:
+        self._operations = sorted(operations, key=lambda operation: operation.identity)
+        self._blockers: dict[Operation, Operation | None] = {}
+
+    def blocker(self, operation: Operation) -> Operation | None:
+        if operation not in self._blockers:
+            self._blockers[operation] = next(self._awaited(operation), None)
+        return self._blockers[operation]
+
+    def _awaited(self, operation: Operation) -> Iterator[Operation]:
+        for row in (row for row in table.ROWS if operation.type in row.waiting):
+            for other in self._operations:
+                if other.type in row.others and self._gives_way(operation, row.strength, other):
+                    yield other
 
     def _gives_way(self, operation: Operation, strength: Strength, other: Operation) -> bool:
         if _is_same(operation, other) or _is_waived(operation, other):
@@ -64,32 +109,7 @@ class Gate(Struct, frozen=True):
             return True
         if strength < Strength.BEHIND or (other.type is operation.type and other.identity > operation.identity):
             return False
-        return self.including(operation).admits(other)
-
-    @property
-    def suspends_schedules(self) -> bool:
-        """Whether no scheduled snapshot may start: it would have to wait, or keep another operation waiting."""
-        blockers = filter(None, (self.blocker(one) for one in self.operations if not one.obstacle))
-        awaited = any(blocker.type is OperationType.SNAPSHOT and blocker.started for blocker in blockers)
-        return awaited or not self.admits(_SCHEDULED_SNAPSHOT)
-
-    @property
-    def deferred(self) -> tuple[str, ...]:
-        """The descriptions of the operations that wait for a maintenance window."""
-        return tuple(one.description for one in self.operations if self.blocker(one) == CLOSED_WINDOW)
-
-    def statuses(self) -> tuple[OperationStatus, ...]:
-        """Describe the operations, the running ones first. Of two that exclude each other, the earlier one runs."""
-        running: list[Operation] = []
-        waiting = []
-        for operation in (one for one in self.operations if one.type not in table.STATES):
-            if blocker := self.blocker(operation) or Gate(tuple(running)).blocker(operation):
-                waiting.append(_waiting_status(operation, blocker.description, blocker.type.value))
-            elif operation.obstacle:
-                waiting.append(_waiting_status(operation, operation.obstacle))
-            else:
-                running.append(replace(operation, started=True))
-        return (*map(_running_status, running), *waiting)
+        return not other.obstacle and self.blocker(other) is None
 
 
 def waiting_message(operation: Operation, awaited: str) -> str:

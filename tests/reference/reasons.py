@@ -70,6 +70,8 @@ def literals(node: ast.AST) -> Iterator[str]:
             yield text
         case ast.Compare() | ast.Set() | ast.MatchValue() | ast.JoinedStr() | ast.Assign(targets=[ast.Name("__all__")]):
             return
+        case ast.ClassDef(name="OperationType" | "Exemption"):  # these have their own page
+            return
         case ast.Subscript(value=value):
             children = [value]
         case ast.Dict(keys=keys, values=values):

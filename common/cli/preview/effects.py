@@ -28,6 +28,7 @@ from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
 from common.operations.settings import read_operations
+from common.operations.table import STATES
 from common.resources.kind import CustomResource
 
 _REPEATED_RESTORE = ("AlreadyRestored", "Imported")
@@ -66,6 +67,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         messages=(*forecast.messages, *protection, *messages),
         unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
         findings=(*plan_findings(resource, plan), *forecast.findings),
+        waits=tuple(status for status in plan.operations if status.waits_for and status.waits_for not in STATES),
     )
 
 

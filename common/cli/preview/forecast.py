@@ -18,6 +18,7 @@ from dataclasses import dataclass
 
 import msgspec
 
+from common.control.admission import OperationStatus
 from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Plan, Reason, SpecFinding, Step
@@ -94,6 +95,8 @@ class Forecast(msgspec.Struct, frozen=True, rename="camel"):
     """The kind, namespace and name of those resources."""
     deferred_until: str = ""
     """When the maintenance window opens that some of these effects wait for."""
+    waits: tuple[OperationStatus, ...] = ()
+    """The operations that would have to wait for another one."""
 
 
 def unknown_effect(step: Step) -> str:

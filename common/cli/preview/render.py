@@ -76,8 +76,12 @@ def forecast_lines(forecast: Forecast) -> Iterator[Line]:
     yield from _section("Remove", "yellow", filter(None, [", ".join(forecast.removed)]))
     yield from _section("Delete", "yellow", (text for replicated, text in losses if replicated))
     yield from _section("Data loss", "bold red", (text for replicated, text in losses if not replicated))
-    waits = f"for the maintenance window at {forecast.deferred_until}. To start earlier, run `triad maintain`."
-    yield from _section("Waits", "yellow", [waits] if forecast.deferred_until else [])
+    waits = [f"{status.message}." for status in forecast.waits]
+    if forecast.deferred_until:
+        waits.insert(
+            0, f"for the maintenance window at {forecast.deferred_until}. To start earlier, run `triad maintain`."
+        )
+    yield from _section("Waits", "yellow", waits)
     yield from _section("Blocked", "bold red", [f"{blocked.code}: {blocked.message}"] if blocked else [])
     yield from _section("Unknown", "bold red", forecast.unknown)
     yield from _section("Note", "", forecast.messages)

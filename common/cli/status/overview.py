@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from common.cli.applications import applications
 from common.cli.clusters import Cluster, list_clusters, member_pods
 from common.cli.status.facts import status_module
-from common.cli.status.state import Finding, cluster_state, warnings
+from common.cli.status.state import Finding, cluster_state, conditions, warnings
 from common.cli.status.values import mappings, seconds, value
+from common.control.verdict import OPERATIONS
 from common.kube.errors import Forbidden
 from common.kube.resource import POD, STATEFUL_SET, Resource
 
@@ -107,9 +108,17 @@ def summarize(cluster: Cluster, workload: Workload | None, snapshots: Sequence[O
         "version": summary.version or _deployed_version(workload.pod if workload else None),
         "created": cluster.object["metadata"]["creationTimestamp"],
         **(_backups(cluster, own) if backed_up else {}),
+        "operations": _operations(cluster),
         "blockers": [_finding_data(finding) for finding in state.blockers],
         "warnings": [_finding_data(f) | {"advisory": f.reason in module.ADVISORY_REASONS} for f in found],
     }
+
+
+def _operations(cluster: Cluster) -> list[Data]:
+    """The condition of a monitoring.coreos.com kind becomes one entry, with only a message."""
+    if (condition := conditions(cluster).get(OPERATIONS)) is not None:
+        return [{"message": condition.message}]
+    return list(mappings(cluster.object, "status", "operations"))
 
 
 def _deployed_version(pod: Object | None) -> str:

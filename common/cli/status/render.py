@@ -67,6 +67,8 @@ def detail_lines(data: Data, now: float) -> list[Line]:
             [],
             *table([title for title, _ in columns.values()], rows, optional=("NODE", "VOLUME", "RESTARTS", "VERSION")),
         ]
+    if data["operations"]:
+        lines += [[], [Styled("Operations", "bold")], *map(_operation, data["operations"])]
     if data["blockers"]:
         lines += [[], [Styled("Blocked by", "bold")], *(_finding(finding, "red") for finding in data["blockers"])]
         lines.append([f"  For the cause and the remedy, run: triad why {_argument(data)}"])
@@ -119,6 +121,12 @@ def _headline(item: Data) -> str:
 
 def _finding(finding: Data, style: str) -> Line:
     return ["  ", Styled(finding["reason"], style), f": {finding['message']}" if finding["message"] else ""]
+
+
+def _operation(operation: Data) -> Line:
+    state = value(operation, str, "state")
+    label = Styled(f"{state}: " if state else "", "yellow" if state == "Waiting" else "")
+    return ["  ", label, value(operation, str, "message")]
 
 
 def _ago(timestamp: str, now: float) -> str:

@@ -56,7 +56,7 @@ class ListView:
     def changes(self, before: Data | None, data: Data) -> list[Data]:
         """Return the items that are new or different. A deleted one has the state Deleted."""
         old, new = ({(i["namespace"], i["reference"]): i for i in d["items"]} if d else {} for d in (before, data))
-        gone = {"state": "Deleted", "settled": False, "ready": 0, "blockers": [], "warnings": []}
+        gone = {"state": "Deleted", "settled": False, "ready": 0, "operations": [], "blockers": [], "warnings": []}
         changed = [item for key, item in new.items() if old.get(key) != item]
         return changed + [item | gone for key, item in old.items() if key not in new]
 

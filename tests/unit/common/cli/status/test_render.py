@@ -110,3 +110,13 @@ def test_suggested_command_has_the_namespace():
     blocker = blocker_data(cluster, cluster_state(cluster).blockers[0], Events([]))
     data = summarize(cluster, None, []) | {"blockers": [blocker], "causes": []}
     assert f"`triad resume -n {cluster.namespace} etcd/db`" in plain(why_lines(data, NOW)[-1])
+
+
+def test_operations_are_shown_from_the_status_or_the_condition():
+    def section(cluster):
+        lines = list(map(plain, detail_lines(summarize(cluster, None, []) | {"members": []}, NOW)))
+        return lines[lines.index("Operations") + 1 :]
+
+    waiting = {"type": "Hibernate", "state": "Waiting", "message": "Hibernation waits for snapshot s"}
+    assert section(sample("etcd", operations=[waiting])) == ["  Waiting: Hibernation waits for snapshot s"]
+    assert section(sample("prometheus", "OperationsInProgress=True Snapshot Snapshot s.")) == ["  Snapshot s."]

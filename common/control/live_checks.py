@@ -16,7 +16,8 @@ from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Action, Apply, Call, Delete, Manifest, Step
 from common.kube.client import Client
-from common.kube.errors import Conflict
+from common.kube.errors import Conflict, Forbidden
+from common.kube.informer import Watch
 from common.kube.objects import Object, StatefulSet
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET, Resource
 from common.resources.decode import decode
@@ -102,7 +103,7 @@ class LiveChecks:
             raise Conflict(409, "Changed", f"{admission.operation.description} now waits for {blocker.description}")
 
     async def _refresh_cluster(self, key: Key) -> None:
-        """The cluster's own steps were planned for the cached spec, so any edit voids the admission."""
+        """Raise Conflict for an edit that the cache lacks, because no plan has considered it."""
         store = self._world.custom[key.kind]
         cached = store.get(key.namespace, key.name)
         raw = None if cached is None else await self._client.get(cached.kind.resource, key.namespace, key.name)
@@ -124,8 +125,7 @@ class LiveChecks:
         """Read a cached object live, and update the cache."""
         store = self._world.store(resource)
         cached = store.get(namespace, name)
-        raw = await self._client.get(resource, namespace, name)
-        live: Object | None = None if raw is None else self._watches[resource].codec.decode(raw)
+        live = await self._read(self._watches[resource], namespace, name)
         if cached is None:
             return live
         if live is not None and live.metadata.uid == cached.metadata.uid:
@@ -133,3 +133,11 @@ class LiveChecks:
         else:  # a successor is left to the watch, whose selector it may not match
             store.discard(namespace, name, cached.metadata.resource_version)
         return live
+
+    async def _read(self, watch: Watch[Object], namespace: str, name: str) -> Object | None:
+        try:
+            raw = await self._client.get(watch.resource, namespace, name)
+        except Forbidden:  # a watch needs only `list` and `watch`, so an SDK operator's role may have no more
+            listing = await self._client.listing(watch.resource, namespace, watch.codec, watch.label_selector)
+            return next((found for found in listing.items if found.metadata.name == name), None)
+        return None if raw is None else watch.codec.decode(raw)

@@ -181,7 +181,7 @@ class StatefulSet(RawObject, kw_only=True):
         return int(recorded) if recorded.isascii() and recorded.isdecimal() and len(recorded) < 10 else self.replicas
 
 
-class StatusCondition(Struct, frozen=True):
+class ObjectCondition(Struct, frozen=True):
     """A condition of a Deployment, PVC or CRD."""
 
     type: str
@@ -194,7 +194,7 @@ class DeploymentStatus(Struct, rename="camel", frozen=True):
 
     observed_generation: int = 0
     ready_replicas: int = 0
-    conditions: tuple[StatusCondition, ...] = ()
+    conditions: tuple[ObjectCondition, ...] = ()
 
 
 class Deployment(RawObject, kw_only=True):
@@ -373,7 +373,7 @@ class PVCStatus(Struct, frozen=True):
 
     phase: str = ""
     capacity: dict[str, str] = field(default_factory=dict)
-    conditions: tuple[StatusCondition, ...] = ()
+    conditions: tuple[ObjectCondition, ...] = ()
 
 
 class PersistentVolumeClaim(Object, kw_only=True):

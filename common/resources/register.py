@@ -18,7 +18,7 @@ from common.kube.codec import Bookmark
 from common.kube.compare import differs, with_applied_hash
 from common.kube.errors import Forbidden, Gone
 from common.kube.json_types import JsonMapping
-from common.kube.objects import RawObject, StatusCondition
+from common.kube.objects import ObjectCondition, RawObject
 from common.kube.resource import CRD, Resource
 from common.resources.compatibility import breaking_changes
 from common.resources.crd import MANAGED_BY, MANAGED_BY_TRIAD, REVISION
@@ -38,7 +38,7 @@ class RegistrationError(Exception):
 class CrdStatus(msgspec.Struct, frozen=True):
     """The status of a CRD."""
 
-    conditions: tuple[StatusCondition, ...] | None = ()
+    conditions: tuple[ObjectCondition, ...] | None = ()
 
 
 class LiveCrd(RawObject, kw_only=True):

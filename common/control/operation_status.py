@@ -5,7 +5,7 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
+from common.control.admission import OperationStatus, OperationType
 from common.control.plan import Condition, Plan
 from common.control.verdict import MAX_MESSAGE_LENGTH, OPERATIONS
 from common.resources.kind import CustomResource, Kind
@@ -31,5 +31,9 @@ def with_operation_status(plan: Plan, kind: Kind) -> Plan:
 
 def is_reported_running(resource: CustomResource, type_: OperationType) -> bool:
     """Whether the status reports a running operation of a type. The condition names only the first type."""
-    listed = (entry.get("type") for entry in resource.status.get(FIELD) or () if entry.get("state") == "Running")
+    try:
+        reported = msgspec.convert(resource.status.get(FIELD, ()), list[OperationStatus])
+    except msgspec.ValidationError:  # an SDK application may have a field of its own with this name
+        reported = []
+    listed = (operation.type for operation in reported if operation.state == "Running")
     return type_ in listed or resource.condition(OPERATIONS).get("reason") == type_

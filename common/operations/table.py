@@ -115,10 +115,10 @@ ROWS = (
         "Members are disrupted only at the times that you chose.",
     ),
     Row(
-        (Type.VOLUME_MOVE, Type.CA_ROTATION),
+        (Type.SWITCHOVER, Type.VOLUME_MOVE, Type.CA_ROTATION),
         Strength.AFTER,
         (Type.CLOSED_WINDOW,),
-        "These restart pods too, but a volume or a CA that is half replaced cannot wait for days.",
+        "These restart pods too, but a leader, a volume or a CA that is half replaced cannot wait for days.",
     ),
     Row(
         _MEMBER_CHANGES,
@@ -238,8 +238,8 @@ WAIVERS = {
     ),
     Exemption.CLUSTER_DOWN: Waiver(
         (Type.RESTORE, Type.SWITCHOVER),
-        (Type.SNAPSHOT, Type.SCALE_DOWN, Type.VOLUME_MOVE, Type.RESTART),
-        "The cluster does not serve, so the other operation cannot finish before this one.",
+        (Type.CLOSED_WINDOW, Type.SNAPSHOT, Type.SCALE_DOWN, Type.VOLUME_MOVE, Type.RESTART),
+        "The cluster does not serve, and no other operation can finish before it does.",
     ),
 }
 

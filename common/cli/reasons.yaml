@@ -93,6 +93,8 @@
   entries:
     OperationWaits: An edit, a snapshot or a restore waits for the operation that the message names. | If it lasts, see
       [An operation keeps waiting](../operations.md#an-operation-keeps-waiting).
+    ScheduleSuspended: The cluster was paused while a snapshot CronJob was suspended, so it takes no snapshots. | Unset
+      `spec.paused`, or set `spec.suspend` of the CronJob to `false`.
     NothingPending: No work waits for the next maintenance window.
     WindowOpen: A maintenance window is open.
     Hibernating: The pods are being stopped, or hibernation waits for an operation to finish. | If it lasts, read the

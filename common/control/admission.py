@@ -50,6 +50,8 @@ class Exemption(StrEnum):
     NEW_MOUNT = "NewMount"
     CHECK_SKIPPED = "CheckSkipped"
     CLUSTER_DOWN = "ClusterDown"
+    DRAIN_NEEDS_RESTART = "DrainNeedsRestart"
+    ONLINE_RESTORE = "OnlineRestore"
 
 
 class Operation(Struct, frozen=True):

@@ -63,8 +63,8 @@ class Gate(Struct, frozen=True):
 
     @property
     def deferred(self) -> tuple[str, ...]:
-        """The descriptions of the operations that wait for a maintenance window."""
-        decisions = _Decisions(self.operations)
+        """The descriptions of the operations that wait for a maintenance window, whether or not also paused."""
+        decisions = _Decisions(one for one in self.operations if one != PAUSE)
         return tuple(one.description for one in self.operations if decisions.blocker(one) == CLOSED_WINDOW)
 
     def statuses(self) -> tuple[OperationStatus, ...]:

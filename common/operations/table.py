@@ -139,7 +139,7 @@ ROWS = (
         "The cluster has members that the operator does not manage.",
     ),
     Row(
-        (Type.SNAPSHOT, Type.RESTORE, Type.HIBERNATE),
+        (Type.HIBERNATE, Type.VOLUME_MOVE, Type.REBALANCE),
         Strength.AFTER,
         (Type.TAKEOVER,),
         "The previous operator must be able to take the cluster back.",
@@ -240,6 +240,16 @@ WAIVERS = {
         (Type.RESTORE, Type.SWITCHOVER),
         (Type.CLOSED_WINDOW, Type.SNAPSHOT, Type.SCALE_DOWN, Type.VOLUME_MOVE, Type.RESTART),
         "The cluster does not serve, and no other operation can finish before it does.",
+    ),
+    Exemption.DRAIN_NEEDS_RESTART: Waiver(
+        _ROLLOUTS,
+        (Type.SCALE_DOWN, Type.VOLUME_MOVE),
+        "The other operation cannot finish until the remaining members restart with a new role, version or setting.",
+    ),
+    Exemption.ONLINE_RESTORE: Waiver(
+        (Type.SCALE_UP,),
+        (Type.RESTORE,),
+        "Elasticsearch restores into the running cluster, and may need the new nodes for the shards.",
     ),
 }
 

@@ -109,6 +109,8 @@ class ObservedCronJob(Struct, frozen=True):
     name: str
     uid: str
     schedule: str
+    left_suspended: bool = False
+    """Whether it is suspended while its cluster is paused, so that the operator does not resume it."""
 
 
 class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass=RenamedFields):

@@ -14,6 +14,7 @@ from msgspec import Struct
 from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World
+from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import HIBERNATED_REPLICAS, Job, ObjectMeta, Pod
 from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET, STATEFUL_SET
@@ -38,6 +39,7 @@ from common.snapshot.observation import (
 )
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, decode_result
 from common.workload import names
+from common.workload.payload import decode_spec
 from common.workload.registry import DEFAULT_OPERATOR_IMAGE, IMAGE_VARIABLE
 
 RESULT_LOST = "ResultLost"
@@ -171,8 +173,15 @@ async def observe_volumes(
 
 def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[ObservedCronJob, ...]:
     """Return the resource's CronJobs with this application label."""
+    resource = world.resource(key)
+    paused = resource is not None and getattr(resource.spec, "paused", False)
     return tuple(
-        ObservedCronJob(c.metadata.name, c.metadata.uid, c.metadata.labels.get(SCHEDULE_LABEL, ""))
+        ObservedCronJob(
+            c.metadata.name,
+            c.metadata.uid,
+            c.metadata.labels.get(SCHEDULE_LABEL, ""),
+            left_suspended=paused and bool(decode_spec(c, JsonDict).get("suspend")),
+        )
         for c in world.owned(key, CRON_JOB)
         if c.metadata.labels.get(names.APPLICATION) == application
     )

@@ -131,6 +131,9 @@ def _destination_problems(
 def _run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float) -> SpecFinding | None:
     if schedule.suspend:
         return None
+    if any(cron_job.left_suspended for cron_job in snapshots.schedules if cron_job.schedule == schedule.name):
+        message = f"Schedule {schedule.name}: its CronJob is suspended, and stays so until you unset spec.paused"
+        return SpecFinding("ScheduleSuspended", message, error=False)
     stuck = next((r for r in snapshots.runs if r.schedule == schedule.name and _is_stuck(r, now)), None)
     if stuck is not None:
         message = f"Schedule {schedule.name}: Job {stuck.name} cannot start: {stuck.complaint}"

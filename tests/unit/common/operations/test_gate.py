@@ -78,6 +78,7 @@ def test_of_two_admitted_operations_the_earlier_rule_is_reported_as_running():
 def test_only_work_that_the_window_holds_is_deferred():
     assert gate(RESTART, Operation(Type.SCALE_UP, "adding db-3"), closed=True).deferred == ("a restart of db-0",)
     assert gate(RESTART, HIBERNATE, closed=True).deferred == ()
+    assert gate(RESTART, closed=True, paused=True).deferred == ("a restart of db-0",)
 
 
 def test_schedules_are_suspended_while_a_snapshot_would_fail_or_is_awaited():

@@ -60,6 +60,8 @@ EXEMPT = {
     Exemption.NEW_MOUNT: "requested Restart, started ClosedWindow",
     Exemption.CHECK_SKIPPED: "requested Restart, started Snapshot",
     Exemption.CLUSTER_DOWN: "requested Restore, started Snapshot",
+    Exemption.DRAIN_NEEDS_RESTART: "requested Restart, started ScaleDown",
+    Exemption.ONLINE_RESTORE: "requested ScaleUp, started Restore",
 }
 
 

@@ -136,6 +136,7 @@ from common.kube.objects import ContainerStatus as ContainerStatus
 from common.kube.objects import Data as Data
 from common.kube.objects import JobCondition as JobCondition
 from common.kube.objects import JobStatus as JobStatus
+from common.kube.objects import ObjectCondition as ObjectCondition
 from common.kube.objects import OwnerReference as OwnerReference
 from common.kube.objects import PodCondition as PodCondition
 from common.kube.objects import PodContainer as PodContainer

@@ -16,7 +16,6 @@ EXAMPLES = ROOT / "deploy/examples"
 NOT_EXPORTED = {
     ("common.kube.compare", "Manifest"),  # The same type as the exported Manifest.
     ("common.kube.exec_plugin", "ExecPlugin"),  # ClientConfig creates it from a kubeconfig, for its own use.
-    ("common.kube.objects", "StatusCondition"),  # The name belongs to the conditions of custom resources.
 }
 MISTAKES = {
     "tier_operator.py": {

@@ -52,6 +52,7 @@ class Exemption(StrEnum):
     CLUSTER_DOWN = "ClusterDown"
     DRAIN_NEEDS_RESTART = "DrainNeedsRestart"
     ONLINE_RESTORE = "OnlineRestore"
+    ROLLOUT_BEGUN = "RolloutBegun"
 
 
 class Operation(Struct, frozen=True):

@@ -229,7 +229,7 @@ WAIVERS = {
     Exemption.NEW_MOUNT: Waiver(
         _ROLLOUTS,
         (Type.CLOSED_WINDOW,),
-        "Rules or Secrets that never wait for a window need a new mount.",
+        "Configuration that never waits for a window needs a new mount, variable, feature or version.",
     ),
     Exemption.CHECK_SKIPPED: Waiver(
         _ROLLOUTS,
@@ -250,6 +250,11 @@ WAIVERS = {
         (Type.SCALE_UP,),
         (Type.RESTORE,),
         "Elasticsearch restores into the running cluster, and may need the new nodes for the shards.",
+    ),
+    Exemption.ROLLOUT_BEGUN: Waiver(
+        _ROLLOUTS,
+        (Type.PAUSE, Type.CLOSED_WINDOW, Type.SNAPSHOT),
+        "The StatefulSet controller finishes the rollout of a Prometheus shard by itself. The next shard waits.",
     ),
 }
 

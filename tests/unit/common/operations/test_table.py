@@ -62,6 +62,7 @@ EXEMPT = {
     Exemption.CLUSTER_DOWN: "requested Restore, started Snapshot",
     Exemption.DRAIN_NEEDS_RESTART: "requested Restart, started ScaleDown",
     Exemption.ONLINE_RESTORE: "requested ScaleUp, started Restore",
+    Exemption.ROLLOUT_BEGUN: "started Restart, started Pause",
 }
 
 
@@ -98,11 +99,14 @@ def test_the_first_proceeds_despite_the_second(situation):
 
 
 @pytest.mark.parametrize("exemption", Exemption)
-def test_an_exemption_lifts_its_wait_but_never_a_pause(exemption):
+def test_an_exemption_lifts_its_wait(exemption):
     situation = EXEMPT[exemption]
     assert waits(situation)
     assert not waits(situation, exemption)
-    assert waits(f"{situation.partition(',')[0]}, started Pause", exemption)
+
+
+def test_only_what_kubernetes_carries_out_continues_in_a_paused_cluster():
+    assert [name for name, waiver in table.WAIVERS.items() if Type.PAUSE in waiver.others] == [Exemption.ROLLOUT_BEGUN]
 
 
 @pytest.mark.parametrize("row", table.ROWS, ids=lambda row: row.reason[:40])

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import Annotated, ClassVar, Literal, TypeVar
 
 from msgspec import Meta, Struct, defstruct
 
 from common.control.accepted_spec import LastAcceptedSpec
+from common.control.admission import OperationStatuses
 from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
@@ -20,13 +22,17 @@ from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 from common.snapshot.kinds import KEY, PHASE, BaseRunStatus, SnapshotDestination, run_kind
 
 MAX_SIZE = 9
-_STALLED = frozenset({"LeaderMustChange", "RestoreFailed", "VolumesCannotGrow"})
+_STALLED = frozenset(
+    {"LeaderMustChange", "RestoreFailed", "VolumesCannotGrow", "DataDoesNotFit", "StorageClassMissing", "UnmanagedPVC"}
+)
 
 
 class Storage(Struct, rename="camel", frozen=True, kw_only=True):
     """The volume of each member."""
 
-    size: Annotated[Quantity, doc("Requested size. Raising it expands the volumes.", defaulted=True)] = "1Gi"
+    size: Annotated[
+        Quantity, doc("Requested size. Raising it expands the volumes, and lowering it replaces them.", defaulted=True)
+    ] = "1Gi"
     storage_class_name: Annotated[
         ObjectName | None, doc("StorageClass. Changing it rebuilds one member at a time on a new volume.")
     ] = None
@@ -85,6 +91,7 @@ class ClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     snapshots: Annotated[list[SnapshotInfo], doc("Most recent snapshots, newest first.")] = []
     last_snapshot_time: snapshot.LastSnapshotTime = ""
     certificates_expire: fields.CertificatesExpire = ""
+    operations: OperationStatuses = []
     last_accepted_spec: LastAcceptedSpec = ""
     conditions: fields.Conditions = []
     observed_generation: fields.ObservedGeneration = 0
@@ -119,9 +126,17 @@ SpecT = TypeVar("SpecT", bound=ClusterSpec)
 
 
 def cluster_kind(
-    resource: Resource, spec: type[SpecT], status: type[ClusterStatus], *columns: Column, revision: int = 1
+    resource: Resource,
+    spec: type[SpecT],
+    status: type[ClusterStatus],
+    *columns: Column,
+    revision: int = 1,
+    stalled: Iterable[str] = (),
 ) -> Kind[SpecT]:
-    """Declare the kind of a replicated application. Increase `revision` whenever its fields change."""
+    """Declare the kind of a replicated application. Increase `revision` whenever its fields change.
+
+    `stalled` lists the reasons of its rules that require manual action.
+    """
     return Kind(
         resource,
         spec,
@@ -137,8 +152,8 @@ def cluster_kind(
         doc=spec.__doc__ or "",
         revision=revision,
         accepted_spec="status",
-        live_status=("size", "readyMembers", "leader"),
-        readiness=Readiness(_STALLED),
+        live_status=("size", "readyMembers", "leader", "operations"),
+        readiness=Readiness(_STALLED.union(stalled)),
         container_resources={"StatefulSet": "spec.resources", **JOB_RESOURCES},
         operations="spec",
     )

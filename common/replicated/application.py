@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 from typing import Generic
 
+from common.control.admission import Operation
 from common.control.plan import Call, Manifest, Plan
+from common.kube.resource import Resource
 from common.replicated.api import ClusterStatus, RestoreSpec, SnapshotSpec, run_kinds
 from common.replicated.observation import AppSpecT, ClusterObservation, FactsT, Member
 from common.resources.kind import Kind
@@ -20,7 +22,32 @@ TLS_DIRECTORY = "/var/run/tls"
 
 
 @dataclass(frozen=True)
-class Connection:
+class Credential:
+    """A key of a Secret in the cluster's namespace. Its value must be text."""
+
+    secret: str
+    key: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class ClusterContext(Generic[AppSpecT]):
+    """What probes, calls and backups know about their cluster."""
+
+    spec: AppSpecT = field(default=None, repr=False, compare=False)  # type: ignore[assignment]
+    """The spec in effect, which an outdated pod does not run yet. In a Job, it lacks `podTemplate` and `jobs`."""
+    credentials: Mapping[str, str] = field(default_factory=dict, repr=False, compare=False)
+    """The values of the application's `credentials`."""
+
+    def mask(self, text: str) -> str:
+        """Return a text without the values of the credentials."""
+        values = filter(None, (value.strip() for value in self.credentials.values()))
+        for value in sorted(values, key=len, reverse=True):
+            text = text.replace(value, "***")
+        return text
+
+
+@dataclass(frozen=True)
+class Connection(ClusterContext[AppSpecT]):
     """How to reach a member or the Service, with the client certificate whose common name is `admin`."""
 
     address: str
@@ -40,8 +67,9 @@ class Backups:
 
     take: Callable[[Connection], Iterable[bytes]]
     """Yields a snapshot. It raises Failure, at the latest after the last chunk, unless that is complete."""
-    load: Callable[[Iterator[bytes], Path], None]
-    """Unpacks a snapshot into an empty directory, which becomes the first member's DATA_DIRECTORY."""
+    load: Callable[[Iterator[bytes], Path], None] | Callable[[Iterator[bytes], Path, ClusterContext], None]
+    """Unpacks a snapshot into an empty directory, which becomes the first member's DATA_DIRECTORY. It gets the
+    ClusterContext if it requires a third argument."""
     extension: str = "tar"
 
 
@@ -65,7 +93,7 @@ class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     """The UID and GID of the pods."""
     container: Callable[[ClusterObservation[AppSpecT, FactsT]], Manifest]
     """Returns the container's own fields, such as `command` and `readinessProbe`. A change restarts the members."""
-    probe: Callable[[Connection], Awaitable[FactsT]]
+    probe: Callable[[Connection[AppSpecT]], Awaitable[FactsT]]
     """Asks one member for its state, and raises any exception if it does not answer. It must not write."""
     problem: Callable[[ClusterObservation[AppSpecT, FactsT], str, FactsT], str] | None = None
     """Says why the named member is unhealthy although it answers, such as `is not streaming`; empty if it is fine."""
@@ -74,16 +102,29 @@ class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     validate: Callable[[AppSpecT], None] | None = None
     """Raises Refused for a spec that cannot be carried out. The last accepted spec then stays in effect."""
     rules: Sequence[Callable[[ClusterObservation[AppSpecT, FactsT]], Plan | None]] = ()
-    """Pure rules. The first that returns a plan decides, and postpones scaling down, restarts and volume moves."""
-    act: Callable[[Call, Mapping[str, Connection]], Awaitable[None]] | None = None
+    """Pure rules. The first that returns a plan decides, and postpones scaling down, restarts and volume moves.
+    A plan without a reason that only applies objects or adds conditions is carried out, and postpones nothing."""
+    operations: Callable[[ClusterObservation[AppSpecT, FactsT]], Iterable[Operation]] | None = None
+    """The operations of those rules that are requested or under way. It is called in every state of the cluster."""
+    act: Callable[[Call, Mapping[str, Connection[AppSpecT]]], Awaitable[None]] | None = None
     """Executes the calls of those rules, given the running members by name. It checks their preconditions again."""
     restarts: Callable[[ClusterObservation[AppSpecT, FactsT]], Mapping[str, str]] | None = None
     """For `triad plan`: the pods that those rules will restart, and why. Without it, their effects are unknown."""
+    data_loss: Callable[[ClusterObservation[AppSpecT, FactsT]], str] | None = None
+    """For `triad plan`: the data that those rules will give up, as in a failover; empty if they keep all."""
     status: Callable[[ClusterObservation[AppSpecT, FactsT]], ClusterStatus] | None = None
     """Returns a status with the application's own fields."""
     used_bytes: Callable[[FactsT], int] | None = None
     """The space that a member uses. With it, nearly full volumes grow up to `spec.storage.maxSize`."""
     backups: Backups | None = None
+    credentials: Callable[[str, AppSpecT], Mapping[str, Credential]] | None = None
+    """Given the cluster's name and spec, names the Secret keys that probes, calls and backups get."""
+    ports: Callable[[AppSpecT], Mapping[str, int]] | None = None
+    """More TCP ports of the container and the Services, by name. A change restarts the members."""
+    objects: Callable[[ClusterObservation[AppSpecT, FactsT]], Iterable[Manifest]] | None = None
+    """More objects. The core adds their namespace, labels and owner, and deletes those that are no longer returned."""
+    object_kinds: Sequence[Resource] = ()
+    """The namespaced kinds of `objects`, apart from Service, ConfigMap and PodDisruptionBudget."""
 
     @property
     def operator_name(self) -> str:
@@ -94,6 +135,12 @@ class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     def run_kinds(self) -> tuple[Kind[SnapshotSpec], Kind[RestoreSpec]]:
         """The kinds of its snapshots and restores, which are served only if it has `backups`."""
         return run_kinds(self.kind)
+
+    @cached_property
+    def reports_operations(self) -> bool:
+        """False if the application's status type uses the field `operations` for something else."""
+        own = (type_ for type_ in (self.kind.status or ClusterStatus).__mro__ if type_ is not ClusterStatus)
+        return not any("operations" in getattr(type_, "__annotations__", ()) for type_ in own)
 
     def is_leader(self, observed: ClusterObservation[AppSpecT, FactsT], member: Member[FactsT]) -> bool:
         """Whether a member is the leader."""

@@ -3,20 +3,24 @@
 from __future__ import annotations
 
 import argparse
+import inspect
 import os
 import shutil
 import socket
 import time
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from functools import partial
 from itertools import chain
 from pathlib import Path
 
 import msgspec
 
+from common.replicated import job_context
 from common.replicated.api import SnapshotInfo
-from common.replicated.application import DATA_DIRECTORY, Backups, Connection, ReplicatedApplication
+from common.replicated.application import DATA_DIRECTORY, Backups, ClusterContext, Connection, ReplicatedApplication
 from common.replicated.observation import JobResult
+from common.resources.decode import decode_spec
 from common.snapshot import backups_program, catalog, entrypoint, list_program, listing, report, verification
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
@@ -48,6 +52,46 @@ def _parser(app: ReplicatedApplication) -> argparse.ArgumentParser:
     return parser
 
 
+@contextmanager
+def _cluster_context(app: ReplicatedApplication) -> Iterator[ClusterContext]:
+    """Yield what the operator has passed to the Job, and keep the credentials out of its result and its log."""
+    spec, _ = decode_spec(app.kind, msgspec.json.decode(os.environ.get(job_context.SPEC_VARIABLE, "{}")))
+    paths = msgspec.json.decode(os.environ.get(job_context.CREDENTIALS_VARIABLE, "{}"), type=dict[str, str])
+    credentials = {name: Path(path).read_bytes().decode(errors="replace") for name, path in paths.items()}
+    context = ClusterContext(spec=spec, credentials=credentials)
+    try:
+        yield context
+    except Failure as failure:
+        raise Failure(failure.reason, context.mask(failure.message)) from None
+    except Exception as error:
+        if context.mask(str(error)) == str(error):
+            raise
+        raise Failure("Unexpected", context.mask(f"{type(error).__name__}: {error}")) from None
+
+
+def _take(app: ReplicatedApplication, backups: Backups, host: str, tls: Path) -> Iterator[bytes]:
+    with _cluster_context(app) as context:
+        yield from backups.take(
+            Connection(host, app.port, host, tls, spec=context.spec, credentials=context.credentials)
+        )
+
+
+def _load(app: ReplicatedApplication, load: Callable[..., None], chunks: Iterator[bytes], directory: Path) -> None:
+    with _cluster_context(app) as context:
+        if _requires_context(load):
+            load(chunks, directory, context)
+        else:
+            load(chunks, directory)
+
+
+def _requires_context(load: Callable[..., None]) -> bool:
+    try:
+        inspect.signature(load, follow_wrapped=False).bind("chunks", "directory")
+    except TypeError:
+        return True
+    return False
+
+
 def _summary(manifest: Manifest) -> SnapshotInfo:
     return SnapshotInfo(key=manifest.key, schedule=manifest.schedule, time=manifest.time, size=manifest.size)
 
@@ -60,7 +104,7 @@ def _snapshot_program(app: ReplicatedApplication, backups: Backups, arguments: S
     options = parser.parse_args(arguments)
 
     def start() -> Iterator[bytes]:
-        chunks = iter(backups.take(Connection(options.host, app.port, options.host, options.tls)))
+        chunks = _take(app, backups, options.host, options.tls)
         return chain([next(chunks, b"")], chunks)
 
     def work() -> bytes:
@@ -103,7 +147,7 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
             staging.mkdir()
             chunks = verification.checked_contents(storage, chosen.key)
             try:
-                backups.load(chunks, staging)
+                _load(app, backups.load, chunks, staging)
             finally:
                 sum(map(len, chunks))  # the checksum is verified after the last chunk, and explains a failed load
             done.write_bytes(msgspec.json.encode(result))

@@ -11,7 +11,10 @@ from common.control.key import Key
 from common.control.plan import Manifest
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.kube.json_types import JsonDict
+from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
+from common.operations.moves import VolumeSpec
+from common.replicated import job_context
 from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.resources.kind import CustomResource
@@ -24,9 +27,12 @@ from common.workload import manifests, names
 from common.workload.pod_template import merge_pod_template
 from common.workload.templates import Templates
 
-DIGEST, TRUST, EXPIRES, STORAGE_CLASS = (
-    f"triad.dev/{name}" for name in ("template-digest", "trust-revision", "certificate-expires", "storage-class")
-)
+DIGEST = "triad.dev/template-digest"
+TRUST = "triad.dev/trust-revision"
+EXPIRES = "triad.dev/certificate-expires"
+STORAGE_CLASS = "triad.dev/storage-class"
+STORAGE_SIZE = "triad.dev/storage-size"
+RESOURCE_UID = "triad.dev/resource-uid"
 APPLYING = "Applying the spec"
 CERTIFICATE_SECONDS = 365 * 86400.0
 JOB_SECONDS = 6 * 3600
@@ -63,20 +69,28 @@ def labels(app: ReplicatedApplication, key: Key, job: str = "") -> dict[str, str
     return names.labels(app.operator_name, f"{app.name}-{job}" if job else app.kind.singular, key.kind, key.name)
 
 
-def selector(app: ReplicatedApplication, key: Key) -> dict[str, str]:
-    """Return the labels that select the members."""
-    return names.selector(app.kind.singular, key.kind, key.name)
+def state_config_map(app: ReplicatedApplication, observed: ClusterObservation) -> Manifest:
+    """Return the state ConfigMap, whose data only calls write. It describes the PVCs, and like them has no owner."""
+    manifest = owned(app, observed.resource, CONFIG_MAP, "-state")
+    del manifest["metadata"]["ownerReferences"]
+    manifest["metadata"]["annotations"] = {RESOURCE_UID: observed.resource.metadata.uid}
+    return manifest
+
+
+def _extra_ports(app: ReplicatedApplication, observed: ClusterObservation) -> list[tuple[str, int]]:
+    return [] if app.ports is None else sorted(app.ports(observed.spec).items())
 
 
 def supporting_objects(app: ReplicatedApplication, observed: ClusterObservation) -> list[Manifest]:
-    """Return the state ConfigMap, whose data only RecordState writes, the Services and the PodDisruptionBudget."""
-    owner, members = observed.resource, selector(app, observed.key)
-    ports = [{"name": "client", "port": app.port, "targetPort": "client"}]
+    """Return the Services and the PodDisruptionBudget."""
+    owner = observed.resource
+    members = observed.selector
+    numbers = [("client", app.port), *_extra_ports(app, observed)]
+    ports = [{"name": name, "port": number, "targetPort": name} for name, number in numbers]
     leader = {} if app.leader is None else {"statefulset.kubernetes.io/pod-name": app.leader(observed) or "none"}
     headless = {"clusterIP": "None", "publishNotReadyAddresses": True, "selector": members, "ports": ports}
     client = owned(app, owner, SERVICE, "", spec={"selector": members | leader, "ports": ports})
     return [
-        owned(app, owner, CONFIG_MAP, "-state"),
         client,
         owned(app, owner, SERVICE, "-members", spec=headless),
         manifests.disruption_budget(client["metadata"], members, 1),
@@ -85,8 +99,44 @@ def supporting_objects(app: ReplicatedApplication, observed: ClusterObservation)
 
 def _container(app: ReplicatedApplication, observed: ClusterObservation) -> JsonDict:
     spec = observed.spec
-    image, resources = f"{spec.image or app.image}:{spec.version}", manifests.to_unstructured(spec.resources)
-    return {"name": app.name, "image": image, "resources": resources, **app.container(observed)}
+    container: JsonDict = {
+        "name": app.name,
+        "image": f"{spec.image or app.image}:{spec.version}",
+        "resources": manifests.to_unstructured(spec.resources),
+        **app.container(observed),
+    }
+    if ports := [{"name": name, "containerPort": number} for name, number in _extra_ports(app, observed)]:
+        container["ports"] = [*container.get("ports", ()), *ports]
+    return container
+
+
+def image_tag(image: str) -> str:
+    """Return the part of an image that neither a registry mirror nor a policy that pins digests changes."""
+    return image.partition("@")[0].rpartition("/")[2].partition(":")[2]
+
+
+def desired_version(app: ReplicatedApplication, observed: ClusterObservation) -> str:
+    """Return the image tag of an up-to-date pod. The application and the podTemplate can override the spec's."""
+    template = merge_pod_template({"spec": {"containers": [_container(app, observed)]}}, observed.spec.pod_template)
+    own = (container for container in template["spec"]["containers"] if container.get("name") == app.name)
+    return next((image_tag(str(container.get("image"))) for container in own), "")
+
+
+def desired_volume(observed: ClusterObservation) -> VolumeSpec:
+    """Return the class and size in the spec."""
+    storage = observed.spec.storage
+    return VolumeSpec(storage.storage_class_name or "", to_bytes(storage.size))
+
+
+def template_volume(observed: ClusterObservation) -> VolumeSpec | None:
+    """Return what the StatefulSet was created for. One without a recorded size counts as having that of the spec."""
+    if observed.workload is None:
+        return None
+    annotations = observed.workload.metadata.annotations
+    size = annotations.get(STORAGE_SIZE, "")
+    return VolumeSpec(
+        annotations.get(STORAGE_CLASS, ""), int(size) if size.isdecimal() else desired_volume(observed).size
+    )
 
 
 def pod_annotations(app: ReplicatedApplication, observed: ClusterObservation) -> dict[str, str]:
@@ -114,7 +164,7 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
         "stateful_set",
         name=key.name,
         replicas=replicas,
-        selector=selector(app, key),
+        selector=observed.selector,
         labels=labels(app, key),
         annotations=annotations,
         claim=claim_template(app, observed),
@@ -129,10 +179,12 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
     template = merge_pod_template(spec["template"], {"spec": {"containers": [_container(app, observed)]}})
     spec["template"] = merge_pod_template(template, observed.spec.pod_template)
     manifest = owned(app, observed.resource, STATEFUL_SET, "", spec=spec)
-    storage_class = observed.spec.storage.storage_class_name or ""
-    if observed.workload is not None:  # the claim template is immutable
-        storage_class = observed.workload.metadata.annotations.get(STORAGE_CLASS, "")
-    manifest["metadata"]["annotations"] = {DIGEST: annotations[DIGEST], STORAGE_CLASS: storage_class}
+    volume = template_volume(observed) or desired_volume(observed)  # the claim template is immutable
+    manifest["metadata"]["annotations"] = {
+        DIGEST: annotations[DIGEST],
+        STORAGE_CLASS: volume.storage_class,
+        STORAGE_SIZE: str(volume.size),
+    }
     return manifest
 
 
@@ -166,6 +218,9 @@ def job_template(
     if program == "restore":
         mounts.append({"name": "data", "mountPath": dirname(DATA_DIRECTORY)})
         volumes.append({"name": "data", "persistentVolumeClaim": {"claimName": f"data-{key.name}-0"}})
+    credentials = {} if app.credentials is None else app.credentials(key.name, observed.spec)
+    container = {"name": program, "volumeMounts": mounts, "env": job_context.variables(observed.resource, credentials)}
+    certificate = {"tls": SecretMount(desired_certificates(key).secrets["admin"])}
     return JobTemplate(
         program=program,
         namespace=key.namespace,
@@ -173,12 +228,12 @@ def job_template(
         owner=manifests.owner_reference(app.kind.resource, meta),
         image=observed.snapshots.image,
         arguments=[app.package, program, *format_args(arguments)],
-        secrets=s3_mounts(to) | {"tls": SecretMount(desired_certificates(key).secrets["admin"])},
+        secrets=s3_mounts(to) | certificate | job_context.mounts(credentials),
         longest=JOB_SECONDS,
         pod_template=job_inheritance(app, observed.spec.pod_template),
         settings=observed.spec.jobs,
         location=to,
-        more={"spec": {"containers": [{"name": program, "volumeMounts": mounts}], "volumes": volumes}},
+        more={"spec": {"containers": [container], "volumes": volumes}},
     )
 
 

@@ -6,19 +6,23 @@ from collections.abc import Mapping
 from typing import Any, Generic
 
 from msgspec import Struct
+from msgspec.structs import replace
 from typing_extensions import TypeVar
 
 from common.certificates.observation import ObservedCertificates
+from common.control.admission import Operation, OperationType
 from common.control.key import Key
 from common.control.outcome import proceed, wait
 from common.control.plan import Call, Delete, Plan
 from common.kube.objects import ObjectMeta
-from common.kube.resource import POD
+from common.kube.resource import POD, PVC, Resource
+from common.operations.gate import Gate, admitted_steps
 from common.operations.settings import Operations
 from common.replicated.api import ClusterSpec, SnapshotInfo
 from common.resources.kind import CustomResource
 from common.snapshot.observation import ObservedJob, ObservedSnapshots
 from common.snapshot.result import BaseResult
+from common.workload import names
 from common.workload.pvc import ObservedPVC
 
 SpecT = TypeVar("SpecT", bound=ClusterSpec, covariant=True, default=ClusterSpec)
@@ -28,6 +32,8 @@ FactsT = TypeVar("FactsT", default=Any)
 BOOTSTRAP, RESTORED, REMOVED_PVC = "BOOTSTRAP", "RESTORED", "REMOVED_PVC"
 """The core's keys in the state: the pod that may create empty data, the snapshot that filled the first volume, and
 the UID of the last removed member's PVC."""
+CORE = "core"
+"""The identity of the core's operations, which distinguishes them from an application's of the same type."""
 
 
 class Member(Struct, Generic[FactsT], frozen=True, kw_only=True):
@@ -43,6 +49,10 @@ class Member(Struct, Generic[FactsT], frozen=True, kw_only=True):
     """What the application's probe returned; None if the member did not answer."""
     problem: str = ""
     """Why it is not healthy, as the end of a sentence that starts with its name; empty if it is healthy."""
+    version: str = ""
+    """The image tag of its pod."""
+    has_unmanaged_pvc: bool = False
+    """Whether a PVC without the cluster's labels has the name of its PVC. `pvc` is then None."""
 
     @property
     def losing_volume(self) -> bool:
@@ -88,6 +98,16 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     restore: ObservedJob[JobResult] | None = None
     fixed_classes: frozenset[str] = frozenset()
     """The StorageClasses of its PVCs that are known not to allow expansion."""
+    is_class_missing: bool = False
+    """Whether the StorageClass of the spec is known not to exist."""
+    unmanaged_pvcs: tuple[str, ...] = ()
+    """The PVCs without the cluster's labels that its current or next members would mount."""
+    state_metadata: ObjectMeta | None = None
+    extra_objects: tuple[tuple[Resource, ObjectMeta], ...] = ()
+    """What exists of the objects that the application's `objects` has returned."""
+    snapshot_requests: tuple[CustomResource, ...] = ()
+    gate: Gate = Gate()
+    """The operations that are requested or under way. Rules can ask it; it is empty while they are being derived."""
 
     @property
     def spec(self) -> SpecT:
@@ -102,8 +122,23 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     @property
     def blocker(self) -> str:
         """Why no member may be stopped now; empty if all are healthy."""
-        problems = ((m.name, m.problem or "has a PVC that is being deleted" * m.losing_volume) for m in self.members)
-        return next((f"{name} {problem}" for name, problem in problems if problem), "")
+        for member in self.members:
+            if member.problem:
+                return f"{member.name} {member.problem}"
+            if member.losing_volume:
+                return f"{member.name} has a PVC that is being deleted"
+            if member.has_unmanaged_pvc:
+                return f"{member.name} has an unmanaged PVC"
+        return ""
+
+    @property
+    def selector(self) -> dict[str, str]:
+        """The labels that select the pods of the members."""
+        return names.selector(self.resource.kind.singular, self.key.kind, self.key.name)
+
+    def blocker_without(self, member: Member[FactsT]) -> str:
+        """Say why the cluster cannot do without a member; empty if all others are healthy."""
+        return replace(self, members=tuple(other for other in self.members if other.name != member.name)).blocker
 
     def member(self, name: str) -> Member[FactsT]:
         """Return the member with this pod name, or one without facts if there is none."""
@@ -115,6 +150,26 @@ class RecordState(Call, frozen=True):
 
     values: Mapping[str, str]
     resource_version: str
+
+
+class AdoptState(Call, frozen=True):
+    """Mark the state ConfigMap as this resource's, and let it outlive the resource."""
+
+    resource_uid: str
+    resource_version: str
+    obsolete_keys: tuple[str, ...] = ()
+
+
+def when_admitted(observed: ClusterObservation[SpecT, FactsT], operation: Operation, plan: Plan) -> Plan | None:
+    """Return None while an operation waits for another. Otherwise return its plan, whose steps confirm that live."""
+    if observed.gate.blocker(operation) is not None:
+        return None
+    return replace(plan, steps=admitted_steps(plan.steps, observed.key, operation))
+
+
+def core_operation(observed: ClusterObservation, *types: OperationType) -> Operation | None:
+    """Return the core's operation of one of these types."""
+    return next((one for one in observed.gate.operations if one.type in types and one.identity == CORE), None)
 
 
 def record(observed: ClusterObservation[SpecT, FactsT], reason: str, message: str, **values: str) -> Plan:
@@ -129,6 +184,11 @@ def restart(member: Member[FactsT], reason: str, message: str) -> Plan:
     if member.pod is None or member.pod.deletion_timestamp:
         return wait(reason, message)
     return proceed(reason, message, delete_pod(member.pod))
+
+
+def delete_pvc(observed: ClusterObservation, pvc: ObservedPVC) -> Delete:
+    """Delete this PVC, and not a replacement of the same name."""
+    return Delete(PVC.api_version, PVC.kind, observed.key.namespace, pvc.name, pvc.uid)
 
 
 def delete_pod(pod: ObjectMeta) -> Delete:

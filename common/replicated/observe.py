@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 from collections.abc import AsyncIterator, Mapping
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -17,12 +17,15 @@ from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Refused
-from common.kube.objects import Object, Pod, StatefulSet
-from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
+from common.kube.errors import Forbidden
+from common.kube.lookup import LookupForbidden
+from common.kube.objects import Object, PersistentVolumeClaim, Pod, StatefulSet
+from common.kube.ownership import may_delete
+from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, STORAGE_CLASS
 from common.operations.observe import observe_operations
-from common.replicated import objects
+from common.replicated import extra_objects, objects, volume_record
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
-from common.replicated.application import Connection, ReplicatedApplication
+from common.replicated.application import ClusterContext, Connection, ReplicatedApplication
 from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
 from common.resources.kind import CustomResource
 from common.snapshot import observe as snapshots
@@ -31,9 +34,15 @@ from common.snapshot.result import decode_result
 from common.workload.manifests import has_previous_owner
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
-from common.workload.pvc_expansion import allows_expansion
+from common.workload.pvc_expansion import StorageClass, allows_expansion
 
 PROBE_TIMEOUT_SECONDS = 5.0
+MAX_MEMBERS = MAX_SIZE + 1  # a volume move adds one
+MAX_ERROR_LENGTH = 300
+
+
+class CredentialMissing(Exception):
+    """A Secret key that the application needs does not exist."""
 
 
 def snapshot_format(app: ReplicatedApplication) -> snapshots.SnapshotJobFormat[SnapshotInfo]:
@@ -50,18 +59,21 @@ def observe_objects(
 ) -> ClusterObservation:
     """Return what the caches know about a cluster."""
 
-    def is_current(found: Object, suffix: str = "") -> bool:
+    def is_current(found: Object) -> bool:
         meta = found.metadata
-        return meta.name == key.name + suffix and not (meta.deletion_timestamp or has_previous_owner(meta, own))
+        return meta.name == key.name and not (meta.deletion_timestamp or has_previous_owner(meta, own))
 
-    own, members = resource.metadata, _members(key, world)
+    own = resource.metadata
+    members = _members(app, key, world)
     live: StatefulSet | None = next(filter(is_current, world.owned(key, STATEFUL_SET)), None)
-    state = next((found for found in world.owned(key, CONFIG_MAP) if is_current(found, "-state")), None)
-    workload, count = None, max(resource.spec.size, max(members, default=0) + 1)
+    config_maps = (found for found in world.owned(key, CONFIG_MAP) if not found.metadata.deletion_timestamp)
+    state = next((found for found in config_maps if found.metadata.name == f"{key.name}-state"), None)
+    workload = None
+    count = max(resource.spec.size, max(members, default=0) + 1)
     if live is not None:
         is_observed = live.status.observed_generation >= live.metadata.generation
         workload = Workload(metadata=live.metadata, replicas=live.resumed_replicas, is_observed=is_observed)
-        count = min(max(workload.replicas, 1), MAX_SIZE)
+        count = min(max(workload.replicas, 1), MAX_MEMBERS)
     managed = observe_managed(key, resource, objects.desired_certificates(key), objects.labels(app, key), world)
     if managed.taken:
         message = f"Secret {managed.taken[0]} belongs to something else. Delete it, or give the cluster another name."
@@ -81,20 +93,31 @@ def observe_objects(
         operations=observe_operations(resource, filter(None, [live]), world),
         snapshots=snapshots.observe_snapshot_jobs(key, resource, world, secrets, snapshot_format(app)),
         restore=next((snapshots.observe_job(job, pods, JobResult) for job, pods in restores), None),
+        state_metadata=None if state is None else state.metadata,
+        extra_objects=tuple(
+            (kind, found.metadata)
+            for kind in extra_objects.kinds(app)
+            for found in world.owned(key, kind)
+            if extra_objects.is_extra(found.metadata, own) and may_delete(found.metadata)
+        ),
+        snapshot_requests=tuple(world.runs(app.run_kinds[0], key.namespace, key.name)),
     )
 
 
-def _members(key: Key, world: World) -> dict[int, Member]:
+def _members(app: ReplicatedApplication, key: Key, world: World) -> dict[int, Member]:
     """Return the ordinals that have a pod or a PVC."""
     pods: dict[str, Pod] = {pod.metadata.name: pod for pod in world.owned(key, POD)}
     pvcs = {pvc.metadata.name: observe_pvc(pvc) for pvc in world.owned(key, PVC)}
     members = {}
-    for ordinal in range(MAX_SIZE):
+    for ordinal in range(MAX_MEMBERS):
         name = f"{key.name}-{ordinal}"
         pod, pvc = pods.get(name), pvcs.get(f"data-{name}")
         if pod is not None:
             problem = "" if pod.ready else f"is not ready. {snapshots.pod_start_error([pod])}".rstrip(". ")
-            members[ordinal] = Member(name=name, pod=pod.metadata, ready=pod.ready, pvc=pvc, problem=problem)
+            version = next((objects.image_tag(c.image) for c in pod.spec.containers if c.name == app.name), "")
+            members[ordinal] = Member(
+                name=name, pod=pod.metadata, ready=pod.ready, pvc=pvc, problem=problem, version=version
+            )
         elif pvc is not None:
             members[ordinal] = Member(name=name, pvc=pvc, problem="has no pod")
     return members
@@ -104,16 +127,60 @@ async def observe(
     app: ReplicatedApplication, key: Key, resource: CustomResource[ClusterSpec], world: World
 ) -> ClusterObservation:
     """Observe a cluster."""
-    observed = observe_objects(app, key, resource, world)
-    async with connections(app, key, world) as reachable:
-        members = await asyncio.gather(*(_probe(app, member, reachable) for member in observed.members))
+    observed = await _with_uncached_pvcs(app, observe_objects(app, key, resource, world), world)
+    try:
+        async with connections(app, key, resource.spec, world) as reachable:
+            members = await asyncio.gather(*(_probe(app, member, reachable) for member in observed.members))
+    except CredentialMissing as error:
+        members = [_with_probe_error(member, f"was not probed: {error}") for member in observed.members]
     classes = {member.pvc.storage_class for member in members if member.pvc is not None}
     fixed = {name for name in classes if await allows_expansion(name, world.lookup) is False}
     destinations = [schedule.destination for schedule in resource.spec.snapshots]
     stored = await snapshots.with_destinations(observed.snapshots, key.namespace, destinations, world)
-    return with_problems(
-        app, replace(observed, members=tuple(members), fixed_classes=frozenset(fixed), snapshots=stored)
+    observed = replace(
+        observed,
+        members=tuple(members),
+        fixed_classes=frozenset(fixed),
+        snapshots=stored,
+        is_class_missing=await _is_class_missing(observed, world),
     )
+    return with_problems(app, observed)
+
+
+async def _with_uncached_pvcs(
+    app: ReplicatedApplication, observed: ClusterObservation, world: World
+) -> ClusterObservation:
+    """A StatefulSet mounts any PVC of the right name, but the cache has only those with the operator's labels."""
+    if world.lookup is None:
+        return observed
+    key = observed.key
+    members = []
+    unmanaged = []
+    for ordinal in range(max(len(observed.members), volume_record.desired_size(observed))):
+        member = observed.member(f"{key.name}-{ordinal}")
+        live = None
+        if member.pvc is None:
+            with suppress(Forbidden):  # `triad plan` has only the user's rights
+                live = await world.lookup.live(PVC, key.namespace, f"data-{member.name}", PersistentVolumeClaim)
+        if live is not None and objects.labels(app, key).items() <= live.metadata.labels.items():
+            member = replace(member, pvc=observe_pvc(live))
+        elif live is not None:
+            member = replace(member, has_unmanaged_pvc=True)
+            unmanaged.append(live.metadata.name)
+        members.append(member)
+    return replace(observed, members=tuple(members[: len(observed.members)]), unmanaged_pvcs=tuple(unmanaged))
+
+
+async def _is_class_missing(observed: ClusterObservation, world: World) -> bool:
+    """A class of static PersistentVolumes needs no object, so a bound PVC is proof enough."""
+    name = observed.spec.storage.storage_class_name
+    bound = {member.pvc.storage_class for member in observed.members if member.pvc and member.pvc.capacity}
+    if not name or name in bound or world.lookup is None:
+        return False
+    try:
+        return await world.lookup.get(STORAGE_CLASS, None, name, StorageClass) is None
+    except LookupForbidden:
+        return False
 
 
 def with_problems(app: ReplicatedApplication, observed: ClusterObservation[SpecT]) -> ClusterObservation[SpecT]:
@@ -130,19 +197,41 @@ async def _probe(app: ReplicatedApplication, member: Member, reachable: Mapping[
     try:
         return replace(member, facts=await asyncio.wait_for(app.probe(reachable[member.name]), PROBE_TIMEOUT_SECONDS))
     except Exception as error:  # each client library has its own
-        cause = " ".join(str(error).split())[:200] or type(error).__name__
-        return replace(member, problem=member.problem or f"does not answer: {cause}")
+        return _with_probe_error(member, f"does not answer: {error_text(error, reachable[member.name])}")
+
+
+def _with_probe_error(member: Member, error: str) -> Member:
+    return replace(member, problem=f"{member.problem}, and {error}" if member.problem else error)
+
+
+def error_text(error: Exception, context: ClusterContext) -> str:
+    """Describe an error of the application's code in one line, for the status."""
+    return " ".join(context.mask(str(error)).split())[:MAX_ERROR_LENGTH] or type(error).__name__
+
+
+async def _credentials(app: ReplicatedApplication, key: Key, spec: ClusterSpec, world: World) -> dict[str, str]:
+    references = {} if app.credentials is None else app.credentials(key.name, spec)
+    values = {}
+    for name, reference in references.items():
+        secret = await world.secret(key.namespace, reference.secret)
+        if secret is None or reference.key not in secret.data:
+            raise CredentialMissing(f"the key {reference.key} of Secret {reference.secret} does not exist; create it")
+        values[name] = secret.data[reference.key].decode(errors="replace")
+    return values
 
 
 @asynccontextmanager
-async def connections(app: ReplicatedApplication, key: Key, world: World) -> AsyncIterator[dict[str, Connection]]:
+async def connections(
+    app: ReplicatedApplication, key: Key, spec: ClusterSpec, world: World
+) -> AsyncIterator[dict[str, Connection]]:
     """Yield the running members by name. The certificate is in files, because many client libraries need that."""
-    names = {member.name for member in _members(key, world).values()}
+    names = {member.name for member in _members(app, key, world).values()}
     pods = [p for p in world.owned(key, POD) if p.metadata.name in names and p.status.pod_ip]
     secret = await world.secret(key.namespace, objects.desired_certificates(key).secrets["admin"]) if pods else None
     if secret is None:
         yield {}
         return
+    credentials = await _credentials(app, key, spec, world)
     with TemporaryDirectory() as directory:
         for name in STANDARD_KEYS.all:
             with open(Path(directory, name), "wb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:  # noqa: ASYNC230
@@ -151,5 +240,7 @@ async def connections(app: ReplicatedApplication, key: Key, world: World) -> Asy
         for pod in pods:
             name = pod.metadata.name
             host, port = world.route(key.namespace, name, app.port) if world.route else (pod.status.pod_ip, app.port)
-            found[name] = Connection(host, port, objects.service_host(key), Path(directory), name)
+            found[name] = Connection(
+                host, port, objects.service_host(key), Path(directory), name, spec=spec, credentials=credentials
+            )
         yield found

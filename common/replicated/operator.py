@@ -10,22 +10,25 @@ from typing import NoReturn
 from common.certificates.calls import TlsCall
 from common.certificates.issuer import Issuer
 from common.control import cli
+from common.control.admission import Admission, Operation
 from common.control.key import Key, owner_key
 from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
-from common.control.plan import Call
+from common.control.plan import Call, Tolerated
 from common.control.retained import WHEN_DELETED, WHEN_SCALED, Retained
 from common.control.storage import GrowClaim
 from common.kube import resource as kinds
 from common.kube.client import Client
-from common.kube.errors import Conflict
+from common.kube.errors import ApiError, Conflict
 from common.kube.informer import identities
 from common.kube.json_types import JsonDict
 from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
-from common.replicated import objects, runs
+from common.kube.unstructured import Unstructured
+from common.replicated import extra_objects, objects, runs
 from common.replicated.analyze import analyze
-from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import AppSpecT, FactsT, RecordState
-from common.replicated.observe import connections, observe
+from common.replicated.application import ClusterContext, ReplicatedApplication
+from common.replicated.observation import AdoptState, AppSpecT, FactsT, RecordState
+from common.replicated.observe import connections, error_text, observe, observe_objects
+from common.replicated.operations import cached_blocker
 from common.resources.kind import CustomResource
 from common.snapshot.act import create_restored_cluster
 from common.snapshot.limits import schedule_limits
@@ -41,6 +44,10 @@ _VIEWS: Mapping[kinds.Resource, type[Object]] = {
     kinds.CRON_JOB: CronJob,
     **dict.fromkeys((kinds.CONFIG_MAP, kinds.SERVICE, kinds.DISRUPTION_BUDGET), RawObject),
 }
+
+
+class CallError(Exception):
+    """An error of the application's `act`, with a text that the status may show."""
 
 
 def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Operator:
@@ -59,40 +66,87 @@ def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Oper
         return [Key(snapshot.key, m.namespace, m.labels[ON_DEMAND_LABEL]) for m in metas if ON_DEMAND_LABEL in m.labels]
 
     each = Reconcilers(*reconcilers)
-    owned = (watch_owned(name, resource, view) for resource, view in _VIEWS.items())
+    views: dict[kinds.Resource, type[Object]] = {**dict.fromkeys(extra_objects.kinds(app), Unstructured), **_VIEWS}
+    owned = (watch_owned(name, resource, view) for resource, view in views.items())
     watches = (*owned, identities(kinds.SECRET, own=name, key_of=owner_key))
     state = owned_state(kinds.PVC, kinds.CONFIG_MAP, kinds.SECRET)
     return Operator(
-        name, each.kinds, watches, each.observe, each.analyze, each.act, affected, state=state, retained=_retained
+        name,
+        each.kinds,
+        watches,
+        each.observe,
+        each.analyze,
+        each.act,
+        affected,
+        state=state,
+        retained=_retained,
+        blocker=partial(_blocker, app),
     )
+
+
+def _resource(key: Key, world: World) -> CustomResource:
+    resource = world.resource(key)
+    if resource is None or resource.problem is not None:
+        raise Conflict(409, "Gone", f"{key} was deleted or has become invalid")
+    return resource
+
+
+def _blocker(app: ReplicatedApplication, admission: Admission, world: World) -> Operation | None:
+    key = admission.cluster
+    return cached_blocker(observe_objects(app, key, _resource(key, world), world), admission.operation)
 
 
 def _retained(key: Key, resource: CustomResource, world: World) -> Retained:
     if not resource.kind.is_cluster:
         return Retained()
-    return Retained(volumes=lambda name: (WHEN_DELETED, WHEN_SCALED), backups=schedule_limits(resource.spec.snapshots))
+    certificates = objects.desired_certificates(key)
+    return Retained(
+        volumes=lambda name: (WHEN_DELETED, WHEN_SCALED),
+        secrets=(certificates.authority, *certificates.secrets.values()),
+        backups=schedule_limits(resource.spec.snapshots),
+    )
 
 
 async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, client: Client) -> None:
     match call:
         case RecordState():
             patch = {"metadata": {"resourceVersion": call.resource_version}, "data": call.values}
-            response = await client.merge_patch(kinds.CONFIG_MAP, key.namespace, f"{key.name}-state", patch)
-            world.remember(kinds.CONFIG_MAP, response)
+            await _patch_state(patch, key, world, client)
+        case AdoptState():
+            annotations = {objects.RESOURCE_UID: call.resource_uid}
+            metadata = {"resourceVersion": call.resource_version, "annotations": annotations, "ownerReferences": None}
+            await _patch_state({"metadata": metadata, "data": dict.fromkeys(call.obsolete_keys)}, key, world, client)
         case TlsCall():
-            if (resource := world.resource(key)) is None:
-                raise Conflict(409, "Gone", f"{key} was deleted")
-            desired, build = objects.desired_certificates(key), partial(_secret, app, resource)
+            resource = _resource(key, world)
+            desired = objects.desired_certificates(key)
+            build = partial(_secret, app, resource)
             await Issuer(app.operator_name, key, resource, desired, build, world, client).do(call)
         case GrowClaim():
             await expand_pvc(client, world.store(kinds.PVC), key.namespace, call.claim, call.uid, call.size)
         case CreateCluster():
             await create_restored_cluster(call, app.kind.resource, client)
-        case _ if app.act is not None:
-            async with connections(app, key, world) as reachable:
-                await app.act(call, reachable)
         case _:
-            raise TypeError(f"A rule returned the call {type(call).__name__}, but the application has no act")
+            await _call_application(app, call, key, world)
+
+
+async def _patch_state(patch: JsonDict, key: Key, world: World, client: Client) -> None:
+    response = await client.merge_patch(kinds.CONFIG_MAP, key.namespace, f"{key.name}-state", patch)
+    world.remember(kinds.CONFIG_MAP, response)
+
+
+async def _call_application(app: ReplicatedApplication, call: Call, key: Key, world: World) -> None:
+    """The core reports no text of a built-in error, which could quote a Secret. Here the Secrets are known."""
+    if app.act is None:
+        raise CallError(f"A rule returned the call {type(call).__name__}, but the application has no act")
+    async with connections(app, key, _resource(key, world).spec, world) as reachable:
+        try:
+            await app.act(call, reachable)
+        except (ApiError, Tolerated):
+            raise
+        except Exception as error:
+            context: ClusterContext = next(iter(reachable.values()), ClusterContext())
+            failure = CallError(f"{type(error).__name__}: {error_text(error, context)}")
+            raise failure.with_traceback(error.__traceback__) from None
 
 
 def _secret(
@@ -104,6 +158,7 @@ def _secret(
 ) -> JsonDict:
     secret = objects.owned(app, owner, kinds.SECRET, "", type="kubernetes.io/tls", data=data)
     secret["metadata"] |= {"name": name, "annotations": annotations}
+    del secret["metadata"]["ownerReferences"]  # the clients of a recreated resource still trust this CA
     return secret
 
 

@@ -13,6 +13,7 @@ from common.replicated.api import RestoreSpec, SnapshotInfo, SnapshotSpec
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import RESTORED, ClusterObservation
 from common.replicated.observe import observe_objects, snapshot_format
+from common.replicated.operations import cached_gate, is_interrupted
 from common.resources.kind import CustomResource
 from common.snapshot import on_demand
 from common.snapshot.api import Destination
@@ -37,14 +38,19 @@ async def observe_snapshot(
     if cluster is None or cluster.problem is not None:
         return replace(observed, cluster_invalid=cluster is not None)
     destination = resource.spec.destination or default_destination(cluster.spec.snapshots)
-    observed = replace(observed, source=observe_objects(app, cluster_key, cluster, world), destination=destination)
-    return observe_snapshot_run(observed, cluster_key, world, snapshot_format(app))
+    source = observe_objects(app, cluster_key, cluster, world)
+    observed = replace(observed, source=source, destination=destination)
+    return observe_snapshot_run(observed, cluster_key, world, snapshot_format(app), cached_gate(source))
 
 
 def analyze_snapshot(app: ReplicatedApplication, observed: Snapshot) -> Plan:
     """Create the Job once, and report its result."""
 
-    def job(cluster: ClusterObservation, destination: Destination) -> JobTemplate:
+    def job(cluster: ClusterObservation, destination: Destination) -> JobTemplate | Plan:
+        if is_interrupted(cluster):
+            return on_demand.waiting_plan(
+                Reason("NotServing", f"Waiting for {cluster.key.name} to serve after a restart")
+            )
         owner = owner_reference(app.run_kinds[0].resource, observed.meta)
         return replace(objects.snapshot_job(app, cluster, destination, observed.key.name), owner=owner)
 

@@ -59,7 +59,6 @@ from common.control.admission import Operation as Operation
 from common.control.admission import OperationStatus as OperationStatus
 from common.control.admission import OperationStatuses as OperationStatuses
 from common.control.admission import OperationType as OperationType
-from common.operations.gate import Gate as Gate
 from common.operations.gate import admitted_steps as admitted_steps
 from common.operations.report import with_gate as with_gate
 
@@ -83,6 +82,7 @@ from common.kube.unstructured import Unstructured as Unstructured
 
 # isort: split
 # Replicated applications
+from common.operations.gate import Gate as Gate
 from common.replicated.api import ClusterSpec as ClusterSpec
 from common.replicated.api import ClusterStatus as ClusterStatus
 from common.replicated.api import Storage as Storage
@@ -90,12 +90,15 @@ from common.replicated.api import cluster_kind as cluster_kind
 from common.replicated.application import DATA_DIRECTORY as DATA_DIRECTORY
 from common.replicated.application import TLS_DIRECTORY as TLS_DIRECTORY
 from common.replicated.application import Backups as Backups
+from common.replicated.application import ClusterContext as ClusterContext
 from common.replicated.application import Connection as Connection
+from common.replicated.application import Credential as Credential
 from common.replicated.application import ReplicatedApplication as ReplicatedApplication
 from common.replicated.observation import ClusterObservation as ClusterObservation
 from common.replicated.observation import Member as Member
 from common.replicated.observation import record as record
 from common.replicated.observation import restart as restart
+from common.replicated.observation import when_admitted as when_admitted
 from common.replicated.operator import build_operator as build_operator
 from common.replicated.operator import run_application as run_application
 from common.snapshot.failure import Failure as Failure

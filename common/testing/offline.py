@@ -17,11 +17,12 @@ from common.control.planner import compute_plan, with_plain_status
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
 from common.operations.settings import read_operations
-from common.replicated import objects
+from common.replicated import objects, volume_record
 from common.replicated.analyze import analyze
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, AppSpecT, ClusterObservation, FactsT, Member, Workload
 from common.replicated.observe import with_problems
+from common.replicated.operations import derive_gate
 from common.resources.kind import CustomResource
 from common.workload.pvc import ObservedPVC
 
@@ -52,7 +53,8 @@ def observe_example(
     """
     app, before = application, deployed or spec
     meta = ObjectMeta(name="db", namespace="default", uid="db")
-    resource = CustomResource(metadata=meta, kind=app.kind, spec=spec, status={})
+    status = {"conditions": [{"type": "Available", "status": "True", "reason": "Serving"}]}
+    resource = CustomResource(metadata=meta, kind=app.kind, spec=spec, status=status)
     observed: ClusterObservation[AppSpecT, FactsT] = ClusterObservation(
         resource=resource,
         now=NOW,
@@ -65,7 +67,8 @@ def observe_example(
     leaves = {part: replace(leaf, subject=subject.digest) for part, subject in desired.subjects.items()}
     ca = ObservedCA(key_id="ca", trusted=("ca",), trust=1, not_before=NOW, not_after=NOW + 10 * desired.life)
     observed = replace(observed, certificates=ObservedCertificates(authority=ca, leaves=leaves))
-    annotations = objects.pod_annotations(app, replace(observed, resource=replace(resource, spec=before)))
+    earlier = replace(observed, resource=replace(resource, spec=before))
+    annotations = objects.pod_annotations(app, earlier)
     size, storage_class = to_bytes(before.storage.size), before.storage.storage_class_name or ""
     members = tuple(
         Member(
@@ -74,13 +77,21 @@ def observe_example(
             ready=answer is not None,
             pvc=ObservedPVC(name=f"data-{name}", uid=name, requested=size, capacity=size, storage_class=storage_class),
             facts=answer,
-            problem="is not ready" * (answer is None),
+            problem="is not ready" if answer is None else "",
+            version=objects.desired_version(app, earlier),
         )
         for ordinal, answer in enumerate(facts)
     )
-    applied = objects.stateful_set(app, observed, len(facts))["metadata"]["annotations"]
-    workload = Workload(metadata=replace(meta, annotations=applied), replicas=len(facts))
-    return with_problems(app, replace(observed, members=members, workload=workload))
+    edited = replace(observed, members=members, workload=_workload(app, earlier, len(facts)))
+    if (move := volume_record.planned(edited)).move is not None:
+        edited = replace(edited, state={volume_record.KEY: move.encode(), **observed.state})
+    observed = with_problems(app, replace(edited, workload=_workload(app, observed, len(facts))))
+    return replace(observed, gate=derive_gate(app, observed))
+
+
+def _workload(app: ReplicatedApplication, observed: ClusterObservation, replicas: int) -> Workload:
+    annotations = objects.stateful_set(app, observed, replicas)["metadata"]["annotations"]
+    return Workload(metadata=replace(observed.resource.metadata, annotations=annotations), replicas=replicas)
 
 
 def plan_example(

@@ -2,20 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart, unknown_effect
+from common.control.admission import OperationType
 from common.control.executor import needed_steps
-from common.control.plan import Call, SpecFinding
+from common.control.plan import Call, Reason, SpecFinding
 from common.kube.apply import Applier
 from common.kube.quantity import to_bytes
 from common.kube.resource import PVC
-from common.replicated import rules, volumes
+from common.operations.gate import waiting_message
+from common.operations.report import OPERATION_WAITS
+from common.replicated import (
+    creation,
+    extra_objects,
+    moves,
+    rollout,
+    scaling,
+    volume_record,
+    volumes,
+)
+from common.replicated.analyze import is_passive
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import ClusterObservation
+from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, core_operation
 from common.replicated.observe import observe
+from common.replicated.operations import derive_gate, is_stopping
 
 
 class Forecaster:
@@ -45,35 +58,111 @@ class Forecaster:
 
 def predict(app: ReplicatedApplication, observed: ClusterObservation) -> Forecast:
     """Return what the rules do until the cluster matches its spec."""
-    spec, members = observed.spec, observed.members
-    if spec.paused:
+    if observed.spec.paused:
         return Forecast(messages=("While spec.paused is set, the operator does not change the cluster.",))
-    if spec.hibernated:
-        return Forecast(removed=tuple(m.name for m in members if m.pod), messages=(HIBERNATION_NOTE,))
-    kept, removed = replace(observed, members=members[: spec.size]), members[spec.size :][::-1]
+    observed = replace(observed, gate=derive_gate(app, observed))
+    if not observed.spec.hibernated:
+        return _running(app, observed)
+    # The rules go on for as long as hibernation waits.
+    before = Forecast() if is_stopping(observed) else _running(app, observed)
+    pods = (*before.removed, *(member.name for member in observed.members if member.pod), *before.added)
+    return replace(before, removed=tuple(dict.fromkeys(pods)), messages=(*before.messages, HIBERNATION_NOTE))
+
+
+def _running(app: ReplicatedApplication, observed: ClusterObservation) -> Forecast:
+    size = observed.spec.size
+    kept = replace(observed, members=observed.members[:size])
     own = dict(app.restarts(observed)) if app.restarts else {}
-    moved = [m for m in volumes.members_to_move(kept) if len(kept.members) > 1]
-    stays = next((m.name for m in (*removed, *moved) if app.is_leader(observed, m) and m.name not in own), "")
-    outdated = [m.name for m in rules.outdated_members(app, kept) if m.name not in own]
-    # The application's rules run first, and may choose another leader, which would change the order.
-    restarts = [Restart(pod, why, 1) for pod, why in own.items()]
-    restarts += (Restart(pod, "its pod template changes", 2 if own else n) for n, pod in enumerate(outdated, 1))
-    moved = [member for member in moved if member.name != stays]
-    first = max((restart.wave for restart in restarts), default=0) + 1
-    restarts += (Restart(m.name, "it moves to a new volume", wave) for wave, m in enumerate(moved, first))
-    plans = () if app.restarts or observed.workload is None else filter(None, (rule(observed) for rule in app.rules))
-    small = [m.pvc.name for m in kept.members if m.pvc and m.pvc.may_grow(to_bytes(spec.storage.size))]
-    expansion = volumes.expand(kept)
-    blocked = expansion.reasons[0] if expansion and expansion.reasons[0].code == "VolumesCannotGrow" else None
-    names = (f"{observed.key.name}-{ordinal}" for ordinal in range(spec.size))
+    removed = list(filter(None, (scaling.removed_member(observed), *reversed(observed.members[size:]))))
+    problem = creation.unmanaged_pvc_problem(app, observed) or moves.problem(app, observed)
+    moving = [] if problem else volume_record.members_to_move(kept)
+    # The application's rules run first. If they restart the leader, they are taken to choose another.
+    leader = next((m for m in (*removed, *moving) if app.is_leader(observed, m) and m.name not in own), None)
+    stays = None if leader is None else scaling.leader_must_change(leader.name)
+    moved = [member for member in moving if member is not leader]
+    extra = [f"{observed.key.name}-{size}"] if moved else []
+    rebuilt = [*moved, *(member for member in _being_replaced(app, kept) if member not in moved)]
+    losses = {f"data-{name}": f"{name} exists only during the move" for name in extra}
+    losses |= {m.pvc.name: f"{m.name} is removed or rebuilt" for m in (*removed, *rebuilt) if m.pvc}
+    names = [*(f"{observed.key.name}-{ordinal}" for ordinal in range(size)), *extra]
     return Forecast(
-        restarts=tuple(restarts),
+        restarts=_restarts(app, observed if moved else kept, own, rebuilt),
         added=tuple(name for name in names if observed.member(name).pod is None),
-        removed=tuple(member.name for member in removed),
-        data_loss=tuple(
-            DataLoss(PVC.kind, m.pvc.name, f"{m.name} is removed or rebuilt", True) for m in (*removed, *moved) if m.pvc
-        ),
-        messages=(f"The PVCs {', '.join(small)} expand to {spec.storage.size}.",) * bool(small and not blocked),
-        blocked=rules.leader_must_change(stays) if stays else blocked,
-        unknown=(f"A rule of {app.operator_name} applies, and its effects are not known.",) * any(plans),
+        removed=tuple(dict.fromkeys((*(member.name for member in removed), *extra))),
+        data_loss=(*_own_losses(app, observed), *(DataLoss(PVC.kind, name, why, True) for name, why in losses.items())),
+        messages=tuple(_notes(app, kept)),
+        blocked=problem or _own_obstacle(app, observed) or stays or _expansion_problem(kept),
+        unknown=_unknown(app, observed),
     )
+
+
+def _own_losses(app: ReplicatedApplication, observed: ClusterObservation) -> Iterator[DataLoss]:
+    if app.data_loss is not None and (loss := app.data_loss(observed)):
+        yield DataLoss(app.kind.resource.kind, observed.key.name, loss)
+
+
+def _own_obstacle(app: ReplicatedApplication, observed: ClusterObservation) -> Reason | None:
+    own = () if app.operations is None else app.operations(observed)
+    return next((Reason(OPERATION_WAITS, waiting_message(one, one.obstacle)) for one in own if one.obstacle), None)
+
+
+def _being_replaced(app: ReplicatedApplication, observed: ClusterObservation) -> list[Member]:
+    """Return the members whose PVC is replaced without an extra member: it is unbound, or already being deleted."""
+    unbound = () if moves.problem(app, observed) else volume_record.planned(observed).unbound
+    return [m for m in observed.members if m.pvc and (m.pvc.uid in unbound or volume_record.is_given_up(observed, m))]
+
+
+def _restarts(
+    app: ReplicatedApplication, observed: ClusterObservation, own: dict[str, str], rebuilt: Sequence[Member]
+) -> tuple[Restart, ...]:
+    restarts = [Restart(pod, why, 1) for pod, why in own.items()]
+    restarts += (Restart(m.name, "its PVC is gone", 1) for m in observed.members if rollout.has_lost_pvc(observed, m))
+    outdated = [member.name for member in rollout.outdated_members(app, observed) if member.name not in own]
+    # Another leader would change the order.
+    restarts += (Restart(pod, "its pod template changes", 2 if own else n) for n, pod in enumerate(outdated, 1))
+    later = [(member.name, "it moves to a new volume") for member in rebuilt]
+    ordered = rollout.restart_order(app, observed)
+    later += ((member.name, why) for why in _certificate_changes(observed) for member in ordered)
+    first = max((restart.wave for restart in restarts), default=0) + 1
+    return (*restarts, *(Restart(pod, why, wave) for wave, (pod, why) in enumerate(later, first)))
+
+
+def _certificate_changes(observed: ClusterObservation) -> Iterator[str]:
+    """Yield the cause of each rollout that the certificates still need."""
+    ca = observed.certificates.authority
+    leaf = observed.certificates.leaves.get("member")
+    if ca is None or leaf is None:
+        return
+    is_due = core_operation(observed, OperationType.CA_ROTATION) is not None
+    if is_due or leaf.trust != str(ca.trust):
+        yield "the trusted CAs change"
+    if (is_due and not observed.certificates.rotating) or leaf.issuer != ca.key_id:
+        yield "it gets a certificate from the new CA"
+
+
+def _expansion_problem(observed: ClusterObservation) -> Reason | None:
+    expansion = volumes.expand(observed)
+    return expansion.reasons[0] if expansion and expansion.reasons[0].code == "VolumesCannotGrow" else None
+
+
+def _notes(app: ReplicatedApplication, observed: ClusterObservation) -> Iterator[str]:
+    size = observed.spec.storage.size
+    moving = volume_record.members_to_move(observed)
+    small = [m.pvc.name for m in observed.members if m.pvc and m.pvc.may_grow(to_bytes(size)) and m not in moving]
+    if small and _expansion_problem(observed) is None:
+        yield f"The PVCs {', '.join(small)} expand to {size}."
+    if observed.extra_objects:
+        for delete in extra_objects.obsolete(observed, extra_objects.desired(app, observed)):
+            yield f"{delete.kind} {delete.name} is deleted."
+    bound = [member.pvc.name for member in observed.members if member.pvc and not member.pvc.waits]
+    if bound and observed.workload is None and observed.spec.restore_from and not observed.state.get(BOOTSTRAP):
+        yield f"spec.restoreFrom is ignored: the cluster starts from the existing PVCs {', '.join(bound)}."
+
+
+def _unknown(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[str, ...]:
+    if app.restarts is not None or observed.workload is None:
+        return ()
+    plans = filter(None, (rule(observed) for rule in app.rules))
+    if all(map(is_passive, plans)) and not (app.operations and any(app.operations(observed))):
+        return ()
+    return (f"A rule of {app.operator_name} applies, and its effects are not known.",)

@@ -46,6 +46,15 @@ def reason(observed):
     return next(c.reason for c in plan_example(CACHE, observed).conditions if c.type == "Progressing")
 
 
+def after_recording(observed):
+    return replace(observed, state={**observed.state, **steps(observed)[0].values})
+
+
+def with_extra_member(observed):
+    extra = observe_example(CACHE, observed.spec, [0] * (observed.spec.size + 1)).members[-1]
+    return replace(after_recording(observed), members=(*observed.members, extra))
+
+
 def new(**spec):
     observed = cluster([None], **spec)
     return replace(with_member(observed, "db-0", pod=None, pvc=None), workload=None, state={})
@@ -131,11 +140,13 @@ def test_a_move_recreates_the_stateful_set_and_spares_the_leader():
     moving = cluster(storage=FAST)
     assert steps(replace(moving, workload=cluster().workload)) == ["delete db"]
     moving = replace(moving, workload=observe_example(CACHE, moving.spec, [0]).workload)
-    assert steps(moving) == ["delete data-db-2"]
-    assert steps(losing_volume(moving, "db-1")) == ["delete db-1"]
+    assert steps(after_recording(moving)) == ["apply StatefulSet 4"]
+    assert steps(with_extra_member(moving))[1:] == ["delete data-db-2"]
+    assert steps(after_recording(losing_volume(with_extra_member(moving), "db-1"))) == ["delete db-1"]
     assert steps(with_member(moving, "db-0", problem="is down")) == []
     for name in ("db-1", "db-2"):
         moving = with_member(moving, name, pvc=replace(moving.member(name).pvc, storage_class="fast"))
+    moving = after_recording(moving)
     assert (steps(moving), reason(moving)) == ([], "LeaderMustChange")
 
 

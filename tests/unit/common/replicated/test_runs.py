@@ -39,5 +39,8 @@ def test_a_stateful_set_that_was_scaled_to_zero_is_scaled_up_again():
 def test_a_snapshot_owns_its_job():
     snapshot = resource("CacheSnapshot", "s", {"clusterName": "db", "destination": DESTINATION}, GROUP)
     assert plan_manifests(OPERATOR, snapshot).reasons[0].code == "ClusterMissing"
-    (step,) = plan_manifests(OPERATOR, snapshot, CLUSTER).steps
+    assert plan_manifests(OPERATOR, snapshot, CLUSTER).reasons[0].code == "OperationWaits"
+    state = plan_manifests(OPERATOR, CLUSTER).steps[0].action.object | {"data": {"BOOTSTRAP": ""}}
+    (step,) = plan_manifests(OPERATOR, snapshot, CLUSTER, state).steps
+    assert step.admission.operation.type == "Snapshot"
     assert step.action.object["metadata"]["ownerReferences"][0]["kind"] == "CacheSnapshot"

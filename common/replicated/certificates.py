@@ -1,0 +1,51 @@
+"""Renews the certificates of a replicated cluster, and rotates its CA. Pure."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.certificates.observation import RotationContext
+from common.certificates.rules import certificate_steps, deferred_ca_change
+from common.control.admission import Exemption, Operation, OperationType
+from common.control.plan import (
+    Step,
+)
+from common.replicated import (
+    objects,
+    rollout,
+)
+from common.replicated.application import ReplicatedApplication
+from common.replicated.observation import (
+    CORE,
+    ClusterObservation,
+    core_operation,
+)
+
+
+def _context(app: ReplicatedApplication, observed: ClusterObservation) -> RotationContext:
+    ca = observed.certificates.authority
+    pods = [member.pod for member in observed.members if member.pod is not None]
+    trusts = ca is not None and all(pod.annotations.get(objects.TRUST) == str(ca.trust) for pod in pods)
+    at_rest = not pods or not (observed.blocker or rollout.outdated_members(app, observed))
+    annotations = observed.resource.metadata.annotations
+    return RotationContext(now=observed.now, annotations=annotations, all_trust=trusts and at_rest, at_rest=at_rest)
+
+
+def operation(app: ReplicatedApplication, observed: ClusterObservation) -> Operation | None:
+    """Return the change of the CA that is due. The restarts that follow it are a rollout."""
+    context = replace(_context(app, observed), at_rest=True, defers_restarts=True)
+    change = deferred_ca_change(objects.desired_certificates(observed.key), observed.certificates, context)
+    if not change:
+        return None
+    exemptions = rollout.expiry_exemptions(observed, observed.certificates.expires)
+    if observed.operations.hibernation.stopped:
+        exemptions = (Exemption.NO_RESTART,)
+    obstacle = "" if _context(app, observed).at_rest else "all members to be healthy and up to date"
+    return Operation(OperationType.CA_ROTATION, change, obstacle=obstacle, exemptions=exemptions, identity=CORE)
+
+
+def steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:
+    """Return the steps for the CA and the certificates."""
+    change = core_operation(observed, OperationType.CA_ROTATION)
+    context = replace(_context(app, observed), defers_restarts=change is not None and not observed.gate.admits(change))
+    return certificate_steps(objects.desired_certificates(observed.key), observed.certificates, context)

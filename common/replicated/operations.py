@@ -1,0 +1,100 @@
+"""Derives the operations of a replicated cluster from its observation. Pure."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.control.admission import Operation, OperationType
+from common.control.operation_status import is_reported_running
+from common.operations import hibernation
+from common.operations.gate import Gate
+from common.replicated import (
+    certificates,
+    creation,
+    moves,
+    rollout,
+    scaling,
+    volumes,
+)
+from common.replicated.application import ReplicatedApplication
+from common.replicated.observation import (
+    BOOTSTRAP,
+    CORE,
+    ClusterObservation,
+)
+from common.snapshot.operations import snapshot_operations
+
+REPAIR = Operation(OperationType.REPAIR, "the replacement of a pod that does not work", identity=CORE)
+
+
+def is_serving(app: ReplicatedApplication, observed: ClusterObservation) -> bool:
+    """Whether a healthy member is behind the Service."""
+    return any(not m.problem and (app.leader is None or app.is_leader(observed, m)) for m in observed.members)
+
+
+def is_stopping(observed: ClusterObservation) -> bool:
+    """Whether hibernation may stop the pods, or keep them stopped."""
+    stop = observed.gate.find(OperationType.HIBERNATE)
+    return stop is not None and observed.gate.admits(stop)
+
+
+def is_interrupted(observed: ClusterObservation) -> bool:
+    """Whether an operation has stopped the pod behind the Service, so that a snapshot would fail. It needs no probe."""
+    leader = observed.resource.status.get("leader")
+    if any(member.ready for member in observed.members if not leader or member.name == leader):
+        return False
+    return any(is_reported_running(observed.resource, type_) for type_ in (*rollout.TYPES, OperationType.SWITCHOVER))
+
+
+def cached_gate(observed: ClusterObservation) -> Gate:
+    """Return the gate without probes, which has all that orders the snapshots and the cluster's own steps.
+
+    For a snapshot, a start lasts until the status reports its end.
+    """
+    return _base_gate(observed, serving=False)
+
+
+def cached_blocker(observed: ClusterObservation, operation: Operation) -> Operation | None:
+    """Return what an operation waits for. The cluster's own rules know from their probes that a start has ended."""
+    gate = cached_gate(observed)
+    blocker = gate.blocker(operation)
+    if blocker is not None and blocker.type is OperationType.CREATE and operation.type is not OperationType.SNAPSHOT:
+        return _base_gate(observed, serving=True).blocker(operation)
+    return blocker
+
+
+def _base_gate(observed: ClusterObservation, *, serving: bool) -> Gate:
+    found = (
+        creation.operation(observed, serving=serving),
+        *snapshot_operations(observed.snapshots.runs, observed.snapshot_requests, observed.now),
+        _hibernation(observed, serving=serving),
+    )
+    return Gate.of(found, paused=observed.spec.paused, window=observed.operations.window)
+
+
+def _hibernation(observed: ClusterObservation, *, serving: bool) -> Operation | None:
+    state = observed.operations.hibernation
+    if state.requested and observed.state.get(BOOTSTRAP) == "" and not any(m.pod for m in observed.members):
+        state = replace(state, stopped=state.stopped or observed.workload is None)  # it was recreated while hibernated
+    pvcs = [member.pvc for member in observed.members if member.pvc is not None]
+    is_unmanaged = any(member.has_unmanaged_pvc for member in observed.members)
+    obstacle = "an unmanaged PVC to be labeled" if is_unmanaged else ""
+    return hibernation.hibernation_operation(state, pvcs, persistent=True, serving=serving, obstacle=obstacle)
+
+
+def derive_gate(app: ReplicatedApplication, observed: ClusterObservation) -> Gate:
+    """Return the gate with all operations, in the order of the rules."""
+    observed = replace(observed, gate=Gate())
+    gate = _base_gate(observed, serving=is_serving(app, observed))
+    own = () if app.operations is None else app.operations(observed)
+    if BOOTSTRAP not in observed.state:  # the application's container may depend on the state
+        return gate.including(*own)
+    repair = moves.replace_unbound_pvc(app, observed) or rollout.replace_stuck_pod(app, observed)
+    gate = gate.including(REPAIR if repair else None, *own, scaling.operation(app, observed))
+    move = moves.operation(app, observed)
+    return gate.including(
+        rollout.operation(app, observed, gate.including(move)),
+        move,
+        volumes.growth_operation(app, observed),
+        certificates.operation(app, observed),
+    )

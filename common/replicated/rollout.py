@@ -1,0 +1,141 @@
+"""The rules that restart the members of a replicated cluster. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from common.control.admission import Exemption, Operation, OperationType
+from common.control.condition import epoch
+from common.control.operation_status import is_reported_running
+from common.control.outcome import proceed, wait
+from common.control.plan import (
+    Plan,
+)
+from common.operations.gate import Gate
+from common.replicated import (
+    objects,
+    volume_record,
+)
+from common.replicated.application import ReplicatedApplication
+from common.replicated.observation import (
+    CORE,
+    ClusterObservation,
+    Member,
+    core_operation,
+    delete_pod,
+    restart,
+    when_admitted,
+)
+
+MISSING_PVC_SECONDS = 10.0  # a pod can reach the cache before its PVC
+TYPES = (OperationType.UPGRADE, OperationType.RESTART)
+_HANDOVERS = (OperationType.SCALE_DOWN, OperationType.SWITCHOVER, OperationType.VOLUME_MOVE)
+
+
+def restart_order(app: ReplicatedApplication, observed: ClusterObservation) -> list[Member]:
+    """Return the members with the highest ordinal first, and the leader last."""
+    descending = reversed(observed.members)
+    return sorted(descending, key=lambda member: app.is_leader(observed, member))
+
+
+def outdated_members(app: ReplicatedApplication, observed: ClusterObservation) -> list[Member]:
+    """Return the members that need a restart, in its order."""
+    digest = objects.pod_annotations(app, observed)[objects.DIGEST]
+    return [m for m in restart_order(app, observed) if m.pod and m.pod.annotations.get(objects.DIGEST) != digest]
+
+
+def _is_deployed(app: ReplicatedApplication, observed: ClusterObservation) -> bool:
+    """Whether a pod that is deleted now comes back with the desired template."""
+    workload = observed.workload
+    digest = objects.pod_annotations(app, observed)[objects.DIGEST]
+    return workload is not None and workload.is_observed and workload.metadata.annotations.get(objects.DIGEST) == digest
+
+
+def operation(app: ReplicatedApplication, observed: ClusterObservation, others: Gate) -> Operation | None:
+    """Return the upgrade or rolling restart that is requested or under way."""
+    outdated = outdated_members(app, observed)
+    running = next((type_ for type_ in TYPES if is_reported_running(observed.resource, type_)), None)
+    down = [m for m in observed.members if running and m.problem and (m not in outdated or _is_stopping(m))]
+    # A handover also takes a member down, and brings it back with the new template.
+    yields = any(other.started and other.type in _HANDOVERS for other in others.operations)
+    if not outdated:
+        if running is None or not down or yields:
+            return None
+        last = Operation(running, f"a restart of {down[0].name}", started=True, identity=CORE)
+        return last if others.admits(last) else None
+    version = objects.desired_version(app, observed)
+    versions = {member.version for member in observed.members if member.version}
+    is_upgrade = bool(versions - {version})
+    description = f"a restart of {outdated[0].name}"
+    expires = min(float(m.pod.annotations.get(objects.EXPIRES, "inf")) for m in outdated if m.pod)
+    return Operation(
+        OperationType.UPGRADE if is_upgrade else OperationType.RESTART,
+        f"{description} for the upgrade to {version}" if is_upgrade else description,
+        started=(bool(down) or len(versions) > 1) and not yields and not observed.operations.hibernation.stopped,
+        exemptions=expiry_exemptions(observed, expires),
+        identity=CORE,
+    )
+
+
+def expiry_exemptions(observed: ClusterObservation, expires: float) -> tuple[Exemption, ...]:
+    """Return the exemption for replacing a certificate that cannot wait for the next window."""
+    return () if observed.operations.window.defers(expires) else (Exemption.CERTIFICATE_EXPIRES,)
+
+
+def _is_stopping(member: Member) -> bool:
+    return member.pod is not None and member.pod.deletion_timestamp is not None
+
+
+def has_lost_pvc(observed: ClusterObservation, member: Member) -> bool:
+    """Whether a pod waits for a PVC that the StatefulSet creates only with the next pod."""
+    if member.pod is None or member.pvc is not None or member.has_unmanaged_pvc:
+        return False
+    return observed.now > epoch(member.pod.creation_timestamp) + MISSING_PVC_SECONDS
+
+
+def replace_stuck_pod(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
+    """Replace a pod that does not work, so that correcting a bad edit ends its rollout."""
+    if not observed.blocker or not _is_deployed(app, observed) or any(map(_is_stopping, observed.members)):
+        return None
+    outdated = outdated_members(app, observed)
+    for member in observed.members:
+        if member.pod is not None and has_lost_pvc(observed, member):
+            return proceed("ReplacingPod", f"Recreating {member.name}, whose PVC is gone", delete_pod(member.pod))
+        if member.has_unmanaged_pvc or volume_record.is_given_up(observed, member):
+            continue
+        if member in outdated and _is_stuck(app, observed, member, outdated):
+            return restart(member, "Restarting", f"Restarting {member.name}, which is outdated and not healthy")
+    return None
+
+
+def _is_stuck(
+    app: ReplicatedApplication, observed: ClusterObservation, member: Member, outdated: Sequence[Member]
+) -> bool:
+    """A member that still runs is restarted only if the current template works wherever it was tried."""
+    if member.facts is None and not member.ready:
+        return True
+    if not member.problem or any(other.problem for other in observed.members if other not in outdated):
+        return False
+    if not member.ready:
+        return member is next(other for other in outdated if not other.ready)
+    return len(outdated) == 1 and len(observed.members) > 1 and not app.is_leader(observed, member)
+
+
+def roll_out(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
+    """Restart one outdated member while all are healthy."""
+    rolling = core_operation(observed, *TYPES)
+    if rolling is None or not (outdated := outdated_members(app, observed)):
+        return None
+    return when_admitted(observed, rolling, _restart_next(app, observed, outdated))
+
+
+def _restart_next(app: ReplicatedApplication, observed: ClusterObservation, outdated: Sequence[Member]) -> Plan:
+    member = outdated[0]
+    waiting = f"Waiting to restart {member.name}"
+    if observed.blocker:
+        unhealthy = next((m for m in outdated if m.problem and m.ready and m.pvc and not m.losing_volume), None)
+        remedy = f". If the edit repairs {unhealthy.name}, delete that pod" if unhealthy else ""
+        return wait("Restarting", f"{waiting}: {observed.blocker}{remedy}")
+    if not _is_deployed(app, observed):
+        return wait("Restarting", f"{waiting}: the StatefulSet is being updated")
+    return restart(member, "Restarting", f"Restarting {member.name} with the current pod template")

@@ -1,0 +1,131 @@
+"""The conditions and status of a replicated cluster, in every state. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from common.control.admission import OperationType
+from common.control.condition import timestamp
+from common.control.plan import (
+    Condition,
+    Plan,
+    Reason,
+)
+from common.control.pvc_protection import terminating_pvcs_condition
+from common.operations import growth, hibernation, table
+from common.operations.gate import waiting_message
+from common.operations.report import OPERATION_WAITS, with_gate
+from common.operations.settings import with_operations
+from common.replicated import (
+    creation,
+    moves,
+    operations,
+    scaling,
+    volume_record,
+    volumes,
+)
+from common.replicated.api import ClusterStatus
+from common.replicated.application import ReplicatedApplication
+from common.replicated.observation import (
+    ClusterObservation,
+)
+from common.snapshot import rules as snapshots
+
+_NOT_EDITS = (OperationType.SNAPSHOT, OperationType.MAINTENANCE, OperationType.HIBERNATE, OperationType.CA_ROTATION)
+"""The members match the spec while these are requested, or another condition says that they do not."""
+
+
+def report(
+    app: ReplicatedApplication, observed: ClusterObservation, plan: Plan, deferred: Sequence[str]
+) -> Plan[ClusterStatus]:
+    """Add the status to the plan of the rules. `deferred` is the work for which the application has used `defer`."""
+    gate = observed.gate
+    if not observed.spec.paused:
+        plan = replace(plan, reasons=_reasons(app, observed, plan))
+    plan = with_gate(_with_health(app, observed, plan), gate)
+    plan = with_operations(plan, observed.operations, observed.now, (*deferred, *gate.deferred))
+    plan = _with_hibernation(observed, plan)
+    if not app.reports_operations:
+        plan = replace(plan, operations=())
+    return plan.with_status(_status(app, observed))
+
+
+def _reasons(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan) -> tuple[Reason, ...]:
+    """What needs manual action comes first, because a rule may only be waiting for its consequences."""
+    problems = filter(None, (creation.unmanaged_pvc_problem(app, observed), moves.problem(app, observed)))
+    reasons = plan.reasons or tuple(_unfinished(app, observed))[:1]
+    if reasons and (remedy := creation.remedy(observed)):
+        reasons = (replace(reasons[0], message=f"{reasons[0].message.rstrip('.')}. {remedy}"), *reasons[1:])
+    return tuple(dict.fromkeys((*problems, *reasons)))
+
+
+def _unfinished(app: ReplicatedApplication, observed: ClusterObservation) -> Iterator[Reason]:
+    """Yield why the cluster does not match its spec, although no rule has given a reason."""
+    gate = observed.gate
+    for member in (scaling.leaving_member(observed), moves.remaining_leader(app, observed)):
+        if member is not None and app.is_leader(observed, member) and not gate.find(OperationType.SWITCHOVER):
+            yield scaling.leader_must_change(member.name)
+    for member in observed.members:
+        if member.problem:
+            yield Reason("WaitingForMembers", f"{member.name} {member.problem}")
+    for one in gate.operations:
+        if one.type in (*table.STATES, *_NOT_EDITS) or gate.blocker(one) or one.obstacle == scaling.ANOTHER_LEADER:
+            continue
+        awaited = one.obstacle or f"a rule of {app.operator_name}"
+        yield Reason(OPERATION_WAITS, waiting_message(one, awaited))
+
+
+def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan) -> Plan:
+    unhealthy = "; ".join(f"{member.name} {member.problem}" for member in observed.members if member.problem)
+    serving = operations.is_serving(app, observed)
+    progress = Condition("Progressing", "False", "Paused" if observed.spec.paused else "Settled")
+    if plan.reasons:
+        progress = Condition("Progressing", "True", plan.reasons[0].code, plan.reasons[0].message)
+    usages = volumes.usages(app, observed)
+    at_risk = (m for m in observed.members if m.pod and m.losing_volume and not volume_record.is_given_up(observed, m))
+    conditions = (
+        Condition("Available", "True" if serving else "False", "Serving" if serving else "NotServing", unhealthy),
+        Condition(
+            "Degraded", "True" if unhealthy else "False", "MembersUnhealthy" if unhealthy else "Healthy", unhealthy
+        ),
+        progress,
+        snapshots.snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now),
+        growth.growth_condition(usages, "spec.storage.maxSize"),
+        terminating_pvcs_condition(member.pvc.name for member in at_risk if member.pvc),
+        moves.unmoved_condition(observed),
+    )
+    return replace(
+        plan,
+        conditions=(*plan.conditions, *filter(None, conditions)),
+        events=(*plan.events, *snapshots.snapshot_events(observed.snapshots, lambda taken: f"{taken.size} bytes")),
+        metrics={**snapshots.snapshot_metrics(observed.snapshots), **growth.usage_metrics(usages)},
+    )
+
+
+def _with_hibernation(observed: ClusterObservation, plan: Plan) -> Plan:
+    state = observed.operations.hibernation
+    if not state.stopped and not operations.is_stopping(observed):
+        blocker = hibernation.hibernation_blocker(observed.gate)
+        return plan if blocker is None else hibernation.with_stop_blocker(plan, blocker)
+    stopped = hibernation.with_hibernation(plan, state, [member.name for member in observed.members if member.pod])
+    if not observed.spec.paused:
+        return stopped
+    paused = Condition("Progressing", "False", "Paused")
+    return replace(stopped, conditions=tuple(paused if c.type == paused.type else c for c in stopped.conditions))
+
+
+def _status(app: ReplicatedApplication, observed: ClusterObservation) -> ClusterStatus:
+    last = observed.snapshots.last
+    expires = observed.certificates.expires
+    return replace(
+        ClusterStatus() if app.status is None else app.status(observed),
+        leader="" if app.leader is None else app.leader(observed),
+        size=len(observed.members),
+        ready_members=sum(not member.problem for member in observed.members),
+        selector=",".join(map("=".join, observed.selector.items())),
+        snapshots=list(observed.snapshots.catalogue),
+        last_snapshot_time=last.time if last else "",
+        certificates_expire=timestamp(expires) if expires else "",
+    )

@@ -1,0 +1,97 @@
+"""The record of the PVCs that an edit replaces. It is in the state, so it outlives the resource. Pure."""
+
+from __future__ import annotations
+
+import msgspec
+from msgspec import Struct
+from msgspec.structs import replace
+
+from common.operations.moves import Move, next_move
+from common.replicated import (
+    objects,
+)
+from common.replicated.observation import (
+    ClusterObservation,
+    Member,
+    RecordState,
+)
+from common.workload.manifests import decode_or
+
+KEY = "TRIAD_VOLUMES"
+
+
+class Replacement(Struct, frozen=True):
+    """The member that is being rebuilt, and the UID of its old PVC."""
+
+    member: str
+    pvc: str
+
+
+class VolumeRecord(Struct, frozen=True, kw_only=True, rename="camel", omit_defaults=True):
+    """What remains to be done after an edit of `spec.storage`."""
+
+    move: Move | None = None
+    unbound: tuple[str, ...] = ()
+    """The UIDs of the PVCs that an earlier spec has left without a volume."""
+    extra_member: bool = False
+    replacement: Replacement | None = None
+
+    def encode(self) -> str:
+        """Return the value to store."""
+        return "" if self == VolumeRecord() else msgspec.json.encode(self).decode()
+
+
+def recorded(observed: ClusterObservation) -> VolumeRecord:
+    """Return the stored record. An invalid one replaces nothing."""
+    return decode_or(observed.state.get(KEY) or "{}", VolumeRecord())
+
+
+def store(observed: ClusterObservation, changed: VolumeRecord) -> RecordState:
+    """Return the call that stores a record."""
+    return RecordState({KEY: changed.encode()}, observed.state_version)
+
+
+def planned(observed: ClusterObservation) -> VolumeRecord:
+    """Return the record with the PVCs that are to be replaced for the current spec."""
+    before = recorded(observed)
+    template = objects.template_volume(observed)
+    desired = objects.desired_volume(observed)
+    pvcs = [member.pvc for member in observed.members if member.pvc is not None]
+    unbound = tuple(
+        pvc.uid
+        for pvc in pvcs
+        if pvc.waits and (pvc.storage_class, pvc.requested) != (desired.storage_class, desired.size)
+        if template != desired or pvc.uid in before.unbound
+    )
+    return replace(before, move=next_move(before.move, template, desired, pvcs), unbound=unbound)
+
+
+def desired_size(observed: ClusterObservation) -> int:
+    """Return the number of members that the cluster should have now."""
+    return observed.spec.size + 1 if recorded(observed).extra_member else observed.spec.size
+
+
+def members_to_move(observed: ClusterObservation) -> list[Member]:
+    """Return the members whose data moves to a new volume, highest ordinal first. Those beyond the size are removed."""
+    move = planned(observed).move
+    kept = observed.members[: desired_size(observed)]
+    return [m for m in reversed(kept) if move and m.pvc and move.replaces(m.pvc) and not m.pvc.waits]
+
+
+def rebuilding_member(observed: ClusterObservation) -> Member | None:
+    """Return the member whose PVC a move has deleted, until it is healthy on a new one."""
+    replacement = recorded(observed).replacement
+    kept = observed.members[: desired_size(observed)]
+    member = next((m for m in kept if replacement and m.name == replacement.member), None)
+    if member is None or replacement is None:
+        return None
+    if member.pvc is not None and member.pvc.uid == replacement.pvc:
+        return member if member.losing_volume else None
+    return member if member.problem or member.pvc is None else None
+
+
+def is_given_up(observed: ClusterObservation, member: Member) -> bool:
+    """Whether a member still has the PVC that a move has deleted."""
+    if member.pvc is None or not member.losing_volume:
+        return False
+    return recorded(observed).replacement == Replacement(member.name, member.pvc.uid)

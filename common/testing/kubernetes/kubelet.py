@@ -1,0 +1,185 @@
+"""The fake scheduler and kubelet. All containers of a pod share one state, and init containers are not reported."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from dataclasses import dataclass
+from ipaddress import IPv4Address
+
+from common.control.condition import timestamp
+from common.kube.json_types import JsonDict
+from common.kube.resource import NODE, POD, PVC
+from common.testing.kubernetes.api import KUBELET_FINALIZER, Api
+from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
+from common.testing.kubernetes.pods import FakePod, Processes, ProcessExit, Program, environment, missing_reference
+from common.testing.kubernetes.volumes import Volume, Volumes, claims_of
+
+STOP_SECONDS = 2.0
+FIRST_BACKOFF_SECONDS = 10.0
+MAX_BACKOFF_SECONDS = 300.0
+_FIRST_ADDRESS = IPv4Address("127.71.0.1")
+"""On loopback, in case a model fails to intercept a connection."""
+
+
+@dataclass
+class _Run:
+    pod: FakePod
+    due: float
+    """When the process starts, continues or has stopped."""
+    program: Program | None = None
+    stopping: bool = False
+    restarts: int = 0
+    last_exit: JsonDict | None = None
+
+
+def is_job_pod(pod: JsonDict) -> bool:
+    """Whether a pod runs to completion."""
+    return bool(pod["spec"].get("restartPolicy", "Always") != "Always")
+
+
+class Kubelet:
+    """Runs the pods of all nodes."""
+
+    processes: Processes
+
+    def __init__(self, api: Api, volumes: Volumes) -> None:
+        self._api = api
+        self._volumes = volumes
+        self._runs: dict[str, _Run] = {}
+        self._address = _FIRST_ADDRESS
+        self.pods: dict[str, FakePod] = {}
+        """The scheduled pods that have not finished, by name."""
+
+    @property
+    def next_due(self) -> float:
+        """When the next process starts, continues or has stopped."""
+        now = self._api.now()
+        return min((run.due for run in self._runs.values() if run.due > now), default=math.inf)
+
+    def sync(self) -> None:
+        """Take the next step for each pod."""
+        for manifest in self._api.all(POD):
+            run = self._runs.get(name_of(manifest))
+            if run is not None:
+                run.pod.manifest = manifest
+                self._sync_run(run)
+            elif manifest["status"]["phase"] == "Pending":
+                self._schedule(manifest)
+
+    def _schedule(self, manifest: JsonDict) -> None:
+        """Choose the node with the fewest pods. Affinities and resources are ignored."""
+        name = name_of(manifest)
+        spec = manifest["spec"]
+        if spec.get("schedulingGates"):
+            return self._report_unscheduled(manifest, "Scheduling is blocked by scheduling gates", "SchedulingGated")
+        volumes = {one["name"]: Volume() for one in spec.get("volumes", ()) if "emptyDir" in one}
+        for volume_name, claim in claims_of(manifest).items():
+            volume = self._volumes.of(claim)
+            if volume is None or is_terminating(self._api.require(PVC, claim)):
+                return self._report_unscheduled(manifest, f'persistentvolumeclaim "{claim}" is not available')
+            volumes[volume_name] = volume
+        nodes = [name_of(node) for node in self._api.all(NODE) if _fits(spec, node)]
+        if not nodes:
+            return self._report_unscheduled(manifest, "No node is available")
+        load = Counter(pod.manifest["spec"]["nodeName"] for pod in self.pods.values())
+        node = spec.get("nodeName") or min(nodes, key=load.__getitem__)
+        self._address += 1
+        pod = FakePod(self._api.patch(POD, name, {"spec": {"nodeName": node}}), str(self._address), volumes)
+        self.pods[name] = pod
+        self._runs[name] = _Run(pod, self._api.now() + self.processes.start_seconds(pod))
+        return self._report(self._runs[name], "Pending", {"waiting": {"reason": "ContainerCreating"}})
+
+    def _sync_run(self, run: _Run) -> None:
+        pod = run.pod
+        try:
+            if is_terminating(pod.manifest):
+                self._terminate(run)
+            elif self._api.now() < run.due:
+                return
+            elif not pod.running:
+                self._start(run)
+            elif run.program is not None:
+                run.due = self._api.now() + next(run.program)
+            elif self.processes.is_ready(pod) != pod.ready:
+                pod.ready = not pod.ready
+                self._report(run, "Running", pod.manifest["status"]["containerStatuses"][0]["state"])
+        except StopIteration as result:
+            if run.program is None:
+                raise
+            self._exit(run, 0, result.value or "")
+        except ProcessExit as failure:
+            self._exit(run, failure.code, str(failure))
+
+    def _start(self, run: _Run) -> None:
+        pod = run.pod
+        if missing := missing_reference(self._api, pod.manifest):
+            reason, message = missing
+            self._report(run, "Pending", {"waiting": {"reason": reason, "message": message}})
+            return
+        pod.env = environment(self._api, pod.container)
+        if is_job_pod(pod.manifest):
+            run.program = self.processes.run_job(pod)
+        else:
+            self.processes.start(pod)
+        pod.running = True
+        self._report(run, "Running", {"running": {"startedAt": timestamp(self._api.now())}})
+
+    def _exit(self, run: _Run, code: int, message: str) -> None:
+        run.pod.running = run.pod.ready = False
+        state = {"terminated": {"reason": "Error" if code else "Completed", "exitCode": code, "message": message}}
+        if is_job_pod(run.pod.manifest):
+            self._report(run, "Failed" if code else "Succeeded", state)
+            self._forget(run.pod)
+            return
+        run.due = self._api.now() + min(FIRST_BACKOFF_SECONDS * 2**run.restarts, MAX_BACKOFF_SECONDS)
+        run.restarts += 1
+        run.last_exit = state
+        self._report(run, "Running", {"waiting": {"reason": "CrashLoopBackOff", "message": "back-off restarting"}})
+
+    def _terminate(self, run: _Run) -> None:
+        pod = run.pod
+        if not run.stopping:
+            run.stopping = True
+            run.due = self._api.now() + STOP_SECONDS
+            if run.program is not None:
+                run.program.close()
+            elif pod.running:
+                self.processes.stop(pod)
+            pod.running = pod.ready = False
+        elif self._api.now() >= run.due:
+            self._forget(pod)
+            self._api.finalize(POD, pod.name, KUBELET_FINALIZER)
+
+    def _forget(self, pod: FakePod) -> None:
+        del self._runs[pod.name]
+        del self.pods[pod.name]
+
+    def _report(self, run: _Run, phase: str, state: JsonDict) -> None:
+        pod = run.pod
+        shared = {"ready": pod.ready, "restartCount": run.restarts, "state": state, "lastState": run.last_exit or {}}
+        containers = pod.manifest["spec"]["containers"]
+        status = {
+            "phase": phase,
+            "conditions": [
+                self._condition(pod.manifest, "PodScheduled", True),
+                self._condition(pod.manifest, "Ready", pod.ready),
+            ],
+            "containerStatuses": [{"name": one["name"], "image": one.get("image", ""), **shared} for one in containers],
+        }
+        self._api.set_status(POD, pod.name, status if phase == "Pending" else {**status, "podIP": pod.ip})
+
+    def _report_unscheduled(self, manifest: JsonDict, message: str, reason: str = "Unschedulable") -> None:
+        condition = {**self._condition(manifest, "PodScheduled", False), "reason": reason, "message": message}
+        self._api.set_status(POD, name_of(manifest), {"phase": "Pending", "conditions": [condition]})
+
+    def _condition(self, manifest: JsonDict, type_: str, holds: bool) -> JsonDict:
+        known = condition_of(manifest, type_)
+        if known.get("status") == str(holds):
+            return known
+        return {"type": type_, "status": str(holds), "lastTransitionTime": timestamp(self._api.now())}
+
+
+def _fits(spec: JsonDict, node: JsonDict) -> bool:
+    selected = (spec.get("nodeSelector") or {}).items() <= node["metadata"]["labels"].items()
+    return selected and not at(node, "spec", "unschedulable")

@@ -13,11 +13,11 @@ from common.testing.conformance.suite import TIMINGS, check_pair, conformance_pa
 def main():
     parser = argparse.ArgumentParser(description="Print one line for each pair that fails.")
     parser.add_argument("adapter", type=resolve_name, help="MODULE:CLASS")
-    parser.add_argument("patterns", nargs="*", default=["*.during.*"], help="SECOND.TIMING.FIRST, with wildcards")
+    parser.add_argument("patterns", nargs="*", help="SECOND.TIMING.FIRST, with wildcards")
     parser.add_argument("--trace", action="store_true", help="print the trace of each failure")
     options = parser.parse_args()
-    pairs = conformance_pairs(options.adapter, TIMINGS)
-    pairs = [pair for pair in pairs if any(fnmatch(pair, pattern) for pattern in options.patterns)]
+    pairs = conformance_pairs(options.adapter, TIMINGS if options.patterns else ())
+    pairs = [pair for pair in pairs if any(fnmatch(pair, pattern) for pattern in options.patterns or ["*"])]
     failed = 0
     started = time.process_time()
     for pair in pairs:

@@ -14,6 +14,8 @@ from common.testing.kubernetes.cluster import FakeKubernetes
 
 TIMINGS = ("during", "with", "after")
 TIMINGS_VARIABLE = "TRIAD_TIMINGS"
+_RUNS = frozenset({"snapshot", "restore"})
+_STOPS_PODS = frozenset({"hibernate", "restart", "scale-down", "move"})
 
 
 def declared_actions(adapter: AdapterFactory) -> dict[str, UserAction]:
@@ -29,11 +31,21 @@ def declared_actions(adapter: AdapterFactory) -> dict[str, UserAction]:
 def conformance_pairs(adapter: AdapterFactory, timings: Sequence[str] = ()) -> list[str]:
     """Name every ordered pair, such as `hibernate.during.upgrade`, in which the upgrade is requested first.
 
-    The timings are `during`, `with` and `after`. The default is the list in TRIAD_TIMINGS, or else `during`.
+    The timings are `during`, `with` and `after`. The default is the list in TRIAD_TIMINGS, or else `during` for
+    all pairs and `with` for those in which two controllers compete.
     """
-    timings = timings or os.environ.get(TIMINGS_VARIABLE, TIMINGS[0]).split(",")
+    timings = timings or os.environ.get(TIMINGS_VARIABLE, "").replace(",", " ").split()
     names = declared_actions(adapter)
-    return [f"{second}.{timing}.{first}" for first, timing, second in product(names, timings, names)]
+    return [
+        f"{second}.{timing}.{first}"
+        for first, second in product(names, names)
+        for timing in timings or _default_timings({first, second})
+    ]
+
+
+def _default_timings(pair: set[str]) -> tuple[str, ...]:
+    compete = pair & _RUNS and pair <= _RUNS | _STOPS_PODS
+    return ("during", "with") if compete else ("during",)
 
 
 def check_pair(adapter: AdapterFactory, pair: str) -> None:

@@ -219,7 +219,7 @@
   text: These are the reasons of an operator that is [written with the SDK](../sdk/README.md).
   entries:
     Serving: The leader is healthy, or any member if there is no leader.
-    NotServing: No healthy member is behind the Service.
+    NotServing: No healthy member is behind the Service. A snapshot waits for one that is being restarted.
     Healthy: All members are healthy.
     MembersUnhealthy: The members in the message are not healthy. | Check their pods.
     WaitingForMembers: The member in the message is not healthy yet. | If it lasts, check its pod.
@@ -231,6 +231,11 @@
     RestartWouldLoseData: The PVC of a member is being deleted, so the member is not restarted. | Take a snapshot.
     LeaderMustChange: The leader's volume would be deleted. | Make another member the leader.
     RestoreFailed: The restore Job failed. | Correct the cause, and delete the Job.
+    StorageClassMissing: The StorageClass of the edit does not exist, so no volume moves. | Create it, or correct
+      `spec.storage.storageClassName`.
+    UnmanagedPVC: A PVC with the name of a member's PVC lacks the cluster's labels. | Delete it, or label it with the
+      command in the message.
+    AdoptState: The step that keeps the state ConfigMap for a recreated resource, or empties it if no PVC is left.
     RecordState: The step that stores a decision in the state ConfigMap.
 - title: Findings of the triad command
   text: "[`triad status` and `triad why`](../cli/status.md) conclude these themselves. They are in no condition."

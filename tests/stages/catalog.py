@@ -67,6 +67,7 @@ CI = (
         tests=(
             "tests/unit",
             "tests/world",
+            "tests/conformance",
             *(f"tests/integration/{folder}" for folder in INTEGRATION_FOLDERS),
             *_files("integration/faults", "core kubelet"),
         ),

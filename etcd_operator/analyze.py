@@ -3,33 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 
 from msgspec.structs import replace
 
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps, with_rejection
-from common.operations.balance import with_balance
-from common.operations.growth import usage_metrics
-from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
-from common.operations.moves import moves_annotation
-from common.operations.settings import with_operations
-from common.operations.window import select_rule
-from common.sdk import Apply, Call, Condition, Plan, Refused, Step
-from common.snapshot.rules import snapshot_events, snapshot_metrics
-from etcd_operator.api import v1
+from common.operations.gate import Gate
+from common.sdk import Apply, Call, Plan, Reason, Refused, Step
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.calls import ConfirmNothingLeft
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
-from etcd_operator.observation.volume_move import desired_move
-from etcd_operator.rules import health, status, validation
+from etcd_operator.rules import health, validation
 from etcd_operator.rules.backup import snapshots, stream
 from etcd_operator.rules.backup.snapshots import with_backup_search
-from etcd_operator.rules.backup.stream_status import with_stream_status
 from etcd_operator.rules.live_import.checks import validate_import
 from etcd_operator.rules.live_import.stages import plan_import
-from etcd_operator.rules.live_import.status import import_annotations
 from etcd_operator.rules.membership import remediation, scaling, serving
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
+from etcd_operator.rules.operations import full_gate, halted_gate
+from etcd_operator.rules.report import with_report
 from etcd_operator.rules.restore import quorum_loss
 from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
@@ -37,7 +30,6 @@ from etcd_operator.rules.rollout import hibernation, restarts, upgrade
 from etcd_operator.rules.rollout.rebalancing import rebalance
 from etcd_operator.rules.security import auth, secrets, tls, tls_switch
 from etcd_operator.rules.standby import promotion
-from etcd_operator.rules.standby.status import with_promotion_status, with_standby_status
 from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
 from etcd_operator.rules.state.record import desired_replicas, next_record, replicas_to_confirm, with_pending_votes
 from etcd_operator.rules.storage import growth, maintenance, move, pvcs
@@ -115,51 +107,58 @@ def analyze(observed: Observation) -> Plan:
 
 
 def _plan_cluster(observed: Observation) -> Plan:
-    if (blocked := health.paused(observed)) is not None:
-        return _with_status(observed, blocked)
+    refused = _rejection(observed)
+    if observed.spec.paused:
+        return _plan_pause(observed, valid=refused is None)
+    if refused is not None:
+        return _plan_for_rejected_spec(observed, refused)
+    if (blocked := await_garbage_collection(observed)) is not None:
+        return with_report(observed, blocked, full_gate(observed))
+    if observed.importing:
+        return with_report(observed, plan_import(observed), full_gate(observed))
+    if (recreation := pvcs.recreate_unbound_pvcs(observed)) is not None:
+        return with_report(observed, recreation, full_gate(observed))
+    if hibernation.keeps_stopped(observed):
+        return _plan_hibernation(observed)
+    if observed.is_standby:
+        concurrent = [plan for rule in (secrets.set_secret_owners, expand_or_grow_volumes) if (plan := rule(observed))]
+        outcome = promotion.plan_standby(observed)
+    else:
+        concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]
+        outcome = next(plan for rule in RULES if (plan := rule(observed)) is not None)
+    gate = full_gate(observed, outcome)
+    return with_report(observed, _with_idle_delay(observed, _with_objects(observed, gate, concurrent, outcome)), gate)
+
+
+def _rejection(observed: Observation) -> Refused | None:
     try:
         for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth, stream.validate_streams):
             check(observed)
         validate_import(observed)
         promotion.validate_standby(observed)
+        validation.requested_bytes(observed)
     except Refused as refused:
-        return _plan_for_rejected_spec(observed, refused)
-    if (blocked := await_garbage_collection(observed)) is not None:
-        return replace(_with_status(observed, blocked), requeue_after=blocked.requeue_after)
-    if observed.importing:
-        return _with_status(observed, plan_import(observed))
-    if (recreation := pvcs.recreate_unbound_pvcs(observed)) is not None:
-        return replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
-    if hibernation.keeps_stopped(observed):
-        return _plan_hibernation(observed)
-    if observed.is_standby:
-        return _plan_standby(observed)
-    concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]
-    _, outcome, deferred = select_rule(RULES, observed)
-    return _with_status(observed, _with_objects(observed, concurrent, outcome), deferred)
+        return refused
+    return None
+
+
+def _plan_pause(observed: Observation, *, valid: bool) -> Plan:
+    """Change nothing, but keep reporting. An invalid spec is rejected only once the pause ends."""
+    gate = full_gate(observed) if valid else halted_gate(observed, _VALID_SPEC)
+    reasons = (health.PAUSED, *health.diagnose(observed).reasons, *_warnings(observed))
+    plan = Plan(reasons=reasons, requeue_after=health.HEALTH_CHECK_SECONDS)
+    return with_report(observed, _with_idle_delay(observed, plan), gate, halted=health.PAUSED)
 
 
 def _plan_hibernation(observed: Observation) -> Plan:
     """Keep the objects and certificates up to date, with nothing running."""
-    plan = _with_objects(observed, list(filter(None, [secrets.set_secret_owners(observed)])), Plan())
-    plan = _with_status(_with_suspended_schedules(observed), Plan(stopped_steps(plan.steps)))
-    return with_hibernation(plan, observed.operations.hibernation, [pod.name for pod in observed.pods])
+    gate = full_gate(observed)
+    plan = _with_objects(observed, gate, list(filter(None, [secrets.set_secret_owners(observed)])), Plan())
+    steps = tuple(hibernation.hibernation_steps(observed, gate, plan.steps))
+    return with_report(observed, Plan(steps), gate, stopped=True)
 
 
-def _plan_standby(observed: Observation) -> Plan:
-    """Keep the followers running. The cluster's own schedules start after the promotion."""
-    resting = _with_suspended_schedules(observed)
-    concurrent = [plan for rule in (secrets.set_secret_owners, expand_or_grow_volumes) if (plan := rule(observed))]
-    plan = _with_objects(resting, concurrent, promotion.plan_standby(observed))
-    return with_standby_status(observed, _with_status(resting, plan))
-
-
-def _with_suspended_schedules(observed: Observation) -> Observation:
-    suspended = [replace(schedule, suspend=True) for schedule in observed.spec.snapshots]
-    return replace(observed, spec=replace(observed.spec, snapshots=suspended))
-
-
-def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Plan) -> Plan:
+def _with_objects(observed: Observation, gate: Gate, concurrent: Sequence[Plan], outcome: Plan) -> Plan:
     """Return the plans of the rules, with the steps that apply the desired objects and with the warnings."""
     release = upgrade.target_release(observed)
     record = next_record(observed)
@@ -180,16 +179,25 @@ def _with_objects(observed: Observation, concurrent: Sequence[Plan], outcome: Pl
         *applies,
         *state_steps,
         *next_steps,
-        *snapshots.snapshot_steps(observed),
-        *snapshots.drill_steps(observed),
+        *snapshots.snapshot_steps(observed, gate),
+        *snapshots.drill_steps(observed, gate),
         *stream.stream_steps(observed),
         *promotion.notification_steps(observed),
         *late_steps,
     )
     plan = replace(merge_plans([*concurrent, outcome]), steps=steps)
-    warnings = (release.blocked_by, *(rule(observed) for rule in WARNING_RULES))
+    warnings = (release.blocked_by, *_warnings(observed))
     more = tuple(r for r in warnings if r is not None and r not in plan.reasons)
     return replace(plan, reasons=(*plan.reasons, *more))
+
+
+def _warnings(observed: Observation) -> list[Reason]:
+    """The members of an import's source are expected, and their alarms are reported by the import."""
+    found = []
+    for rule in () if observed.importing else WARNING_RULES:
+        with suppress(Refused):  # a paused or rejected spec may have an invalid size
+            found.append(rule(observed))
+    return [reason for reason in found if reason is not None]
 
 
 def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
@@ -197,16 +205,10 @@ def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
     renewal = tls.renew_despite_invalid_spec(observed)
     if observed.stateful_set is None and not observed.pods:
         return refused_with_steps(refused, renewal)
-    outcome = (
-        bootstrap(observed)
-        or health.await_quorum(observed)
-        or health.await_members(observed)
-        or health.steady_state(observed)
-    )
-    plan = _with_status(observed, merge_plans([renewal or Plan(), outcome]))
-    blocked = Condition("Progressing", "False", refused.reason.code, refused.reason.message)
-    conditions = tuple(blocked if c.type == blocked.type else c for c in plan.conditions)
-    return with_rejection(refused.reason, replace(plan, conditions=conditions), refused.requeue_after)
+    plan = merge_plans([renewal or Plan(), Plan(reasons=tuple(_warnings(observed))), health.diagnose(observed)])
+    gate = halted_gate(observed, _VALID_SPEC)
+    plan = with_report(observed, _with_idle_delay(observed, plan), gate, halted=refused.reason)
+    return with_rejection(refused.reason, plan, refused.requeue_after)
 
 
 def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tuple[Step, ...]:
@@ -233,46 +235,19 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
 
 
 _CREATED = "Creating the cluster"
+_VALID_SPEC = "a valid spec"
 
 
 NO_PODS_REQUEUE_SECONDS = CONTAINER_CREATION_TIMEOUT_SECONDS + 5.0
 """The requeue delay while no pod runs: whatever blocks the pods may not cause a watch event."""
 
 
-def _with_status(observed: Observation, plan: Plan, deferred: Sequence[str] = ()) -> Plan:
-    """Add conditions, status, events and metrics, and requeue less often while no pod runs."""
+def _with_idle_delay(observed: Observation, plan: Plan) -> Plan:
+    """Requeue less often while no pod runs."""
     has_activity = (
         observed.importing
         or observed.recovery_state.in_progress
         or safety_snapshot_is_blocked(plan)
         or any(pod.address for pod in observed.pods)
     )
-    plan = replace(
-        plan,
-        conditions=status.build_conditions(observed, plan),
-        status=status.build_status(observed, plan),
-        annotations={**plan.annotations, **import_annotations(observed), **upgrade.release_annotation(observed)},
-        unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
-        events=plan.events + snapshot_events(observed.snapshots, snapshots.describe_snapshot),
-        metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},
-        requeue_after=plan.requeue_after if has_activity or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
-    )
-    return with_promotion_status(observed, with_stream_status(observed, _with_operations(observed, plan, deferred)))
-
-
-def _with_operations(observed: Observation, plan: Plan, deferred: Sequence[str]) -> Plan:
-    """Add what routine operations report and record."""
-    usages = growth.volume_usages(observed) if observed.database_bytes else ()
-    plan = replace(plan, metrics={**plan.metrics, **usage_metrics(usages)})
-    if observed.key.kind != v1.KIND.key or observed.spec.paused:
-        return plan
-    desired = desired_move(observed)
-    moves = moves_annotation({} if desired is None else {observed.key.name: desired})
-    plan = replace(plan, annotations={**plan.annotations, **moves})
-    if (blocker := hibernation.hibernation_blocker(observed)) is not None:
-        plan = with_stop_blocker(plan, blocker)
-    settled = len(observed.pods) == len(observed.voters) == observed.spec.size and not plan.unready_pods
-    plan = with_balance(
-        plan, observed.imbalance, settled=settled, moves=observed.operations.rebalances, setting="spec.rebalancing"
-    )
-    return with_operations(plan, observed.operations, observed.now, deferred)
+    return plan if has_activity or plan.requeue_after is None else replace(plan, requeue_after=NO_PODS_REQUEUE_SECONDS)

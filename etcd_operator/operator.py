@@ -39,6 +39,7 @@ from etcd_operator.controllers import coreos_backup, snapshot
 from etcd_operator.controllers import restore as restores
 from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe
+from etcd_operator.observe.gate import blocker
 from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
 from etcd_operator.observe.retention import retained
 from etcd_operator.rules.standby.status import STANDBY_METRIC_HELP
@@ -93,4 +94,5 @@ OPERATOR = Operator(
     shape_status=shape_status,
     state=stateful_objects,
     retained=retained,
+    blocker=blocker,
 )

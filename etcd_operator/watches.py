@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from common.control.references import ReferenceIndex
 from common.kube.resource import CRD
-from common.sdk import JOB, POD, SECRET, SERVICE, CustomResource, Key, Resource, World
+from common.sdk import JOB, POD, SECRET, SERVICE, STATEFUL_SET, CustomResource, Key, Resource, World
 from common.snapshot.observation import ON_DEMAND_LABEL
 from common.snapshot.observe import pending_resource_keys
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
@@ -19,6 +19,7 @@ from etcd_operator.objects.secrets import pod_template_secrets, snapshot_secrets
 from etcd_operator.observation.auth import desired_auth
 from etcd_operator.observation.tls import desired_tls_config
 from etcd_operator.observe.cluster import POD_MONITOR_CRD
+from etcd_operator.observe.requests import legacy_backups
 from etcd_operator.observe.resources import CLUSTER_KINDS, cluster_keys
 from etcd_operator.observe.restore import RESTORE_KINDS
 from etcd_operator.observe.tls import CERTIFICATE_CRD
@@ -34,6 +35,8 @@ def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[K
         pending = pending_resource_keys(world, (v1_snapshot.KIND, *RESTORE_KINDS), namespace)
         clusters = _clusters_referencing(world, namespace, name, changed=changed)
         return (*pending, *_rejected_backups(world, namespace), *clusters)
+    if resource == STATEFUL_SET:  # a periodic backup is suspended while the members are stopped
+        return [key for key, _ in legacy_backups(world, namespace, name)]
     if resource == SERVICE and new is None:
         keys = (
             Key(kind.key, namespace, owner) for kind in CLUSTER_KINDS for owner in {name, name.removesuffix("-client")}

@@ -21,6 +21,7 @@ CLUSTER_READINESS = Readiness(
             "UpgradeRefused",
             "UpgradeStalled",
             "VolumesCannotGrow",
+            "VolumesMissing",
         }
     ),
     routine=frozenset({"Authenticating", "Defragmenting", "Rebalancing", "RotatingAuthority", "TidyingUp"}),

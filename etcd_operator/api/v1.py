@@ -8,6 +8,7 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
+from common.control.admission import OperationStatuses
 from common.kube.json_types import JsonDict
 from common.kube.quantity import to_bytes
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
@@ -358,6 +359,7 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
         list[ContinuousBackupStatus], doc("Recoverable window and lag of each schedule with continuous backup.")
     ] = []
     standby: StandbyStatus | None = None
+    operations: OperationStatuses = []
 
 
 KIND = Kind(
@@ -374,6 +376,6 @@ KIND = Kind(
     operations="spec",
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",
-    live_status=("phase", "size", "readyMembers", "members", "alarms"),
+    live_status=("phase", "size", "readyMembers", "members", "alarms", "operations"),
     readiness=CLUSTER_READINESS,
 )

@@ -21,12 +21,12 @@ from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
-from etcd_operator.controllers.coreos_backup import local_cluster_name
 from etcd_operator.jobs.restore_select import version_conflict
 from etcd_operator.objects import names as etcd_names
 from etcd_operator.objects.backup import SNAPSHOT_APPLICATION
 from etcd_operator.observation.restore import SKIP_SAFETY_SNAPSHOT, s3_destination
 from etcd_operator.observe import resources
+from etcd_operator.observe.requests import local_cluster_name
 
 
 class EtcdBackups(Backup):

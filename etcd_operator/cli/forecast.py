@@ -11,6 +11,7 @@ from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Foreca
 from common.cli.preview.retention import newly_expired, retention_losses
 from common.control import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
+from common.operations.hibernation import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, World
 from common.snapshot.api import Retention
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
@@ -31,7 +32,7 @@ from etcd_operator.observe.resources import CLUSTER_KINDS, find_cluster
 from etcd_operator.observe.restore import RESTORE_KINDS, pending_requests, target_cluster_name
 from etcd_operator.observe.workload import pod_ordinal
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection
-from etcd_operator.rules.rollout.hibernation import hibernation_blocker
+from etcd_operator.rules.state.gate import base_gate
 from etcd_operator.rules.state.recovery_progress import awaits_restore
 
 
@@ -52,16 +53,35 @@ async def forecast(edit: Edit) -> Forecast:
 
 async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
     observed = await observe(edit.key, resource, edit.after)
-    live = edit.before.custom[edit.key.kind].get(edit.key.namespace, edit.key.name)
-    accepted = None if live is None else edit.before.reading(edit.key, accepted_spec.fallback(live) or live)
-    before = await _baseline(edit, accepted)
+    live = _live(edit)
+    before = await _baseline(edit, _accepted(edit))
     report = reported.Report.of({} if live is None else live.status)
     if observed.spec.paused:
         return _paused(observed.spec, None if before is None else before.spec)
     if (interruption := _interruption(observed, report)) is not None:
         return interruption
-    if observed.operations.hibernation.requested and observed.bootstrapped:
-        return _hibernation(observed)
+    if not (observed.operations.hibernation.requested and observed.bootstrapped):
+        return await _effects(edit, resource, observed, before)
+    known = reported.with_reported_members(observed, report) if reported.is_out_of_reach(observed, report) else observed
+    blocker = hibernation_blocker(base_gate(known))
+    earlier = Forecast() if blocker is None else await _effects(edit, resource, observed, before)
+    return _hibernation(observed, blocker, earlier)
+
+
+def _live(edit: Edit) -> CustomResource | None:
+    return edit.before.custom[edit.key.kind].get(edit.key.namespace, edit.key.name)
+
+
+def _accepted(edit: Edit) -> CustomResource | None:
+    live = _live(edit)
+    return None if live is None else edit.before.reading(edit.key, accepted_spec.fallback(live) or live)
+
+
+async def _effects(edit: Edit, resource: CustomResource, observed: Observation, before: Observation | None) -> Forecast:
+    """Predict what the rules do while the pods run."""
+    live = _live(edit)
+    accepted = _accepted(edit)
+    report = reported.Report.of({} if live is None else live.status)
     if observed.is_standby:
         return _standby(observed, None if before is None else before.spec)
     if observed.importing:
@@ -113,12 +133,13 @@ def _paused(spec: EtcdClusterSpec, accepted: EtcdClusterSpec | None) -> Forecast
     return Forecast(blocked=Reason("Paused", "spec.paused is set; the edit takes effect when the cluster is resumed"))
 
 
-def _hibernation(observed: Observation) -> Forecast:
-    blocker = hibernation_blocker(observed)
+def _hibernation(observed: Observation, blocker: Reason | None, earlier: Forecast) -> Forecast:
+    """Add the stop of all pods to the `earlier` effects, which are those of the operations that it waits for."""
     if blocker is not None and blocker.code == HIBERNATION_REFUSED:
-        return Forecast(blocked=blocker)
-    pods = tuple(sorted((pod.name for pod in observed.pods), reverse=True))
-    return Forecast(removed=pods, messages=(HIBERNATION_NOTE,) if pods or blocker else (), blocked=blocker)
+        return replace(earlier, blocked=blocker)
+    pods = tuple(sorted({*earlier.added, *(pod.name for pod in observed.pods)}, reverse=True))
+    note = (HIBERNATION_NOTE,) if pods or blocker else ()
+    return replace(earlier, removed=pods, messages=(*earlier.messages, *note), blocked=blocker)
 
 
 def _standby(observed: Observation, accepted: EtcdClusterSpec | None) -> Forecast:
@@ -158,7 +179,9 @@ def _interruption(observed: Observation, report: reported.Report) -> Forecast | 
 
 
 def _without_waits(observed: Observation) -> Observation:
-    """Skip the waits for cert-manager's first certificates, and for the selection of a new cluster's snapshot."""
+    """Skip the waits for snapshots, cert-manager's first certificates, and the selection of a new cluster's data."""
+    finished = replace(observed.snapshots, runs=tuple(run for run in observed.snapshots.runs if not run.running))
+    observed = replace(observed, snapshots=finished, snapshot_requests=(), legacy_backups=())
     if observed.stateful_set is None or observed.tls.config.stage == "Issuing":
         observed = replace(observed, tls=replace(observed.tls, pending=()))
     return replace(observed, spec=replace(observed.spec, restore_from=None)) if awaits_restore(observed) else observed

@@ -4,13 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from msgspec.structs import replace
+
+from common.control.admission import OperationType
+from common.operations.gate import Gate, admitted_steps
 from common.sdk import Apply, Condition, CustomResource, Delete, Event, Key, Plan, Reason, Refused, Step, World
 from common.snapshot.api import Retention
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.observation import OnDemandObservation
 from common.snapshot.observe import observe_snapshot_jobs
-from common.snapshot.on_demand import missing_secret_message, name_too_long
+from common.snapshot.on_demand import missing_secret_message, name_too_long, waiting_plan
+from common.snapshot.operations import run_operation, waiting_reason
 from common.snapshot.rules import retention_warning
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
 from common.workload.manifests import owner_reference
@@ -29,6 +34,8 @@ from etcd_operator.objects.backup import DEFAULT_TIMEOUT_SECONDS, SnapshotOption
 from etcd_operator.observation.backup import BackupObservation, ObservedSnapshotJob
 from etcd_operator.observation.restore import s3_destination
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+from etcd_operator.observe.gate import cached_gate
+from etcd_operator.observe.requests import is_backup_finished, local_cluster_name
 from etcd_operator.observe.resources import effective_spec, find_cluster
 
 SCHEDULE_NAME = "backup"
@@ -43,13 +50,18 @@ class EtcdBackupObservation(OnDemandObservation, frozen=True, kw_only=True):
     pod_template: Mapping[str, object] = {}
     """The pod template of the cluster that is backed up, if this operator manages it."""
     settings: JobSettings = JobSettings()
+    cluster: Key | None = None
+    gate: Gate = Gate()
+    """That cluster and its operations."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> EtcdBackupObservation:
     """Observe an EtcdBackup and its Jobs."""
     spec: BackupSpec = resource.spec
     secrets = (spec.s3.aws_secret if spec.s3 is not None else None, spec.client_tls_secret)
-    cluster = _managed_cluster(key, spec, world)
+    name = local_cluster_name(spec, key.namespace)
+    found = find_cluster(world, key.namespace, name) if name else None
+    cluster = None if found is None else _cluster_spec(*found, world)
     assigned = uses_assigned_uids(resource.metadata, platform=world.assigns_uids)
     return EtcdBackupObservation(
         key=key,
@@ -59,22 +71,14 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdBacku
         snapshots=observe_snapshot_jobs(key, resource, world, [s for s in secrets if s], SNAPSHOT_FORMAT),
         pod_template=cluster.pod_template if cluster is not None else without_fixed_ids({}) if assigned else {},
         settings=cluster.jobs if cluster is not None else JobSettings(),
+        cluster=None if found is None else found[0],
+        gate=Gate() if found is None else cached_gate(found[0], world),
     )
 
 
-def local_cluster_name(spec: BackupSpec, namespace: str) -> str | None:
-    """Return the cluster in this namespace that the backup names, or whose client Service it dials."""
-    if not spec.etcd_endpoints:
-        return spec.cluster_name
-    service, _, domain = spec.etcd_endpoints[0].rpartition("//")[2].partition(":")[0].partition(".")
-    return service.removesuffix("-client") if domain.partition(".")[0] in ("", namespace) else None
-
-
-def _managed_cluster(key: Key, spec: BackupSpec, world: World) -> EtcdClusterSpec | None:
-    name = local_cluster_name(spec, key.namespace)
-    found = find_cluster(world, key.namespace, name) if name else None
-    cluster = spec_of(found[1]) if found is not None else None
-    return None if found is None or cluster is None else effective_spec(*found, cluster, world)
+def _cluster_spec(key: Key, cluster: CustomResource, world: World) -> EtcdClusterSpec | None:
+    spec = spec_of(cluster)
+    return None if spec is None else effective_spec(key, cluster, spec, world)
 
 
 def _without_rejection(status: dict[str, object]) -> dict[str, object]:
@@ -93,21 +97,31 @@ def analyze(observed: EtcdBackupObservation) -> Plan:
         for c in observed.snapshots.schedules
         if not policy.interval
     )
+    operation = run_operation(OperationType.SNAPSHOT, observed.meta)
+    waiting = None if observed.cluster is None else waiting_reason(observed.gate, operation, observed.cluster.name)
     if policy.interval:
         name = cron_job_name(observed.key.name, SCHEDULE_NAME)
-        manifest = build_cron_job(name, snapshot_task(source, options), f"@every {policy.interval}s")
+        manifest = build_cron_job(
+            name, snapshot_task(source, options), f"@every {policy.interval}s", suspend=waiting is not None
+        )
         steps: tuple[Step, ...] = (Step(Apply(manifest), f"Scheduling a backup every {policy.interval} s"),)
-    elif _one_time_job(observed) is None and not _is_finished(observed.status):
+    elif _one_time_job(observed) is None and not is_backup_finished(observed.status):
         manifest = build_job(on_demand_job_name(observed.meta, JOB_PREFIX), snapshot_task(source, options))
         steps = (Step(Apply(manifest), "Starting the backup"),)
+        if observed.cluster is not None:
+            steps = () if waiting else admitted_steps(steps, observed.cluster, operation)
     else:
-        steps = ()
-    return _with_status(observed, stale + steps, periodic=bool(policy.interval))
+        return _with_status(observed, stale, periodic=False)
+    plan = _with_status(observed, stale + steps, periodic=bool(policy.interval))
+    return plan if waiting is None else _with_wait(plan, waiting)
 
 
-def _is_finished(status: dict[str, object]) -> bool:
-    """Whether a one-time backup has ended. It never runs again, even after its Job is deleted."""
-    return bool(status.get("succeeded") or status.get("Reason"))
+def _with_wait(plan: Plan, reason: Reason) -> Plan:
+    """Say why no backup starts. The failure of the last one stays in the condition."""
+    waiting = waiting_plan(reason)
+    failed = any(condition.status == "False" for condition in plan.conditions)
+    conditions = plan.conditions if failed else waiting.conditions
+    return replace(plan, conditions=conditions, reasons=waiting.reasons, requeue_after=waiting.requeue_after)
 
 
 def _one_time_job(observed: EtcdBackupObservation) -> ObservedSnapshotJob | None:
@@ -160,7 +174,7 @@ def _with_status(observed: EtcdBackupObservation, steps: tuple[Step, ...], *, pe
     if periodic:
         status[PERIODIC] = True
     if run is None or run.running:
-        if not periodic and _is_finished(observed.status):
+        if not periodic and is_backup_finished(observed.status):
             return Plan(steps, status=status, conditions=(_condition(status),))
         message = (run.complaint if run is not None else "") or "No backup has been taken yet"
         return Plan(

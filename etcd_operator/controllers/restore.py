@@ -7,8 +7,10 @@ from collections.abc import Mapping, Sequence
 from msgspec.structs import replace
 
 from common.control import accepted_spec, failures
+from common.control.admission import Operation, OperationType
 from common.control.one_shot import block
 from common.kube.quantity import to_bytes
+from common.operations.gate import waiting_message
 from common.sdk import (
     POD,
     PVC,
@@ -55,6 +57,7 @@ from etcd_operator.observation.restore import (
 )
 from etcd_operator.observation.restore_result import VOLUME_TOO_SMALL
 from etcd_operator.observation.state import ClusterRecord
+from etcd_operator.observe.gate import cached_gate
 from etcd_operator.observe.pods import is_stuck_terminating, pod_problem
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import (
@@ -75,6 +78,14 @@ from etcd_operator.rules.state.recovery_progress import can_restore_without, ins
 
 REQUEUE_SECONDS = 2.0
 PENDING_REQUEUE_SECONDS = 10.0  # polls for changes that no watch reports
+_RESTORE = Operation(OperationType.RESTORE, "the restore")
+_LASTING_WAITS = {
+    OperationType.PAUSE: "is paused; unset its spec.paused to start the restore",
+    OperationType.HIBERNATE: "is hibernated; unset its spec.hibernated to start the restore",
+    OperationType.STANDBY: "is a standby; this restore would overwrite it once it is promoted",
+    OperationType.IMPORT: "is importing another; this restore would overwrite it once that has completed",
+}
+"""The snapshot is selected only after these, because the result of its Job expires."""
 
 
 class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
@@ -106,6 +117,8 @@ class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The size in bytes of each member's PVC."""
     safety_blocker: str = ""
     """Why the cluster cannot take its safety snapshot, according to its status."""
+    awaited: Operation | None = None
+    """The operation of the cluster that has to finish first."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> EtcdRestoreObservation:
@@ -163,6 +176,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         version=_etcd_version(world.store(STATEFUL_SET).get(key.namespace, name), spec),
         waits_for=first.resource_name if first is not None and first.resource_name != key.name else "",
         blocker=unusable.message if unusable else _blocker(cluster_key, cluster, spec, record, world),
+        awaited=cached_gate(cluster_key, world).blocker(_RESTORE),
         started=members is not None,
         recovery_state=record.recovery,
         repeats=find_repeated_restore(resource, request, world),
@@ -221,6 +235,8 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
         return _in_progress(observed, "Pending", observed.request.complaint)
     if observed.missing_secret:
         return _in_progress(observed, "Pending", missing_secret_message(observed.missing_secret))
+    if observed.awaited is not None and (state := _LASTING_WAITS.get(observed.awaited.type)):
+        return _in_progress(observed, "Pending", f"Cluster {observed.cluster} {state}")
     if observed.blocker:  # checked first: a finished Job expires, and its successor would read the snapshot again
         return _in_progress(observed, "Pending", observed.blocker)
     run = observed.run
@@ -241,6 +257,8 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
 
 
 def _next_step(observed: EtcdRestoreObservation) -> str:
+    if observed.awaited is not None and not observed.safety_blocker:
+        return waiting_message(_RESTORE, observed.awaited.description)
     if observed.request.skip_safety_snapshot:
         return "The cluster stops without a safety snapshot"
     return observed.safety_blocker or f"The cluster saves its current data, then stops. {skip_advice(observed.request)}"
@@ -313,14 +331,6 @@ def _final_condition(status: Mapping[str, object]) -> Condition:
 
 
 def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: ClusterRecord, world: World) -> str:
-    if spec.paused:
-        return f"Cluster {key.name} is paused; unset its spec.paused to start the restore"
-    if spec.hibernated:
-        return f"Cluster {key.name} is hibernated; unset its spec.hibernated to start the restore"
-    if record.recovery.standby:
-        return f"Cluster {key.name} is a standby; this restore would overwrite it once it is promoted"
-    if record.importing is not None and record.importing.active:
-        return f"Cluster {key.name} is importing another; this restore would overwrite it once that has completed"
     accepted, progressing = cluster.condition("Accepted"), cluster.condition("Progressing")
     continues = cluster.submitted is not None and progressing.get("reason") != accepted.get("reason")
     # A running cluster can be restored although a user's object has the name of its Service or disruption budget.

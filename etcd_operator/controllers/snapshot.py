@@ -18,6 +18,7 @@ from etcd_operator.objects.backup import SnapshotSource, cluster_source, snapsho
 from etcd_operator.observation.tls import TLS_ANNOTATION, TlsObservation, decode_tls_config, desired_tls_config
 from etcd_operator.observe.auth import root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+from etcd_operator.observe.gate import cached_gate
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import find_members_config_map, read_record
 from etcd_operator.observe.tls import TlsAccess, observe_tls
@@ -44,7 +45,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
     source = replace(source, password=root_login(cluster_key, spec, tls.certificates, world), former_owners=former)
     destination = observed.spec.destination or default_destination(spec.snapshots)
     observed = replace(observed, source=source, destination=destination)
-    return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_FORMAT)
+    return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_FORMAT, cached_gate(cluster_key, world))
 
 
 async def _observe_cluster_tls(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, world: World) -> TlsAccess:

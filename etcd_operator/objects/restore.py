@@ -170,7 +170,7 @@ def rebuild_job(observed: Observation, active: ActiveRebuild) -> Manifest:
     )
 
 
-def drill_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
+def drill_cron_job(observed: Observation, schedule: EtcdSchedule, *, suspend: bool = False) -> Manifest:
     """Return the CronJob that test-restores a schedule's newest data. It runs even while the operator is down."""
     context = job_context(observed)
     version = member_version(observed)
@@ -199,6 +199,7 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
         labels=labels,
         schedule=cron_job_schedule(schedule.drill or ""),
         time_zone=schedule.time_zone or DEFAULT_TIME_ZONE,
+        suspend=suspend,
         deadline=context.deadline,
         template=template,
     )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
+
 from msgspec import Struct
 
 from common.sdk import Call
@@ -25,6 +27,8 @@ class PromoteMember(Call, frozen=True):
 
 class RemoveMember(Call, frozen=True):
     """Remove a member from the cluster."""
+
+    destructive: ClassVar[bool] = True
 
     pod: str
     id: int
@@ -67,6 +71,8 @@ class TurnLog(Call, frozen=True):
 
 class RestartMember(Call, frozen=True):
     """Delete a member's pod, so that it is recreated from the current template."""
+
+    destructive: ClassVar[bool] = True
 
     pod: str
     uid: str

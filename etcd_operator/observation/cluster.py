@@ -8,11 +8,12 @@ from msgspec import Struct
 
 from common.certificates.handshake_error import HandshakeError
 from common.control import inventory
+from common.control.admission import Operation, OperationType
 from common.control.condition import epoch
 from common.operations.balance import Imbalance
 from common.operations.settings import Operations
 from common.resources.renamed import RenamedFields
-from common.sdk import Key, ObjectMeta, Resource
+from common.sdk import CustomResource, Key, ObjectMeta, Resource
 from common.snapshot.search import BackupSearch
 from common.workload.manifests import owner_reference
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage
@@ -111,6 +112,12 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     """Set in the first reconcile of any edit. Only that starts a volume move, never an upgrade of the operator."""
     shrinking_refused: bool = False
     """True if the status has already rejected this generation for its smaller size."""
+    snapshot_requests: tuple[CustomResource, ...] = ()
+    """The EtcdSnapshots that have not started."""
+    legacy_backups: tuple[Operation, ...] = ()
+    """What the EtcdBackups of this cluster run or request."""
+    reported_running: frozenset[OperationType] = frozenset()
+    """The operations that the previous status lists as running."""
 
     @property
     def created_at(self) -> float:

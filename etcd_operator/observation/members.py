@@ -144,6 +144,8 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """True if the guard against learners is all that it lacks of the current template."""
     serves_clients: bool = False
     """True if its label lets the client Service select it while there is a learner."""
+    unready_seconds: float = 0.0
+    """How long Kubernetes has reported it as not ready."""
 
     @property
     def volume_is_full(self) -> bool:

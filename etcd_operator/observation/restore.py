@@ -65,6 +65,13 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     complaint: str = ""
     """Why `source` is None."""
     skip_safety_snapshot: bool = False
+    obstacle: str = ""
+    """Why its controller does not select the snapshot, as a noun phrase."""
+
+    @property
+    def description(self) -> str:
+        """What to call it among the cluster's operations."""
+        return f"restore {self.resource_name}"
 
 
 class ObservedRestoreJob(Struct, frozen=True, kw_only=True):

@@ -9,7 +9,8 @@ from functools import partial
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control import accepted_spec
+from common.control import accepted_spec, operation_status
+from common.control.admission import OperationType
 from common.control.condition import epoch
 from common.control.ownership import find_unmanaged
 from common.kube.address import pod_address
@@ -55,8 +56,9 @@ from etcd_operator.observe.auth import observe_auth, observe_credentials, root_l
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT, observe_backup_search
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source, with_status
+from etcd_operator.observe.requests import legacy_backup_operations, snapshot_requests
 from etcd_operator.observe.resources import effective_spec, find_cluster
-from etcd_operator.observe.restore import observe_restores, restore_destinations
+from etcd_operator.observe.restore import observe_restores, observe_survivors, restore_destinations
 from etcd_operator.observe.standby import observe_followers
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
@@ -77,17 +79,22 @@ class OwnedObjects(Struct, metaclass=RenamedFields):
     claims: Sequence[PersistentVolumeClaim] = ()
 
 
-async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
-    """Observe the cluster from the caches, and query its members."""
+def cached_objects(key: Key, world: World) -> OwnedObjects:
+    """Return the objects of a cluster from the caches."""
     namespace, name = key.namespace, key.name
     pvcs = (world.store(PVC).get(namespace, f"{DATA_VOLUME}-{name}-{i}") for i in range(MAX_MEMBERS))
-    objects = OwnedObjects(
+    return OwnedObjects(
         world.store(STATEFUL_SET).get(namespace, name),
         world.store(CONFIG_MAP).get(namespace, f"{name}-members"),
         world.store(CONFIG_MAP).get(namespace, state.maintenance_config_map_name(name)),
         world.owned(key, POD),
         [c for c in pvcs if c is not None],
     )
+
+
+async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
+    """Observe the cluster from the caches, and query its members."""
+    objects = cached_objects(key, world)
     observed = await _build_observation(key, resource, world, objects, world.lookup)
     if observed.is_standby:
         # `triad plan` has a route, and predicts nothing from a report.
@@ -122,9 +129,8 @@ async def observe_live(key: Key, resource: CustomResource, world: World, client:
     return await _build_observation(key, resource, world, objects, None if world.lookup is None else Lookup(client))
 
 
-async def _build_observation(
-    key: Key, resource: CustomResource, world: World, objects: OwnedObjects, lookup: Lookup | None
-) -> Observation:
+def observe_objects(key: Key, resource: CustomResource, world: World, objects: OwnedObjects) -> Observation:
+    """Return the part of the observation that takes no request."""
     hub = hub_of(resource)
     former = _previous_owner_objects(key.name, resource.metadata, objects)
     objects = OwnedObjects() if former else objects
@@ -132,30 +138,7 @@ async def _build_observation(
     record = state.decode_record(stored_data(objects.members)) if objects.members is not None else None
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_pod(p, stateful_set, world.now) for p in members)
-    pvcs = tuple(observe_pvc(key.name, c) for c in objects.claims)
-    ours = {p.name for p in pods if not p.follows}
-    running = {
-        p.metadata.name: pod_address(world.route, key.namespace, p.metadata.name, p.status.pod_ip)
-        for p in objects.pods
-        if p.metadata.name in ours and p.status.pod_ip and p.status.phase == "Running"
-    }
-    version, report = parse_version(hub.spec.version), ClusterReport()
-    effective = _effective_tls(key, hub.spec, stateful_set, record, pvcs)
-    tls = await observe_tls(key, resource, hub.spec, effective, stateful_set.trust if stateful_set else "", world)
-    login, credentials = root_login(key, hub.spec, tls.certificates, world), tls.credentials
-    if tls.can_connect:
-        credentials = await observe_credentials(key, resource.metadata.uid, login, credentials, world)
-    if running and tls.can_connect and not world.offline:
-        leaves_3_4 = version is not None and version.line >= AUTH_LOG_CHANGED_IN
-        known = record.cluster_id if record else 0
-        report = await query_cluster(running, known, may_authenticate=leaves_3_4, credentials=credentials)
-        as_peer = partial(peer_credentials, key, hub.spec, tls.certificates, world)
-        report = await with_leaderless_members(report, running, known, as_peer)
-        restoring = record.recovery.restoring if record is not None else None
-        if restoring is not None and restoring.stage == "Restoring" and report.cluster_id == restoring.old_cluster:
-            report = ClusterReport()  # these members have not been restored yet
     overdue = sum(pod.overdue for pod in pods)
-    restores = observe_restores(key, resource, world, hub.spec, objects.stateful_set, report, overdue)
     observed = Observation(
         key=key,
         resource=resource.kind.resource,
@@ -170,7 +153,60 @@ async def _build_observation(
         stateful_set=stateful_set,
         record=record,
         pods=pods,
-        claims=pvcs,
+        claims=tuple(observe_pvc(key.name, c) for c in objects.claims),
+        maintenance_state=state.decode_maintenance_state(stored_data(objects.maintenance)),
+        missing_secrets=find_missing_secrets(key, world, pod_template_secrets(hub.spec.pod_template)),
+        secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
+        snapshots=observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
+        restores=observe_restores(key, resource, world, hub.spec, objects.stateful_set, overdue),
+        monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
+        operations=observe_operations(resource, filter(None, [objects.stateful_set]), world),
+        storage_before_edit=_storage_before_edit(resource),
+        shrinking_refused=_is_refused_for(resource, "StorageShrinks"),
+        snapshot_requests=snapshot_requests(key, world),
+        legacy_backups=tuple(legacy_backup_operations(key, world)),
+        reported_running=_reported_running(resource),
+    )
+    progress = current_import_state(hub.spec, resource.metadata, record, is_new=observed.is_new)
+    return replace(observed, import_state=progress)
+
+
+def _reported_running(resource: CustomResource) -> frozenset[OperationType]:
+    candidates = OperationType if resource.status.get(operation_status.FIELD) else ()
+    return frozenset(type_ for type_ in candidates if operation_status.is_reported_running(resource, type_))
+
+
+async def _build_observation(
+    key: Key, resource: CustomResource, world: World, objects: OwnedObjects, lookup: Lookup | None
+) -> Observation:
+    observed = observe_objects(key, resource, world, objects)
+    objects = OwnedObjects() if observed.former else objects
+    spec = observed.spec
+    stateful_set = observed.stateful_set
+    record = observed.record
+    ours = {p.name for p in observed.pods if not p.follows}
+    running = {
+        p.metadata.name: pod_address(world.route, key.namespace, p.metadata.name, p.status.pod_ip)
+        for p in objects.pods
+        if p.metadata.name in ours and p.status.pod_ip and p.status.phase == "Running"
+    }
+    version, report = parse_version(spec.version), ClusterReport()
+    effective = _effective_tls(key, spec, stateful_set, record, observed.claims)
+    tls = await observe_tls(key, resource, spec, effective, stateful_set.trust if stateful_set else "", world)
+    login, credentials = root_login(key, spec, tls.certificates, world), tls.credentials
+    if tls.can_connect:
+        credentials = await observe_credentials(key, resource.metadata.uid, login, credentials, world)
+    if running and tls.can_connect and not world.offline:
+        leaves_3_4 = version is not None and version.line >= AUTH_LOG_CHANGED_IN
+        known = record.cluster_id if record else 0
+        report = await query_cluster(running, known, may_authenticate=leaves_3_4, credentials=credentials)
+        as_peer = partial(peer_credentials, key, spec, tls.certificates, world)
+        report = await with_leaderless_members(report, running, known, as_peer)
+        restoring = record.recovery.restoring if record is not None else None
+        if restoring is not None and restoring.stage == "Restoring" and report.cluster_id == restoring.old_cluster:
+            report = ClusterReport()  # these members have not been restored yet
+    observed = replace(
+        observed,
         cluster_id=report.cluster_id,
         foreign=report.foreign,
         denying=report.denying,
@@ -178,39 +214,31 @@ async def _build_observation(
         outvoted=report.outvoted,
         alike=report.alike,
         protocol=report.protocol,
-        maintenance_state=state.decode_maintenance_state(stored_data(objects.maintenance)),
-        missing_secrets=find_missing_secrets(key, world, pod_template_secrets(hub.spec.pod_template)),
-        secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=await with_destinations(
-            observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
+            observed.snapshots,
             key.namespace,
-            (schedule.destination for schedule in hub.spec.snapshots),
+            (schedule.destination for schedule in spec.snapshots),
             world,
-            sources=restore_destinations(restores, hub.spec),
+            sources=restore_destinations(observed.restores, spec),
             lookup=lookup,
         ),
-        restores=restores,
-        streams=await observe_streams(key, hub.spec, resource.status, world),
-        monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
+        restores=replace(observed.restores, survivors=observe_survivors(report)),
+        streams=await observe_streams(key, spec, resource.status, world),
         tls=await with_stale_members(tls.certificates, running),
         credentials=credentials,
         handshake_errors=report.handshake_errors,
-        operations=observe_operations(resource, filter(None, [objects.stateful_set]), world),
-        storage_before_edit=_storage_before_edit(resource),
-        shrinking_refused=_is_refused_for(resource, "StorageShrinks"),
     )
-    growth = await allows_expansion(pvcs, hub.spec.storage, lookup)
+    growth = await allows_expansion(observed.claims, spec.storage, lookup)
     before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
     search = observe_backup_search(key, resource, observed.spec, world)
     observed = replace(observed, expandable=growth, has_predecessor=before, backup_search=search)
     ages = {p.metadata.name: world.now - epoch(p.metadata.creation_timestamp) for p in objects.pods}
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
-    progress = current_import_state(hub.spec, resource.metadata, record, is_new=observed.is_new)
     to_members = partial(_observe_members, observed, ages=ages, stranded=gone)
-    observed = replace(observed, members=to_members(report), import_state=progress)
+    observed = replace(observed, members=to_members(report))
     observed = await with_source(observed, report, running, to_members, world, lookup)
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
-    return replace(observed, auth=await observe_auth(key, hub.spec, leader, credentials, world, login))
+    return replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login))
 
 
 async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: World, lookup: Lookup | None) -> bool:

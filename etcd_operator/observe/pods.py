@@ -61,6 +61,12 @@ def pod_problem(pod: Pod, now: float) -> str:
     return ""
 
 
+def unready_seconds(pod: Pod, now: float) -> float:
+    """Return how long the pod has not been ready; 0 if it is, or if that is unknown."""
+    condition = pod.condition("Ready", "False")
+    return now - epoch(condition.last_transition_time) if condition and condition.last_transition_time else 0.0
+
+
 def is_stuck_terminating(pod: Pod, now: float) -> bool:
     """Whether the pod is past its termination deadline and its node has not confirmed that it stopped."""
     ends = pod.metadata.deletion_timestamp

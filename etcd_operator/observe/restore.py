@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 import msgspec
 
 from common.control.condition import epoch
+from common.control.failures import FAILED
 from common.control.one_shot import RUN, is_tool_managed, may_run
 from common.kube.compare import APPLIED_HASH
 from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
@@ -20,6 +21,7 @@ from common.snapshot.observe import (
     read_result,
 )
 from common.snapshot.on_demand import FINAL_PHASES
+from common.snapshot.operations import reported_obstacle
 from common.snapshot.restore import CREATED_BY_RESTORE
 from common.workload.manifests import has_previous_owner
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
@@ -61,7 +63,6 @@ def observe_restores(
     world: World,
     spec: EtcdClusterSpec,
     stateful_set: StatefulSet | None,
-    report: ClusterReport,
     stuck_pods: int = 0,
 ) -> RestoreObservation:
     """Observe the restore requests, Jobs and drills of one cluster."""
@@ -74,17 +75,6 @@ def observe_restores(
     return RestoreObservation(
         requests=tuple(pending_requests(key, resource, world, schedules, taken)),
         runs=runs,
-        survivors=tuple(
-            Survivor(
-                pod=pod,
-                id=a.member_id,
-                raft_index=a.raft_index,
-                revision=a.revision,
-                voters=frozenset(m.id for m in report.local_lists.get(pod, ()) if not m.learner),
-            )
-            for pod, a in report.answers.items()
-            if not a.learner
-        ),
         image=job_image(),
         registry=world.registry,
         stopped=_is_scaled_to_zero(stateful_set, stuck_pods),
@@ -94,6 +84,21 @@ def observe_restores(
             ended=tuple(observe_drill(run) for run in runs if run.part == "drill" and run.ended),
             reported=resource.status.get("drill"),
         ),
+    )
+
+
+def observe_survivors(report: ClusterReport) -> tuple[Survivor, ...]:
+    """Return the voters that respond, with or without a quorum."""
+    return tuple(
+        Survivor(
+            pod=pod,
+            id=a.member_id,
+            raft_index=a.raft_index,
+            revision=a.revision,
+            voters=frozenset(m.id for m in report.local_lists.get(pod, ()) if not m.learner),
+        )
+        for pod, a in report.answers.items()
+        if not a.learner
     )
 
 
@@ -121,9 +126,18 @@ def pending_requests(
         and may_run(resource, world)
         and resource.metadata.uid != owner.metadata.annotations.get(CREATED_BY_RESTORE)
     ]
-    pending.sort(key=lambda r: (r.metadata.creation_timestamp, r.metadata.uid))
+    pending.sort(key=lambda r: (r.metadata.creation_timestamp, r.metadata.name, r.metadata.uid))
     requests = ((r, request_for(r, schedules, taken)) for r in pending)
-    return [request for r, request in requests if find_repeated_restore(r, request, world) is None]
+    return [
+        msgspec.structs.replace(request, obstacle=_obstacle(r, world.now))
+        for r, request in requests
+        if find_repeated_restore(r, request, world) is None
+    ]
+
+
+def _obstacle(restore: CustomResource, now: float) -> str:
+    verifying = restore.status.get("phase") == "Verifying" and not restore.condition(FAILED)
+    return "" if verifying else reported_obstacle(restore, now)
 
 
 def find_repeated_restore(resource: CustomResource, request: RestoreRequest, world: World) -> FinishedRecovery | None:

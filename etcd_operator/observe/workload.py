@@ -88,6 +88,7 @@ def observe_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) 
         ordinal=int(pod.metadata.name.rpartition("-")[2]),
         uid=pod.metadata.uid,
         ready=pod.ready,
+        unready_seconds=pods.unready_seconds(pod, now),
         outdated=current is not None and pod.revision != current.revision and not predates_guard,
         guard=decode_guard(pod.metadata.annotations),
         predates_guard=predates_guard,

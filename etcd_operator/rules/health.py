@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from common.control.outcome import join_names
-from common.sdk import Plan, wait
+from common.sdk import Plan, Reason, wait
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import unverified_voters
+from etcd_operator.rules.membership.bootstrap import bootstrap
 from etcd_operator.rules.security.auth import warn_operator_denied
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.state.links import describe_down
@@ -14,6 +15,7 @@ from etcd_operator.rules.state.quorum import count_lost_voters, quorum_is_lost
 
 HEALTH_CHECK_SECONDS = 30.0
 CLUSTER_VERSION_POLL_SECONDS = 4.0
+PAUSED = Reason("Paused", "spec.paused is set; the operator makes no changes")
 _DATA_LOSS_ADVICE = (
     "Restore a snapshot in place with an EtcdRestore, or into a new cluster. To start empty instead, delete this "
     "resource and its PVCs, and then recreate it"
@@ -38,9 +40,11 @@ def steady_state(observed: Observation) -> Plan:
     return Plan(requeue_after=HEALTH_CHECK_SECONDS if agree else CLUSTER_VERSION_POLL_SECONDS)
 
 
-def paused(observed: Observation) -> Plan | None:
-    """Change nothing while `spec.paused` is set, but keep reporting the status."""
-    return wait("Paused", "spec.paused is set; the operator makes no changes", 30.0) if observed.spec.paused else None
+def diagnose(observed: Observation) -> Plan:
+    """Report the members of a cluster in which no other rule runs."""
+    if observed.is_standby or observed.operations.hibernation.stopped:
+        return Plan(requeue_after=HEALTH_CHECK_SECONDS)
+    return bootstrap(observed) or await_quorum(observed) or await_members(observed) or steady_state(observed)
 
 
 def await_quorum(observed: Observation) -> Plan | None:

@@ -35,6 +35,9 @@ from etcd_operator.rules.security.auth_ownership import ownership_risks
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
 from etcd_operator.rules.state.links import describe_down
+from etcd_operator.rules.state.member_changes import (
+    has_lost_voter,
+)
 from etcd_operator.rules.state.volume_space import warn_quota_exceeds_volume, warn_volume_full
 from etcd_operator.rules.storage.growth import volume_usages
 
@@ -127,23 +130,13 @@ def _member_health(observed: Observation) -> Condition:
         return Condition("Degraded", "True", "MembersDown", describe_down(down))
     voters = len(observed.voters if observed.importing else observed.own_voters)
     short = f"Only {voters} of {observed.spec.size} members vote" if voters < observed.spec.size else ""
-    if short and not observed.importing and _has_lost_voter(observed):
+    if short and not observed.importing and has_lost_voter(observed):
         return Condition("Degraded", "True", "MembersDown", short)
     if starting := [m.pod for m in observed.voters if m.pod and not m.alive]:
         return Condition("Degraded", "Unknown", "MembersStarting", f"No response yet from {', '.join(starting)}")
     if short:
         return Condition("Degraded", "Unknown", "MembersStarting", short)
     return Condition("Degraded", "False", "Healthy", "No member is down")
-
-
-def _has_lost_voter(observed: Observation) -> bool:
-    """Whether a missing voter is being replaced, rather than added by a scale-up."""
-    recorded = observed.recorded_volumes
-    voting = {m.pod for m in observed.own_voters}
-    desired = [observed.pod_name(i) for i in range(observed.spec.size)]
-    removed = any(pod in recorded and recorded[pod].voter for pod in desired if pod not in voting)
-    gap = not voting.issuperset(desired[: len(voting)])
-    return observed.was_short_of_members or removed or gap
 
 
 def _outage(observed: Observation) -> Condition:
@@ -307,6 +300,8 @@ def _phase(observed: Observation, plan: Plan) -> str:
         return "Paused"
     if observed.operations.hibernation.stopped:
         return "Hibernated"
+    if observed.is_standby:
+        return "Standby"
     if codes & _FAILED_REASONS:
         return "Failed"
     return "Running" if observed.bootstrapped and not observed.importing else "Creating"

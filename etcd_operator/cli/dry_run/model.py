@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import count
 from typing import assert_never
 
@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from common.certificates.calls import TlsCall
 from common.cli.revisions import is_equivalent
+from common.control.admission import OperationStatus, OperationType
 from common.control.storage import GrowClaim
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.quantity import to_bytes
@@ -79,6 +80,10 @@ class Model:
         merged = {**self.observed.meta.annotations, **changes}
         meta = replace(self.observed.meta, annotations={k: v for k, v in merged.items() if v is not None})
         self._set(meta=meta, storage_before_edit=None)
+
+    def report(self, operations: Iterable[OperationStatus]) -> None:
+        """Record the operations of a plan, as its status does."""
+        self._set(reported_running=frozenset(OperationType(one.type) for one in operations if one.state == "Running"))
 
     def _call_etcd(self, action: MembershipCall) -> None:
         observed = self.observed

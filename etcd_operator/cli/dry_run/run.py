@@ -66,6 +66,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
             return plan
         previous = model.observed
         model.annotate(plan.annotations)
+        model.report(plan.operations)
         for step in plan.steps:
             if not isinstance(step.action, Apply | Delete | KnownCall):
                 effects.unknown.append(unknown_effect(step))

@@ -2,30 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from itertools import count
+from msgspec.structs import replace
 
+from common.control.admission import Operation, OperationType
+from common.operations.gate import Gate
 from common.sdk import Apply, Plan, Step
 from common.snapshot.api import SnapshotSchedule
-from common.snapshot.jobs import cron_job_name, job_name
+from common.snapshot.jobs import cron_job_name
+from common.snapshot.observation import SNAPSHOTS_CONDITION
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
 from common.snapshot.search import Application, Origin, with_search
 from common.workload.schedule import schedule_error
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.objects.backup import snapshot_cron_job
 from etcd_operator.objects.restore import drill_cron_job
-from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORING_MEMBERS
 from etcd_operator.rules.state.recovery_progress import awaits_restore
 
+_SCHEDULED = Operation(OperationType.SNAPSHOT, "a scheduled snapshot")
 
-def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
+
+def snapshot_steps(observed: Observation, gate: Gate) -> tuple[Step, ...]:
     """Apply a CronJob for each schedule, and delete those of removed schedules.
 
     An invalid schedule does not block the cluster, and its existing CronJob keeps running.
     """
     schedules = observed.spec.snapshots
+    if schedules and _suspends_schedules(gate):
+        schedules = [replace(schedule, suspend=True) for schedule in schedules]
     applied = tuple(
         Step(Apply(snapshot_cron_job(observed, s)), f"Applying snapshot schedule {s.name}")
         for s in schedules
@@ -36,18 +41,43 @@ def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
     )
 
 
+def _suspends_schedules(gate: Gate) -> bool:
+    """A snapshot that started after a safety snapshot would delay the restore, and the writes meanwhile are lost."""
+    restore = gate.find(OperationType.RESTORE)
+    return gate.suspends_schedules or (restore is not None and gate.admits(restore))
+
+
+def with_schedule_status(plan: Plan, gate: Gate, *, idle: bool) -> Plan:
+    """Say what the schedules wait for. A hibernated or standby cluster is `idle`, and reports only their problems."""
+    found = next((condition for condition in plan.conditions if condition.type == SNAPSHOTS_CONDITION), None)
+    if found is None or found.status == "False":
+        return plan
+    if idle:
+        return replace(plan, conditions=tuple(condition for condition in plan.conditions if condition is not found))
+    if (blocker := gate.blocker(_SCHEDULED)) is None:
+        return plan
+    waiting = replace(found, message=f"{found.message}. The schedules wait for {blocker.description}")
+    return replace(plan, conditions=tuple(waiting if c is found else c for c in plan.conditions))
+
+
 def describe_snapshot(taken: SnapshotTaken) -> str:
     """Describe a snapshot for an event."""
     return f"revision {taken.revision}, {taken.size} bytes, etcd {taken.version}"
 
 
-def drill_steps(observed: Observation) -> tuple[Step, ...]:
-    """Apply a CronJob for each schedule that has drills, and delete the others."""
+def drill_steps(observed: Observation, gate: Gate) -> tuple[Step, ...]:
+    """Apply a CronJob for each schedule that has drills, and delete the others.
+
+    They wait with the snapshots: a new or standby cluster has none to test.
+    """
     if observed.stateful_set is None:
         return ()
     return (
         *(
-            Step(Apply(drill_cron_job(observed, s)), f"Applying the drill of schedule {s.name}")
+            Step(
+                Apply(drill_cron_job(observed, s, suspend=not gate.admits(_SCHEDULED))),
+                f"Applying the drill of schedule {s.name}",
+            )
             for s in schedules_with_drills(observed.spec.snapshots)
         ),
         *delete_obsolete_drills(
@@ -61,17 +91,6 @@ def volume_sharers(observed: Observation, schedule: SnapshotSchedule) -> str:
     if observed.spec.size > 1:
         return RESTORING_MEMBERS
     return "the streamer and the snapshot Jobs" if getattr(schedule, "continuous", False) else ""
-
-
-def current_attempt(
-    observed: Observation, suffix: Callable[[int], str], max_age_seconds: float
-) -> tuple[str, ObservedSnapshotJob | None]:
-    """Return the name of the first numbered Job that is not outdated, and that Job if it exists. Jobs are immutable."""
-    names = (job_name(observed.key.name, suffix(attempt)) for attempt in count(1))
-    runs = ((name, observed.snapshots.run(name)) for name in names)
-    return next(
-        (name, run) for name, run in runs if run is None or run.running or observed.now - run.ended < max_age_seconds
-    )
 
 
 ETCD = Application(package="etcd_operator", reference="etcd")

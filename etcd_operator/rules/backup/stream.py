@@ -11,6 +11,7 @@ from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.objects.stream import stream_deployment, stream_pod_monitor
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.rules.state.gate import is_resuming
 
 STREAMING_SINCE = Version(3, 4, 0)
 """Older versions cannot be asked for the progress of a watch, or split a large revision into fragments."""
@@ -43,11 +44,14 @@ def is_due(observed: Observation, schedule: EtcdSchedule) -> bool:
     """Whether a schedule's streamer should exist by now.
 
     It starts once the members serve their data, after any import or initial restore. From then on it outlasts outages
-    and restores, and so stores every write up to the last one before them.
+    and restores, and so stores every write up to the last one before them. After hibernation it waits for the members
+    again, because it would report their start as a failure.
     """
+    streamer = observed.streams.streamer(schedule.name)
+    if streamer is not None:
+        return streamer.report is not None or not is_resuming(observed)
     serving = not observed.importing and any(member.alive and member.pod for member in observed.voters)
-    may_start = serving and not observed.recovery_state.in_progress and not observed.spec.paused
-    return may_start or observed.streams.streamer(schedule.name) is not None
+    return serving and not observed.recovery_state.in_progress and not observed.spec.paused
 
 
 def stream_steps(observed: Observation) -> Iterator[Step]:

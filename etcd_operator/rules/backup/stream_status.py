@@ -27,15 +27,15 @@ STARTING_POLL_SECONDS = 5.0
 _DOES_NOT_START, _NOT_RESPONDING, _WARNING = "StreamerDoesNotStart", "StreamerNotResponding", "StreamCleanupFailed"
 
 
-def with_stream_status(observed: Observation, plan: Plan) -> Plan:
-    """Add what the streamers report to a plan."""
+def with_stream_status(observed: Observation, plan: Plan, *, idle: bool = False) -> Plan:
+    """Add what the streamers report to a plan. None runs for a cluster that is `idle`."""
     schedules = [schedule for schedule in observed.spec.snapshots if schedule.continuous]
     if not schedules:
         return plan
     entries = [_status(observed, schedule) for schedule in schedules]
     fields = ({name: value for name, value in msgspec.to_builtins(e).items() if value is not None} for e in entries)
     plan = replace(plan, status={**plan.status, "continuousBackup": list(fields)})
-    if (condition := _condition(observed)) is None:
+    if idle or (condition := _condition(observed)) is None:
         return plan
     soon = STARTING_POLL_SECONDS if condition.status == "Unknown" else None
     return replace(

@@ -13,8 +13,8 @@ from etcd_operator.observation.calls import ConfirmNothingLeft
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import ImportState
 from etcd_operator.observation.state import ClusterRecord
-from etcd_operator.rules.backup.snapshots import current_attempt
 from etcd_operator.rules.live_import.checks import source_problem
+from etcd_operator.rules.state.attempts import current_attempt
 from etcd_operator.rules.state.record import next_record_with_release
 
 BLOCKED_POLL_SECONDS = 10.0

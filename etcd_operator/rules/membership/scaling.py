@@ -13,7 +13,12 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import voters_at_risk
 from etcd_operator.observation.members import Member
 from etcd_operator.rules.membership.bootstrap import delete_pod
+from etcd_operator.rules.state.gate import admits, with_admission
 from etcd_operator.rules.state.links import describe_down
+from etcd_operator.rules.state.member_changes import (
+    join_operation,
+    scale_down_operation,
+)
 from etcd_operator.rules.state.move_checks import desired_size
 from etcd_operator.rules.state.record import holds_removed_member_data, save_attempt
 from etcd_operator.rules.state.volume_space import is_out_of_space
@@ -103,7 +108,7 @@ def add_member(observed: Observation) -> Plan | None:
     if observed.protocol.downgrade_to is not None:
         return None  # etcd rejects new members of either version: "incompatible with current running cluster"
     ordinal = _first_vacant_ordinal(observed)
-    if ordinal is None:
+    if ordinal is None or not _may_join(observed):
         return None
     pod = observed.pod_name(ordinal)
     if (preparation := _prepare_pod(observed, pod)) is not None:
@@ -127,6 +132,12 @@ def add_member(observed: Observation) -> Plan | None:
     replaced = ordinal < observed.replicas
     why = f"Adding {pod} to replace a removed member" if replaced else f"Scaling up to {observed.spec.size} members"
     return proceed("Replacing" if replaced else "Resizing", why, AddLearner(pod, peer_url(observed, ordinal)))
+
+
+def _may_join(observed: Observation) -> bool:
+    """The members of an import are part of it, and `desired_size` has admitted the extra member of a move."""
+    operation = None if observed.importing else join_operation(observed)
+    return operation is None or admits(observed, operation)
 
 
 def _prepare_pod(observed: Observation, pod: str) -> Plan | None:
@@ -178,6 +189,9 @@ def scale_down(observed: Observation) -> Plan | None:
     surplus = [m for m in observed.voters if m.ordinal >= desired_size(observed)]
     if not surplus or (observed.protocol.downgrade_to is not None and _first_vacant_ordinal(observed) is not None):
         return None
+    operation = scale_down_operation(observed)
+    if not admits(observed, operation):
+        return None
     member = max(surplus, key=lambda m: m.ordinal)
     if not observed.has_quorum_without(member):
         return wait("QuorumAtRisk", f"Cannot remove {member.pod}: the remaining members have no quorum")
@@ -188,7 +202,7 @@ def scale_down(observed: Observation) -> Plan | None:
     if observed.has_just_started_voter:
         return wait("Resizing", "Waiting for the members' connections to stabilize", REQUEUE_SOON_SECONDS)
     message = f"Scaling down to {observed.spec.size} members"
-    return proceed("Resizing", message, RemoveMember(member.pod, member.id))
+    return with_admission(observed, operation, proceed("Resizing", message, RemoveMember(member.pod, member.id)))
 
 
 def transfer_leadership(observed: Observation, leader: Member, code: str) -> Plan:

@@ -10,8 +10,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.sdk import Apply, Delete, Destination, Plan, Step, wait
-from common.snapshot.arguments import default_destination, key_prefix
-from common.snapshot.backup_volumes import volume_problem
+from common.snapshot.arguments import key_prefix
 from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.jobs import build_job
 from etcd_operator.objects.backup import SnapshotOptions, observed_source, snapshot_task
@@ -19,14 +18,16 @@ from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import SafetySnapshot
 from etcd_operator.observation.restore import SKIP_SAFETY_SNAPSHOT, RestoreRequest
-from etcd_operator.rules.backup.snapshots import current_attempt
 from etcd_operator.rules.state.quorum import corruption_prevents_quorum, loss_is_certain, quorum_is_lost
+from etcd_operator.rules.state.restore_checks import (
+    SAFETY_TIMEOUT_SECONDS,
+    safety_attempt,
+    safety_blocker,
+    safety_destination,
+)
 
 SAFETY_SNAPSHOT_BLOCKED = "SafetySnapshotBlocked"
-TIMEOUT_SECONDS = 1800.0
 RETRY_SECONDS = 120.0
-MAX_AGE_SECONDS = 300.0
-"""A restore that is delayed for longer than this takes a new safety snapshot."""
 POLL_SECONDS = 5.0
 QUORUM_LOST = SafetySnapshot(skipped="too many members had lost or corrupt data to form a quorum")
 """A live read must confirm this outcome before the restore starts."""
@@ -36,7 +37,7 @@ def safety_snapshot(
     observed: Observation, request: RestoreRequest, restored_from: Destination
 ) -> SafetySnapshot | Plan:
     """Return the outcome, or the plan that waits for it."""
-    name, run = current_attempt(observed, lambda attempt: f"safety-{attempt}-{request.id}", MAX_AGE_SECONDS)
+    name, run = safety_attempt(observed, request)
     if run is not None and run.taken is not None and run.outcome is not None:
         return SafetySnapshot(bucket=run.outcome.bucket, key=run.taken.key, revision=run.taken.revision)
     if request.skip_safety_snapshot:
@@ -46,14 +47,14 @@ def safety_snapshot(
     if not observed.spec.snapshots and run is not None and not run.running and run.reason in PERMANENT_REASONS:
         refusal = f"the source's destination refused it: {run.reason}: {run.message}"
         return SafetySnapshot(skipped=f"the cluster has no schedule, and {refusal}")
-    destination = default_destination(observed.spec.snapshots) or restored_from
-    if blocker := _blocker(observed, destination):
+    destination = safety_destination(observed, restored_from)
+    if blocker := safety_blocker(observed, destination):
         return _blocked(request, blocker)
     if run is not None:
         return _await_job(observed, request, run)
     # Use a deeper prefix, so that "the newest snapshot" never means the data that the user wanted to discard.
     prefix = f"{key_prefix(destination, observed.key.namespace, observed.key.name)}/before-restore-{request.id}"
-    options = SnapshotOptions(destination=destination, prefix=prefix, longest=TIMEOUT_SECONDS)
+    options = SnapshotOptions(destination=destination, prefix=prefix, longest=SAFETY_TIMEOUT_SECONDS)
     job = build_job(name, snapshot_task(observed_source(observed), options))
     return replace(_in_progress(name), steps=(Step(Apply(job), "Taking a safety snapshot before the restore"),))
 
@@ -86,23 +87,15 @@ def _quorum_cannot_return(observed: Observation) -> bool:
     return corruption_prevents_quorum(observed) or (quorum_is_lost(observed) and loss_is_certain(observed))
 
 
-def _blocker(observed: Observation, destination: Destination) -> str:
-    # A Job may reach ready members that the operator cannot.
-    if not observed.has_quorum and not any(pod.ready for pod in observed.pods):
-        return f"the members have no quorum{observed.pod_problems}"
-    if secret := observed.snapshots.missing_secret(destination):
-        return f"Secret {secret} does not exist; create it"
-    unusable = volume_problem(observed.snapshots.volumes, destination)
-    return unusable.message if unusable else ""
-
-
 def _await_job(observed: Observation, request: RestoreRequest, run: ObservedSnapshotJob) -> Plan:
     """Wait for a Job without a result. One that failed or cannot start is recreated, with the current settings."""
     seconds = observed.now - (run.ended or run.started)
     if run.running and not run.complaint:
-        if seconds < TIMEOUT_SECONDS:
+        if seconds < SAFETY_TIMEOUT_SECONDS:
             return _in_progress(run.name)
-        return _blocked(request, f"Job {run.name} did not finish in {TIMEOUT_SECONDS:g} s; delete it to try again")
+        return _blocked(
+            request, f"Job {run.name} did not finish in {SAFETY_TIMEOUT_SECONDS:g} s; delete it to try again"
+        )
     if run.running:
         problem = f"Job {run.name} cannot start: {run.complaint}"
     elif not run.succeeded:

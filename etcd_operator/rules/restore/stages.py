@@ -6,6 +6,8 @@ the same snapshot (etcd, "Disaster recovery") and a restarted operator resumes t
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
@@ -23,7 +25,7 @@ from etcd_operator.objects.restore_containers import cleans_up_at_start
 from etcd_operator.observation.auth import managed_auth_after_restore
 from etcd_operator.observation.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.evidence import corrupt_voters, deletion_releases_data, lost_voters
+from etcd_operator.observation.evidence import corrupt_voters, lost_voters
 from etcd_operator.observation.recovery import (
     ActiveRestore,
     FinishedRecovery,
@@ -45,42 +47,53 @@ from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
 from etcd_operator.rules.restore.safety import QUORUM_LOST, safety_snapshot, safety_snapshot_is_blocked
+from etcd_operator.rules.state.gate import admits, restore_operation, with_admission
 from etcd_operator.rules.state.record import save_recovery_state
 from etcd_operator.rules.state.recovery_progress import (
     awaits_restore,
     can_restore_without,
-    fits_on_volumes,
     members_stopped,
     rebuild_is_running,
+    stop_releases_data,
     stuck_pods,
+)
+from etcd_operator.rules.state.restore_checks import (
+    stop_obstacle,
+    unfinished_requests,
 )
 
 LATE_MEMBER_TIMEOUT_SECONDS = 300.0
 """How long to wait for the remaining members once the restored cluster has a quorum."""
 
 
+class _Verified(NamedTuple):
+    """An EtcdRestore whose controller has selected and verified the snapshot."""
+
+    request: RestoreRequest
+    selected: SelectedSnapshot
+
+
 def restore(observed: Observation) -> Plan | None:
     """Continue the restore in progress, or start a requested one."""
-    plan = _plan_restore(observed)
-    return None if plan is None or safety_snapshot_is_blocked(plan) else plan
+    state = observed.recovery_state
+    if stop_releases_data(observed):
+        reason = Reason(state.phase, "Not stopping the members: a PVC is being deleted, and would go with its pod")
+        return save_recovery_state(observed, replace(state, restoring=None, rebuild=None), reason)
+    if state.restoring is not None:
+        active = state.restoring
+        return _await_stop(observed, active) if active.stage == "Stopping" else _await_start(observed, active)
+    if awaits_restore(observed):
+        return _restore_new_cluster(observed)
+    return _restore_in_place(observed)
 
 
 def await_safety_snapshot(observed: Observation) -> Plan | None:
     """Report and retry a blocked safety snapshot. The other rules keep running, because they may remove the cause."""
-    plan = _plan_restore(observed)
-    return plan if plan is not None and safety_snapshot_is_blocked(plan) else None
-
-
-def _plan_restore(observed: Observation) -> Plan | None:
-    state = observed.recovery_state
-    if state.restoring is not None:
-        active = state.restoring
-        return _await_stop(observed, active) if active.stage == "Stopping" else _await_start(observed, active)
-    if rebuild_is_running(observed):
+    verified = _next_request(observed)
+    if verified is None or verified.request.source is None:
         return None
-    if awaits_restore(observed):
-        return _restore_new_cluster(observed)
-    return _restore_in_place(observed)
+    safety = safety_snapshot(observed, verified.request, verified.request.source.destination)
+    return safety if isinstance(safety, Plan) and safety_snapshot_is_blocked(safety) else None
 
 
 def _restore_new_cluster(observed: Observation) -> Plan:
@@ -109,35 +122,37 @@ def _writes_to(observed: Observation, source: RestoreSource) -> bool:
     return any(to.address(key_prefix(to, key.namespace, key.name)) == read for to in destinations)
 
 
-def _restore_in_place(observed: Observation) -> Plan | None:
-    """Start an EtcdRestore once its controller has selected and verified the snapshot.
-
-    All members must stop first. If too many are stuck on dead nodes for that, the others keep serving.
-    """
-    request = next((r for r in observed.restores.requests if not observed.recovery_state.is_finished(r.id)), None)
-    if request is None or observed.record is None:
+def _next_request(observed: Observation) -> _Verified | None:
+    """Return the EtcdRestore that lacks only its safety snapshot."""
+    request = next(iter(unfinished_requests(observed)), None)
+    if request is None or observed.record is None or observed.recovery_state.restoring is not None:
         return None
-    if not can_restore_without(stuck_pods(observed), observed.record, observed.spec.size):
-        return None
-    if any(deletion_releases_data(observed, pod.name) for pod in observed.pods):
+    if rebuild_is_running(observed) or awaits_restore(observed) or stop_obstacle(observed, request):
         return None
     run = observed.restores.run(request.id, "choose")
     if run is None or not run.succeeded or run.outcome.chosen is None:
         return None
-    if not fits_on_volumes(observed, run.outcome.chosen):
+    if request.source is not None and not run.reads(request.source.destination):
         return None
+    if not admits(observed, restore_operation(observed, request.description)):
+        return None
+    return _Verified(request, run.outcome.chosen)
+
+
+def _restore_in_place(observed: Observation) -> Plan | None:
+    """Take the safety snapshot of the next EtcdRestore, and then stop all members."""
+    if (verified := _next_request(observed)) is None:
+        return None
+    request = verified.request
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
-    if not run.reads(request.source.destination):
-        return None
-    if restore_volume_problem(observed.snapshots.volumes, request.source, observed.spec.size) is not None:
-        return None
     safety = safety_snapshot(observed, request, request.source.destination)
     if isinstance(safety, Plan):
-        return safety
-    state, reason = _initial_state(observed, request, request.source, run.outcome.chosen, safety)
+        return None if safety_snapshot_is_blocked(safety) else safety
+    state, reason = _initial_state(observed, request, request.source, verified.selected, safety)
     checks = [ConfirmLoss(lost_voters(observed), corrupt_voters(observed))] if safety == QUORUM_LOST else []
-    return save_recovery_state(observed, state, reason, *checks, ConfirmRestore(request.id))
+    plan = save_recovery_state(observed, state, reason, *checks, ConfirmRestore(request.id))
+    return with_admission(observed, restore_operation(observed, request.description), plan)
 
 
 def select_snapshot(observed: Observation, request: RestoreRequest, *confirmations: Action) -> Plan:

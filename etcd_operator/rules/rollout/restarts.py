@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from common.control.admission import Exemption, Operation
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.control.plan import Action
-from common.sdk import Plan, defer, proceed, wait
+from common.sdk import Plan, proceed, wait
 from etcd_operator.objects import quota
 from etcd_operator.observation.calls import RemoveMember, RestartMember
 from etcd_operator.observation.cluster import Observation
@@ -14,7 +19,13 @@ from etcd_operator.rules.membership.bootstrap import delete_pod
 from etcd_operator.rules.membership.scaling import is_caught_up, transfer_leadership, was_added
 from etcd_operator.rules.rollout.upgrade import target_release
 from etcd_operator.rules.rollout.upgrade_checks import changes_tls
+from etcd_operator.rules.security.tls import ca_operation
 from etcd_operator.rules.security.tls_switch import ENABLING_TLS, describe_stage
+from etcd_operator.rules.state.gate import admits, with_admission
+from etcd_operator.rules.state.member_changes import (
+    changes_version,
+    rollout_operation,
+)
 
 FAILING_POD_TIMEOUT_SECONDS = 15.0
 """The pod age from which a reported problem no longer counts as a transient startup error."""
@@ -57,7 +68,7 @@ def rolling_restart(observed: Observation) -> Plan | None:
         # It is not known yet which pods are outdated, and a new edit must not appear to be complete.
         return wait(code, "Waiting for the StatefulSet to observe its new template", REQUEUE_SOON_SECONDS)
     outdated = [p for p in observed.pods if p.outdated]
-    if not outdated and not _changes_version(observed):
+    if not outdated and not changes_version(observed):
         return None
     if stopping := [p.name for p in observed.pods if p.terminating]:
         return wait(code, f"Waiting for {join_names(stopping)} to restart{observed.pod_problems}")
@@ -81,8 +92,9 @@ def rolling_restart(observed: Observation) -> Plan | None:
     if unhealthy or unready or observed.leader is None:
         who = join_names(unhealthy or unready) or "the leader"
         return wait(code, f"Waiting for {who} to become healthy{observed.pod_problems}", REQUEUE_SOON_SECONDS)
-    if outdated and observed.operations.window.is_closed and not _is_urgent(observed):
-        return defer(f"a restart of {join_names(p.name for p in outdated)}")
+    operation = restart_operation(observed)
+    if operation is None or not admits(observed, operation):
+        return None
     if pinned:
         return wait(
             "RestartWouldLoseData",
@@ -94,13 +106,26 @@ def rolling_restart(observed: Observation) -> Plan | None:
     pod, member = max(pairs, key=lambda pair: (not pair[0].ready, not pair[1].leader, pair[1].ordinal))
     if observed.must_transfer_leadership(member):
         return transfer_leadership(observed, member, code)
-    return _restart(observed, pod, member)
+    return with_admission(observed, operation, _restart(observed, pod, member))
 
 
-def _is_urgent(observed: Observation) -> bool:
-    """Whether the restarts cannot wait for the maintenance window: they load other CAs, or raise a reached quota."""
-    distrusting = any(pod.trust not in ("", observed.tls.trust) for pod in observed.pods)
-    return distrusting or _needs_raised_quota(observed) or any(alarm.name == NOSPACE for alarm in observed.alarms)
+def restart_operation(observed: Observation) -> Operation | None:
+    """Return the rollout, with the reasons why its next restart cannot wait."""
+    rollout = rollout_operation(observed)
+    return None if rollout is None else replace(rollout, exemptions=tuple(_exemptions(observed)))
+
+
+def _exemptions(observed: Observation) -> Iterator[Exemption]:
+    if any(pod.trust not in ("", observed.tls.trust) for pod in observed.pods):
+        yield Exemption.CA_CHANGED
+    if _needs_raised_quota(observed) or any(alarm.name == NOSPACE for alarm in observed.alarms):
+        yield Exemption.OUT_OF_SPACE
+    unready = (pod for pod in observed.pods if pod.outdated and not pod.ready)
+    if any(pod.complaint or pod.unready_seconds >= STALL_TIMEOUT_SECONDS for pod in unready):
+        yield Exemption.ROLLBACK
+    # A CA is rotated only once no restart is pending.
+    if (rotation := ca_operation(observed)) is not None and Exemption.CERTIFICATE_EXPIRES in rotation.exemptions:
+        yield Exemption.CERTIFICATE_EXPIRES
 
 
 def _needs_raised_quota(observed: Observation) -> bool:
@@ -134,22 +159,13 @@ def _restart(observed: Observation, pod: ObservedPod, member: Member) -> Plan:
     return proceed(code, message, RemoveMember(member.pod, member.id))
 
 
-def _changes_version(observed: Observation) -> bool:
-    deployed = observed.deployed_version
-    if deployed is None:
-        return False
-    return any(v != deployed for v in observed.versions()) or (
-        observed.cluster_minor is not None and observed.cluster_minor != deployed.line
-    )
-
-
 def _enables_tls(observed: Observation) -> bool:
     return observed.tls.config.stage in ("Preparing", "Encrypting")
 
 
 def _reason_code(observed: Observation) -> str:
     deployed = observed.deployed_version
-    if deployed is None or not _changes_version(observed):
+    if deployed is None or not changes_version(observed):
         return ENABLING_TLS if _enables_tls(observed) else "Rolling"
     return "Downgrading" if any(v > deployed for v in observed.versions()) else "Upgrading"
 
@@ -176,7 +192,7 @@ def _is_stalled(observed: Observation, pod: ObservedPod) -> bool:
 def _report_stall(observed: Observation, pod: ObservedPod) -> Plan:
     """Report the pod that stalls the rollout, the kubelet's error, and how to continue."""
     deployed = observed.stateful_set
-    if not _changes_version(observed) or deployed is None:
+    if not changes_version(observed) or deployed is None:
         return wait("RollStalled", f"{pod.name} is not healthy with the new pod template{observed.pod_problems}")
     back = next((v for v in sorted(observed.versions()) if v != deployed.version), None)
     advice = "Correct spec.version" if back is None else f"Correct spec.version, or set it back to {back}"

@@ -5,13 +5,15 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
-from common.sdk import Apply, Plan, Reason, defer, proceed, wait
+from common.sdk import Apply, Plan, Reason, proceed, wait
 from etcd_operator.api.versions import MinorVersion, Version, known_release, parse_version, version_change_blocker
 from etcd_operator.objects.names import RELEASE_ANNOTATION, image_for_version
 from etcd_operator.observation.calls import CancelDowngrade, EnableDowngrade, TurnLog
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules.rollout import upgrade_checks
+from etcd_operator.rules.state.gate import base_gate
 
 DOWNGRADE_CLOSE_TIMEOUT_SECONDS = 60.0
 """The age of the youngest pod by which etcd should have closed a finished downgrade. The leader checks every 5s."""
@@ -37,7 +39,7 @@ class TargetRelease(Struct, frozen=True, kw_only=True):
     imminent: bool = False
     """True if only a short step precedes the version change, whose rollout then also applies any other edit."""
     deferred: bool = False
-    """True if the change to the desired version waits for the maintenance window."""
+    """True if the change to the desired version waits for its turn."""
 
 
 def target_release(observed: Observation) -> TargetRelease:
@@ -50,18 +52,50 @@ def target_release(observed: Observation) -> TargetRelease:
     if release.blocked_by is not None and release.blocked_by.code == UPGRADE_REFUSED:
         return release
     deployed = observed.template_release
-    if deployed is None or not _waits_for_window(observed, deployed[0]):
+    if deployed is None or (operation := _version_change(observed)) is None or _needs_no_turn(observed, deployed[0]):
+        return release
+    blocker = base_gate(observed).blocker(operation)
+    if blocker is None or (blocker.type is OperationType.SNAPSHOT and release.awaits_snapshot):
         return release
     return TargetRelease(version=deployed[0], image=deployed[1], deferred=True)
 
 
-def _waits_for_window(observed: Observation, deployed: Version) -> bool:
-    """Whether a version change has not begun and is no repair. Once in the template, any new pod would run it."""
-    if not observed.operations.window.is_closed or parse_version(observed.spec.version) == deployed:
-        return False
-    begun = observed.protocol.downgrade_to is not None or any(version != deployed for version in observed.versions())
-    broken = observed.template_too_old or (not observed.has_quorum and any(pod.complaint for pod in observed.pods))
-    return observed.bootstrapped and not (begun or broken or observed.recovery_state.in_progress or observed.is_standby)
+def pending_upgrade(observed: Observation) -> Operation | None:
+    """Return the version change that has not reached the pod template, or that does so in this reconcile."""
+    operation = _version_change(observed)
+    if operation is None or observed.importing or observed.recovery_state.phase:
+        return operation
+    release = target_release(observed)
+    if release.blocked_by is None:
+        return replace(operation, started=not (release.deferred or observed.spec.paused))
+    if release.blocked_by.code == UPGRADE_REFUSED:
+        return replace(operation, obstacle="a spec.version that the cluster can change to")
+    if release.prerequisite is not None or release.imminent:
+        return operation
+    return replace(operation, obstacle="a new snapshot" if release.awaits_snapshot else "healthy members")
+
+
+def _version_change(observed: Observation) -> Operation | None:
+    """Once a version is in the template, any new pod runs it. So it is the template that waits."""
+    deployed = observed.template_release
+    if deployed is None or parse_version(observed.spec.version) == deployed[0]:
+        return None
+    cannot_start = not observed.has_quorum and any(pod.complaint for pod in observed.pods)
+    exemptions = (Exemption.ROLLBACK,) if cannot_start or _corrects_upgrade(observed, deployed[0]) else ()
+    description = f"the change from etcd {deployed[0]} to {observed.spec.version}"
+    return Operation(OperationType.UPGRADE, description, exemptions=exemptions)
+
+
+def _corrects_upgrade(observed: Observation, deployed: Version) -> bool:
+    """Whether the template has a version that some members do not run, and that is no longer desired."""
+    mixed = any(version != deployed for version in observed.versions())
+    return mixed or observed.template_too_old or observed.protocol.downgrade_to is not None
+
+
+def _needs_no_turn(observed: Observation, deployed: Version) -> bool:
+    """Whether the template is only corrected, or all pods are about to start from it anyway."""
+    starting = not observed.bootstrapped or observed.recovery_state.in_progress or observed.is_standby
+    return starting or _corrects_upgrade(observed, deployed)
 
 
 def _release_at_any_time(observed: Observation) -> TargetRelease:
@@ -233,7 +267,7 @@ def change_minor_version(observed: Observation) -> Plan | None:
     """Run the prerequisite of a minor version change, or wait until the change can start or has finished."""
     release = target_release(observed)
     if release.deferred:
-        return defer(f"the change from etcd {release.version} to {observed.spec.version}")
+        return None
     if release.blocked_by is None:
         return _await_cluster_version(observed, release.version)
     if release.blocked_by.code == UPGRADE_REFUSED:

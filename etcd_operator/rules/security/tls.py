@@ -8,13 +8,16 @@ from __future__ import annotations
 
 import re
 
+from msgspec.structs import replace
+
 from common.certificates import rules
 from common.certificates.handshake_error import HANDSHAKE_FAILED, Cause, describe_handshake_errors
 from common.certificates.observation import RotationContext
 from common.certificates.spec import DesiredCertificates, is_ip_address, matches_hostname
+from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import join_names
 from common.resources.fields import SUBDOMAIN_PATTERN
-from common.sdk import Plan, Reason, Refused, Step, defer, wait
+from common.sdk import Plan, Reason, Refused, Step, wait
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects import tls as tls_objects
@@ -23,6 +26,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.tls import TlsObservation, desired_tls_config
 from etcd_operator.observation.tls_switch import BOTH_PROTOCOLS_SINCE
+from etcd_operator.rules.state.gate import admits
 
 MIN_VALIDITY_SECONDS = 3600.0
 """Also cert-manager's minimum. A shorter validity leaves no time to notice a failing renewal."""
@@ -184,7 +188,35 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the steps that are due for the CA and the peer, server and client certificates."""
     if observed.tls.config.target.mode != "Own":
         return ()
-    return rules.certificate_steps(*_rotation_inputs(observed))
+    desired, certificates, context = _rotation_inputs(observed)
+    change = _due_ca_change(observed, desired, context)
+    waits = change is not None and not admits(observed, change)
+    return rules.certificate_steps(desired, certificates, replace(context, defers_restarts=waits))
+
+
+def ca_operation(observed: Observation) -> Operation | None:
+    """Return the change of the CA that is due or under way. There is none while both CAs are merely trusted."""
+    ca = observed.tls.authority
+    if observed.tls.config.target.mode != "Own" or ca is None:
+        return None
+    desired, certificates, context = _rotation_inputs(observed)
+    restarting = any(pod.trust != certificates.trust for pod in observed.pods)
+    reissuing = certificates.stale or any(leaf.issuer != ca.key_id for leaf in certificates.leaves.values())
+    if certificates.rotating and (restarting or reissuing):
+        return Operation(OperationType.CA_ROTATION, "rotating the CA", started=True)
+    return _due_ca_change(observed, desired, context)
+
+
+def _due_ca_change(observed: Observation, desired: DesiredCertificates, context: RotationContext) -> Operation | None:
+    ca = observed.tls.authority
+    work = rules.deferred_ca_change(desired, observed.tls, replace(context, at_rest=True, defers_restarts=True))
+    if ca is None or not work:
+        return None
+    exemptions = [Exemption.NO_RESTART] if _runs_no_member(observed) else []
+    if not observed.operations.window.defers(ca.not_after):
+        exemptions.append(Exemption.CERTIFICATE_EXPIRES)
+    obstacle = "" if context.at_rest or observed.tls.rotating else "healthy members with no restart pending"
+    return Operation(OperationType.CA_ROTATION, work, obstacle=obstacle, exemptions=tuple(exemptions))
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
@@ -201,9 +233,6 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the members to follow a CA rotation."""
-    must_wait = observed.tls.config.target.mode == "Own" and observed.operations.window.is_closed
-    if must_wait and (work := rules.deferred_ca_change(*_rotation_inputs(observed))):
-        return defer(work)
     if not observed.tls.rotating:
         return None
     if not all_members_trust_ca(observed):
@@ -233,8 +262,8 @@ def can_drop_previous_ca(observed: Observation) -> bool:
 
 def _rotation_inputs(observed: Observation) -> tuple[DesiredCertificates, TlsObservation, RotationContext]:
     # While no member runs, even an expired CA can be replaced.
-    stopped = observed.is_standby or (observed.operations.hibernation.stopped and not observed.pods)
-    trusted, ca = stopped or all_members_trust_ca(observed), observed.tls.authority
+    stopped = _runs_no_member(observed)
+    trusted = stopped or all_members_trust_ca(observed)
     restarting = observed.tls.config.switch is not None or any(p.outdated for p in observed.pods)
     context = RotationContext(
         now=observed.now,
@@ -243,6 +272,9 @@ def _rotation_inputs(observed: Observation) -> tuple[DesiredCertificates, TlsObs
         # a rotation restarts every member, twice
         at_rest=stopped or (observed.leader is not None and trusted and not restarting),
         trust_before=observed.tls.deployed_trust,
-        defers_restarts=not stopped and ca is not None and observed.operations.window.defers(ca.not_after),
     )
     return tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, context
+
+
+def _runs_no_member(observed: Observation) -> bool:
+    return observed.is_standby or (observed.operations.hibernation.stopped and not observed.pods)

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import Apply, Plan, Step, defer, proceed, wait
+from common.control.admission import Operation, OperationType
+from common.sdk import Apply, Plan, Step, proceed, wait
 from etcd_operator.api import v1
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url
@@ -20,6 +21,7 @@ from etcd_operator.observation.tls import (
 )
 from etcd_operator.observation.tls_switch import next_stage
 from etcd_operator.rules.membership.scaling import is_caught_up
+from etcd_operator.rules.state.gate import admits
 from etcd_operator.rules.state.record import next_record_with_release
 
 ENABLING_TLS = "EnablingTLS"
@@ -37,18 +39,30 @@ def enable_tls(observed: Observation) -> Plan | None:
     Source: etcd, "Runtime reconfiguration: update advertise peer URLs".
     """
     config = observed.tls.config
+    if (operation := switch_operation(observed)) is not None and not admits(observed, operation):
+        return None
     if (update := next_url_update(observed)) is not None:
         return proceed(ENABLING_TLS, f"Setting the peer URLs of {update.pod} to {', '.join(update.urls)}", update)
-    if config.switch is None or observed.record is None or observed.tls.pending or _blocker(observed):
+    if operation is None or observed.record is None:
         return None
-    if observed.operations.window.is_closed and any(pod.outdated for pod in observed.pods):
-        return defer("enabling TLS")
     if not _is_at_rest(observed):
         return wait(ENABLING_TLS, f"{describe_stage(config)}; waiting for healthy members{observed.pod_problems}")
     following = next_stage(config)
     record = next_record_with_release(observed)
     saved = members_config_map(replace(observed, tls=replace(observed.tls, config=following)), record)
     return proceed(ENABLING_TLS, describe_stage(following) or "TLS is enabled", Apply(saved))
+
+
+def switch_operation(observed: Observation) -> Operation | None:
+    """Return the switch to TLS. The members can stay in any of its stages, so it delays nothing."""
+    if observed.tls.config.switch is None:
+        return None
+    obstacle = ""
+    if observed.tls.pending:
+        obstacle = "cert-manager to issue the certificates"
+    elif observed.source_members:
+        obstacle = "the removal of the unmanaged members"
+    return Operation(OperationType.TLS_SWITCH, "enabling TLS", obstacle=obstacle)
 
 
 def next_url_update(observed: Observation) -> UpdatePeerUrls | None:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import msgspec
 from msgspec.structs import replace
 
-from common.control.verdict import STANDBY
-from common.sdk import Condition, Plan
+from common.control.verdict import HIBERNATED, STANDBY
+from common.sdk import Condition, Plan, Reason
 from etcd_operator.api.v1_standby import StandbyStatus
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.standby import MAX_LAG_SECONDS, STANDBY_FIELD
@@ -20,10 +22,13 @@ STANDBY_METRIC_HELP = {
 }
 
 
-def with_standby_status(observed: Observation, plan: Plan) -> Plan:
-    """Replace the health in the plan of a standby, which has no etcd members."""
+def with_standby_status(observed: Observation, plan: Plan, *, stopped: bool, halted: bool) -> Plan:
+    """Replace the health in the plan of a standby, whose followers go on even if the rules are `halted`."""
+    if stopped:
+        resting = Condition(STANDBY, "False", HIBERNATED, "The standby follows the backup again once it is resumed")
+        return replace(plan, conditions=(*plan.conditions, resting))
     status = _standby_status(observed)
-    state, code, message = _state(observed, plan, status)
+    state, code, message = _state(observed, () if halted else plan.reasons, status)
     health = {
         "Available": Condition("Available", "False", STANDBY, "A standby serves no clients until it is promoted"),
         "Degraded": Condition("Degraded", "True" if state == "Degraded" else "False", code, message),
@@ -36,7 +41,7 @@ def with_standby_status(observed: Observation, plan: Plan) -> Plan:
     return replace(
         plan,
         conditions=(*(health.get(condition.type, condition) for condition in plan.conditions), own),
-        status={**plan.status, "phase": STANDBY, "standby": fields},
+        status={**plan.status, "standby": fields},
         metrics={**plan.metrics, **lag, "etcd_standby_healthy": float(state == STANDBY)},
     )
 
@@ -51,10 +56,10 @@ def _standby_status(observed: Observation) -> StandbyStatus | None:
     return StandbyStatus(timeline=end.timeline, revision=end.revision, time=end.time, lag_seconds=lag)
 
 
-def _state(observed: Observation, plan: Plan, status: StandbyStatus | None) -> tuple[str, str, str]:
+def _state(observed: Observation, reasons: Sequence[Reason], status: StandbyStatus | None) -> tuple[str, str, str]:
     """Return the type of the condition that is True, with its reason and message."""
-    if plan.reasons:
-        return "Progressing", plan.reasons[0].code, plan.reasons[0].message
+    if reasons:
+        return "Progressing", reasons[0].code, reasons[0].message
     reports = {pod: observed.followers.get(pod) for pod in map(observed.pod_name, range(observed.spec.size))}
     for pod, report in reports.items():
         if report is not None and report.failing:

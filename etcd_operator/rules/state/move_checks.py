@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
+from common.control.admission import Operation
 from common.operations.moves import fit_problem
 from common.sdk import Reason
 from etcd_operator.objects import quota
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.members import ObservedPvc
-from etcd_operator.observation.volume_move import active_move, desired_move, pvcs_to_replace, template_volume
-
-
-def remaining_pvcs(observed: Observation) -> list[ObservedPvc]:
-    """Return the PVCs that are still to be replaced, apart from those of surplus members."""
-    return [pvc for pvc in pvcs_to_replace(observed) if pvc.ordinal < observed.spec.size]
+from etcd_operator.observation.volume_move import active_move, desired_move, template_volume
+from etcd_operator.rules.state.gate import admits
+from etcd_operator.rules.state.member_changes import (
+    move_operation,
+    remaining_pvcs,
+)
 
 
 def warn_data_does_not_fit(observed: Observation) -> Reason | None:
@@ -33,6 +35,15 @@ def may_replace_volumes(observed: Observation) -> bool:
     return bool(remaining_pvcs(observed)) and warn_data_does_not_fit(observed) is None
 
 
+def admitted_move(observed: Observation) -> Operation | None:
+    """Return the move if it may go on with another volume."""
+    move = move_operation(observed) if may_replace_volumes(observed) else None
+    if move is None:
+        return None
+    operation = replace(move, started=False)
+    return operation if admits(observed, operation) else None
+
+
 def desired_size(observed: Observation) -> int:
     """Return the number of members that the cluster should have now.
 
@@ -43,4 +54,4 @@ def desired_size(observed: Observation) -> int:
         return size
     if observed.member_of(observed.pod_name(size)) is not None:
         return size + 1
-    return size + 1 if may_replace_volumes(observed) and not observed.operations.window.is_closed else size
+    return size if admitted_move(observed) is None else size + 1

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from etcd_operator.api.versions import Version
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.state import ClusterRecord
@@ -37,6 +38,14 @@ def quorum_is_back(observed: Observation) -> bool:
     return active is not None and active.stage == "Stopping" and observed.has_quorum
 
 
+def stop_releases_data(observed: Observation) -> bool:
+    """Whether a PVC was deleted between the start of a restore or rebuild and the scale-down that would release it."""
+    active = observed.recovery_state.restoring or observed.recovery_state.rebuild
+    if active is None or active.stage != "Stopping" or not observed.replicas:
+        return False
+    return any(deletion_releases_data(observed, pod.name) for pod in observed.pods)
+
+
 def rebuild_is_running(observed: Observation) -> bool:
     """Whether the rebuild Job uses the survivor's volume or is about to. A failed Job does not count."""
     active = observed.recovery_state.rebuild
@@ -51,6 +60,8 @@ def recovery_replicas(observed: Observation) -> int | None:
     state = observed.recovery_state
     if observed.is_standby:
         return observed.spec.size
+    if stop_releases_data(observed):
+        return None
     if state.restoring is not None:
         return 0 if state.restoring.stage == "Stopping" else len(state.restoring.members)
     if state.rebuild is not None:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import join_names
 from common.kube.quantity import to_bytes
-from common.sdk import Plan, Reason, defer, proceed, timestamp, wait
+from common.sdk import Plan, Reason, proceed, timestamp, wait
 from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MEBIBYTE
@@ -15,6 +16,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm, Member
 from etcd_operator.observation.state import DISARM_ATTEMPT, RECLAIM_ATTEMPT
 from etcd_operator.rules.membership.scaling import transfer_leadership
+from etcd_operator.rules.state.gate import admits, with_admission
 from etcd_operator.rules.state.record import save_state_after, save_state_before
 from etcd_operator.rules.state.volume_space import (
     default_quota,
@@ -40,9 +42,10 @@ def reclaim_space(observed: Observation) -> Plan | None:
     before it starts, so that a member that the kubelet kills during one is not asked again forever. Source: etcd,
     "Maintenance: space quota".
     """
-    alarms = [a for a in observed.alarms if a.name == NOSPACE]
-    if not alarms or not observed.spec.maintenance.heal_no_space:
+    operation = reclaim_operation(observed)
+    if operation is None or not admits(observed, operation):
         return None
+    alarms = [a for a in observed.alarms if a.name == NOSPACE]
     state, now, disarm = observed.maintenance_state, observed.now, [Disarm(a) for a in alarms]
     if not state.space_since and not state.backoff_until(DISARM_ATTEMPT, now) and _is_below_quota(observed, alarms):
         tries = {what: entry for what, entry in state.tries.items() if what != RECLAIM_ATTEMPT}
@@ -62,6 +65,20 @@ def reclaim_space(observed: Observation) -> Plan | None:
         return wait("MakingRoom", f"Quota exceeded. Waiting for a response from {join_names(silent)}")
     plan = proceed("MakingRoom", "Disarming NOSPACE after defragmentation", *disarm)
     return save_state_after(observed, plan, replace(state.with_attempt(RECLAIM_ATTEMPT, now), space_since=0.0))
+
+
+def reclaim_operation(observed: Observation) -> Operation | None:
+    """Return the work on a NOSPACE alarm. It starts with the alarm, which no other operation can end."""
+    if not observed.spec.maintenance.heal_no_space or all(alarm.name != NOSPACE for alarm in observed.alarms):
+        return None
+    backs_off = observed.maintenance_state.backoff_until(RECLAIM_ATTEMPT, observed.now)
+    return Operation(
+        OperationType.MAINTENANCE,
+        "clearing the NOSPACE alarm",
+        started=True,
+        obstacle="its next attempt" if backs_off else "",
+        exemptions=(Exemption.OUT_OF_SPACE,),
+    )
 
 
 def _is_below_quota(observed: Observation, alarms: list[Alarm]) -> bool:
@@ -133,15 +150,25 @@ def defragment(observed: Observation) -> Plan | None:
     Compaction never shrinks the database file, which counts toward the quota and the size of snapshots. The attempt is
     recorded first, so that one that times out is not repeated in every reconcile. Source: etcd, "Maintenance".
     """
+    operation = defragment_operation(observed)
+    if operation is None or not admits(observed, operation):
+        return None
+    return with_admission(observed, operation, _defragment_next(observed, _due_members(observed), "Defragmenting", ""))
+
+
+def defragment_operation(observed: Observation) -> Operation | None:
+    """Return the defragmentation, if one is due and safe."""
+    due = _due_members(observed)
+    return Operation(OperationType.MAINTENANCE, f"defragmenting {join_names(m.pod for m in due)}") if due else None
+
+
+def _due_members(observed: Observation) -> list[Member]:
     if not observed.members or not all(m.alive and not m.learner for m in observed.members) or observed.alarms:
-        return None
+        return []
     if not all(p.ready and not p.terminating for p in observed.pods) or observed.leader is None:
-        return None
-    roomy = [m for m in observed.members if has_room_to_defragment(observed, m)]
-    due = [m for m in roomy if _is_fragmented(observed, m) or _is_scheduled(observed, m)]
-    if due and observed.operations.window.is_closed:
-        return defer(f"defragmenting {join_names(m.pod for m in due)}")
-    return _defragment_next(observed, due, "Defragmenting", "") if due else None
+        return []
+    due = (m for m in observed.members if _is_fragmented(observed, m) or _is_scheduled(observed, m))
+    return [member for member in due if has_room_to_defragment(observed, member)]
 
 
 def _is_fragmented(observed: Observation, member: Member) -> bool:

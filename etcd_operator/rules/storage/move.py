@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.operations.moves import MOVING_VOLUMES
-from common.sdk import Plan, defer, proceed, wait
+from common.sdk import Plan, proceed, wait
 from etcd_operator.observation.calls import RemoveMember, VerifyCopies
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
 from etcd_operator.observation.volume_move import active_move, desired_move, pvcs_to_replace, template_volume
 from etcd_operator.rules.membership.scaling import is_caught_up, transfer_leadership
 from etcd_operator.rules.rollout.upgrade import target_release
-from etcd_operator.rules.state.move_checks import may_replace_volumes, remaining_pvcs, warn_data_does_not_fit
+from etcd_operator.rules.state.gate import with_admission
+from etcd_operator.rules.state.member_changes import (
+    remaining_pvcs,
+)
+from etcd_operator.rules.state.move_checks import admitted_move, warn_data_does_not_fit
 from etcd_operator.rules.storage.pvcs import orphan_delete
 
 
@@ -50,15 +54,15 @@ def remove_learner_on_old_volume(observed: Observation) -> Plan | None:
 def replace_volume(observed: Observation) -> Plan | None:
     """Remove the next member that has an old volume, the leader last. Its PVC is deleted before it rejoins."""
     move = active_move(observed)
-    if move is None or not may_replace_volumes(observed):
+    if move is None or (operation := admitted_move(observed)) is None:
         return None
+    if target_release(observed).version != observed.deployed_version:
+        return None  # this reconcile starts an upgrade
     pods = [pvc.pod for pvc in remaining_pvcs(observed)]
     work = f"{join_names(pods)} to volumes of {move.target}"
-    if observed.operations.window.is_closed:
-        return defer(f"moving {work}")
     old = [member for member in observed.own_voters if member.pod in pods]
     member = min(old, key=lambda m: (m.leader, m.ordinal), default=None)
-    if member is None or observed.protocol.downgrade_to is not None:
+    if member is None:
         return None
     if blocker := replacement_blocker(observed, member):
         # A restart may be what fixes a member.
@@ -69,7 +73,8 @@ def replace_volume(observed: Observation) -> Plan | None:
     if observed.has_just_started_voter:
         return wait(MOVING_VOLUMES, "Waiting for the members' connections to stabilize", REQUEUE_SOON_SECONDS)
     message = f"Replacing {member.pod} to move it to a volume of {move.target}"
-    return proceed(MOVING_VOLUMES, message, VerifyCopies(member.id), RemoveMember(member.pod, member.id))
+    plan = proceed(MOVING_VOLUMES, message, VerifyCopies(member.id), RemoveMember(member.pod, member.id))
+    return with_admission(observed, operation, plan)
 
 
 def replacement_blocker(observed: Observation, leaving: Member) -> str:

@@ -1,0 +1,121 @@
+"""All operations of a cluster, in the order of its rules. The status and the schedules follow from them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from common.control.admission import Operation, OperationType
+from common.control.outcome import join_names
+from common.operations.gate import Gate
+from common.operations.table import STATES
+from common.sdk import Plan
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.volume_move import pvcs_to_replace
+from etcd_operator.rules.membership.remediation import corrupt_members, is_lost
+from etcd_operator.rules.rollout.rebalancing import rebalance_operation
+from etcd_operator.rules.rollout.restarts import restart_operation
+from etcd_operator.rules.rollout.upgrade import pending_upgrade
+from etcd_operator.rules.security.tls import ca_operation
+from etcd_operator.rules.security.tls_switch import switch_operation
+from etcd_operator.rules.state import member_changes
+from etcd_operator.rules.state.gate import RESUMED, base_gate
+from etcd_operator.rules.state.move_checks import desired_size, warn_data_does_not_fit
+from etcd_operator.rules.storage.growth import grow_full_volume
+from etcd_operator.rules.storage.maintenance import defragment_operation, reclaim_operation
+from etcd_operator.rules.validation import requested_bytes
+
+_INDEPENDENT = (*STATES, OperationType.SNAPSHOT, OperationType.STANDBY, OperationType.CREATE)
+"""These go on without the cluster's rules."""
+_TAKING_TURNS = (OperationType.SCALE_DOWN, OperationType.VOLUME_MOVE, OperationType.RESTART)
+"""Which of these is next depends on the members' health."""
+
+
+def full_gate(observed: Observation, outcome: Plan | None = None) -> Gate:
+    """Return what runs and what is requested under a valid spec. `outcome` is the plan of the rule that acts."""
+    gate = base_gate(observed)
+    started = {operation.type for operation in gate.operations if operation.started}
+    requested = (one for one in _requested(observed) if one is not None and (one.started or one.type not in started))
+    admissions = (step.admission for step in (outcome.steps if outcome else ()))
+    acting = (admission.operation for admission in admissions if admission is not None)
+    return gate.including(*requested, *(replace(one, started=True) for one in acting if one.type in _TAKING_TURNS))
+
+
+def halted_gate(observed: Observation, obstacle: str) -> Gate:
+    """Return the operations of a cluster whose rules cannot run."""
+
+    def halted(operation: Operation) -> Operation:
+        stays_stopped = operation.type is OperationType.HIBERNATE and operation.started
+        if stays_stopped or operation.type in _INDEPENDENT:
+            return operation
+        return replace(operation, obstacle=operation.obstacle or obstacle)
+
+    return Gate(tuple(map(halted, base_gate(observed).operations)))
+
+
+def _requested(observed: Observation) -> Iterator[Operation | None]:
+    yield _growth(observed)
+    if observed.is_standby or not observed.bootstrapped:
+        return
+    if not observed.importing and not observed.recovery_state.phase:
+        yield _repair(observed)
+        yield reclaim_operation(observed)
+        yield from _scaling(observed)
+    yield _move(observed)
+    rollout = None if observed.operations.hibernation.stopped else restart_operation(observed)
+    if rollout is not None and (observed.importing or observed.recovery_state.phase):
+        rollout = replace(rollout, started=False)
+    yield rollout
+    yield switch_operation(observed)
+    yield ca_operation(observed)
+    yield pending_upgrade(observed)
+    if not observed.importing:
+        yield defragment_operation(observed)
+        yield rebalance_operation(observed)
+
+
+def _growth(observed: Observation) -> Operation | None:
+    if observed.ephemeral:
+        return None
+    desired = requested_bytes(observed) or 0
+    leaving = pvcs_to_replace(observed)
+    small = [pvc.name for pvc in observed.claims if pvc.growing or (pvc.may_grow(desired) and pvc not in leaving)]
+    if not small and grow_full_volume(observed) is None:
+        return None
+    description = f"expanding PVC {join_names(small)}" if small else "expanding the nearly full PVCs"
+    obstacle = ""
+    if observed.expandable is False:
+        obstacle = "a StorageClass that allows expansion"
+    elif observed.operations.hibernation.stopped:
+        obstacle = RESUMED  # a file system grows only while a pod mounts it
+    return Operation(OperationType.GROWTH, description, obstacle=obstacle)
+
+
+def _repair(observed: Observation) -> Operation | None:
+    corrupt = corrupt_members(observed)
+    pods = [member.pod for member in observed.own_members if member.id in corrupt or is_lost(member)]
+    down = {member.pod for member in observed.own_members if not member.alive}
+    outdated = (pod for pod in observed.pods if pod.outdated and not pod.ready and not pod.terminating)
+    pods += [pod.name for pod in outdated if pod.complaint or pod.name in down]
+    return member_changes.repair_operation(pods) if pods else None
+
+
+def _scaling(observed: Observation) -> Iterator[Operation | None]:
+    if observed.has_quorum:
+        yield member_changes.join_operation(observed)
+        if max(member.ordinal for member in observed.members) >= desired_size(observed):
+            yield member_changes.scale_down_operation(observed)
+    elif 0 < observed.replicas < observed.spec.size:
+        yield replace(member_changes.scale_up_operation(observed), obstacle="a quorum")
+    elif observed.replicas > observed.spec.size and not member_changes.remaining_pvcs(observed):
+        yield replace(member_changes.scale_down_operation(observed), obstacle="a quorum")
+
+
+def _move(observed: Observation) -> Operation | None:
+    move = member_changes.move_operation(observed)
+    if move is None or move.started:
+        return move
+    if warn_data_does_not_fit(observed) is not None:
+        return replace(move, obstacle="a size that the data fits in")
+    return move if observed.has_quorum else replace(move, obstacle="a quorum")

@@ -1,0 +1,81 @@
+"""Adds everything that a cluster reports to its plan. Every state goes through here, so none hides another."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.operations.balance import with_balance
+from common.operations.gate import PAUSE, Gate
+from common.operations.growth import usage_metrics
+from common.operations.moves import moves_annotation
+from common.operations.report import with_gate
+from common.operations.settings import with_operations
+from common.sdk import Condition, Plan, Reason
+from common.snapshot.rules import snapshot_events, snapshot_metrics
+from etcd_operator.api import v1
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.volume_move import desired_move
+from etcd_operator.rules import status
+from etcd_operator.rules.backup.snapshots import describe_snapshot, with_schedule_status
+from etcd_operator.rules.backup.stream_status import with_stream_status
+from etcd_operator.rules.live_import.status import import_annotations
+from etcd_operator.rules.rollout.hibernation import with_hibernation_status
+from etcd_operator.rules.rollout.upgrade import release_annotation
+from etcd_operator.rules.standby.status import with_promotion_status, with_standby_status
+from etcd_operator.rules.storage.growth import volume_usages
+from etcd_operator.rules.storage.maintenance import space_metrics
+
+
+def with_report(
+    observed: Observation, plan: Plan, gate: Gate, *, stopped: bool = False, halted: Reason | None = None
+) -> Plan:
+    """Add conditions, status, events and metrics.
+
+    `stopped` means that hibernation keeps the members from running, and `halted` says why no rule acts.
+    """
+    stopped = stopped or (halted is not None and observed.operations.hibernation.stopped)
+    plan = with_schedule_status(_with_cluster_status(observed, plan), gate, idle=stopped or observed.is_standby)
+    plan = with_stream_status(observed, plan, idle=stopped or observed.is_standby)
+    plan = with_promotion_status(observed, plan)
+    if observed.is_standby:
+        plan = with_standby_status(observed, plan, stopped=stopped, halted=halted is not None)
+    plan = with_hibernation_status(observed, plan, gate, stopped=stopped)
+    if halted is not None:
+        plan = _without_progress(plan, halted)
+    plan = with_gate(plan, gate)
+    return _with_routine_operations(observed, plan, gate) if observed.key.kind == v1.KIND.key else plan
+
+
+def _with_cluster_status(observed: Observation, plan: Plan) -> Plan:
+    usage = usage_metrics(volume_usages(observed) if observed.database_bytes else ())
+    return replace(
+        plan,
+        conditions=status.build_conditions(observed, plan),
+        status=status.build_status(observed, plan),
+        annotations={**plan.annotations, **import_annotations(observed), **release_annotation(observed)},
+        unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
+        events=plan.events + snapshot_events(observed.snapshots, describe_snapshot),
+        metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **space_metrics(observed), **usage},
+    )
+
+
+def _without_progress(plan: Plan, why: Reason) -> Plan:
+    halted = Condition("Progressing", "False", why.code, why.message)
+    conditions = tuple(halted if condition.type == halted.type else condition for condition in plan.conditions)
+    return replace(plan, conditions=conditions, reasons=(why, *(reason for reason in plan.reasons if reason != why)))
+
+
+def _with_routine_operations(observed: Observation, plan: Plan, gate: Gate) -> Plan:
+    """A paused cluster reports these too, but records nothing."""
+    paused = PAUSE in gate.operations
+    if not paused:
+        desired = desired_move(observed)
+        moves = moves_annotation({} if desired is None else {observed.key.name: desired})
+        plan = replace(plan, annotations={**plan.annotations, **moves})
+    complete = len(observed.pods) == len(observed.voters) == observed.spec.size
+    settled = complete and all(pod.ready for pod in observed.pods) and not paused
+    plan = with_balance(
+        plan, observed.imbalance, settled=settled, moves=observed.operations.rebalances, setting="spec.rebalancing"
+    )
+    unpaused = Gate(tuple(operation for operation in gate.operations if operation != PAUSE))
+    return with_operations(plan, observed.operations, observed.now, unpaused.deferred)

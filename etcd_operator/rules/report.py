@@ -77,5 +77,4 @@ def _with_routine_operations(observed: Observation, plan: Plan, gate: Gate) -> P
     plan = with_balance(
         plan, observed.imbalance, settled=settled, moves=observed.operations.rebalances, setting="spec.rebalancing"
     )
-    unpaused = Gate(tuple(operation for operation in gate.operations if operation != PAUSE))
-    return with_operations(plan, observed.operations, observed.now, unpaused.deferred)
+    return with_operations(plan, observed.operations, observed.now, gate.deferred)

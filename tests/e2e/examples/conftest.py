@@ -35,20 +35,30 @@ class Postgres:
         self.cluster.apply(self.manifest(**spec), self.namespace)
         return self.wait()
 
-    def edit(self, until="Settled", **spec):
+    def patch(self, **spec):
         self.cluster.patch(API_VERSION, KIND, self.namespace, self.name, {"spec": spec})
+
+    def edit(self, until="Settled", **spec):
+        self.patch(**spec)
         return self.wait(until)
 
     def wait(self, reason="Settled"):
+        self.await_condition("Ready", reason)
+        return self.status
+
+    def condition(self, type_):
+        return next((c for c in self.status.get("conditions", ()) if c["type"] == type_), {})
+
+    def await_condition(self, type_, reason, text=""):
         def reached():
             found = self.cluster.get(API_VERSION, KIND, self.namespace, self.name) or {}
             self.status = found.get("status", {})
-            ready = next((c for c in self.status.get("conditions", ()) if c["type"] == "Ready"), {})
-            current = bool(ready) and ready["observedGeneration"] == found["metadata"]["generation"]
-            return State(current and ready["reason"] == reason, f"{ready.get('reason')}: {ready.get('message')}")
+            condition = self.condition(type_)
+            current = bool(condition) and condition["observedGeneration"] == found["metadata"]["generation"]
+            summary = f"{condition.get('reason')}: {condition.get('message')}"
+            return State(current and condition["reason"] == reason and text in summary, summary)
 
         eventually(reached, 300, f"{self.name} becoming {reason}")
-        return self.status
 
     def pods(self):
         selector = f"app.kubernetes.io/instance={self.name},app.kubernetes.io/name=postgrescluster"

@@ -101,9 +101,13 @@ def test_the_core_provides_the_routine_operations(db, kills, cluster, namespace)
         db.edit("MaintenancePending", maintenanceWindows=closed, storage={"storageClassName": "other"})
         assert {name: pod["metadata"]["uid"] for name, pod in db.pods().items()} == uids
 
+        moved_from = len(kills())
         db.edit("LeaderMustChange", maintenanceWindows=None)
         db.edit(primary=1)
         assert {pvc["spec"]["storageClassName"] for pvc in db.pvcs().values()} == {"other"}
+        deleted = [step.split()[-1] for step in kills()[moved_from:] if step.startswith("DELETE PersistentVolumeClaim")]
+        # An extra member has a copy while the others are rebuilt.
+        assert (deleted[0], deleted[-2:]) == ("data-db-1", ["data-db-0", "data-db-2"])
         await_more(committed)
 
         db.edit("Hibernated", hibernated=True)
@@ -124,3 +128,43 @@ def test_the_core_provides_the_routine_operations(db, kills, cluster, namespace)
     db.edit(paused=False)
     assert set(committed) <= db.rows()
     await_replicas(db, db.rows())
+
+
+def test_a_lost_primary_is_replaced_on_request(db, kills, cluster, namespace):
+    db.create(readService=True)
+    db.query("CREATE TABLE numbers AS SELECT 1 AS id")
+    await_replicas(db, {1})
+    cluster.delete("v1", "PersistentVolumeClaim", namespace, "data-db-0")
+    cluster.delete("v1", "Pod", namespace, "db-0")
+    db.await_condition("Progressing", "PrimaryLost", "set spec.primary to 1")
+    readers = cluster.get("v1", "Endpoints", namespace, "db-read")["subsets"][0]["addresses"]
+    assert [reader["targetRef"]["name"] for reader in readers] == ["db-1"]
+
+    assert db.edit(primary=1)["leader"] == "db-1"
+    db.query("INSERT INTO numbers VALUES (2)")
+    await_replicas(db, {1, 2})
+
+
+def test_a_replica_that_does_not_replay_is_not_promoted(db, kills):
+    db.create()
+    db.query("CREATE TABLE numbers AS SELECT 1 AS id")
+    await_replicas(db, {1})
+    db.query("SELECT pg_wal_replay_pause()", "db-1")
+    db.patch(primary=1)
+    db.await_condition("Progressing", "SwitchingOver", "db-1 does not replay")
+    db.await_condition("Degraded", "MembersUnhealthy", "db-1 does not replay")
+
+    # A delay is noticed only after a minute, so the switchover starts, and stalls after the primary has stopped.
+    db.query("ALTER SYSTEM SET recovery_min_apply_delay = '1h'", "db-1")
+    db.query("SELECT pg_reload_conf()", "db-1")
+    db.query("INSERT INTO numbers VALUES (2)")
+    db.query("SELECT pg_wal_replay_resume()", "db-1")
+    db.await_condition("Progressing", "SwitchingOver", "Waiting to promote db-1: db-1 has not")
+
+    db.patch(primary=0)
+    db.await_condition("Available", "Serving")
+    db.query("INSERT INTO numbers VALUES (3)")
+    db.query("ALTER SYSTEM RESET recovery_min_apply_delay", "db-1")
+    db.query("SELECT pg_reload_conf()", "db-1")
+    assert db.wait()["leader"] == "db-0"
+    await_replicas(db, {1, 2, 3})

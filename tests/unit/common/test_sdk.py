@@ -25,7 +25,7 @@ MISTAKES = {
         "observe, analyze,": ("observe, lambda observed: observed.teir,", '"Observation" has no attribute "teir"'),
     },
     "postgres/postgres_operator/rules.py": {
-        "observed.spec.primary": ("observed.spec.primray", '"PostgresSpec" has no attribute "primray"'),
+        "observed.spec.size": ("observed.spec.szie", '"PostgresSpec" has no attribute "szie"'),
         "member.facts.replicas": ("member.facts.replica", '"Facts" has no attribute "replica"'),
     },
 }

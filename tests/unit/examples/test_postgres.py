@@ -12,7 +12,7 @@ SWITCHING = {"PRIMARY": "db-1", "PREVIOUS": "db-0"}
 
 def plan(facts, state, primary=1):
     spec = PostgresSpec(version="17.10", size=len(facts), primary=primary)
-    return plan_example(POSTGRES, observe_example(POSTGRES, spec, facts, state))
+    return plan_example(POSTGRES, observe_example(POSTGRES, spec, facts, state | {"PVCS": "db-0 db-1"}))
 
 
 def actions(facts, state, primary=1):
@@ -24,7 +24,8 @@ def test_a_replica_is_not_promoted_before_it_has_all_wal():
     waiting = plan([REPLICA, behind], SWITCHING)
     assert not waiting.steps
     assert waiting.reasons[0].message == "Waiting to promote db-1: db-1 has not received all WAL of db-0"
-    assert actions([REPLICA, REPLICA], SWITCHING) == [Promote("db-1", after=("db-0",))]
+    (recorded,) = actions([REPLICA, REPLICA], SWITCHING)
+    assert actions([REPLICA, REPLICA], SWITCHING | recorded.values) == [Promote("db-1", after=("db-0",))]
 
 
 def test_a_switchover_is_recorded_before_the_primary_stops():

@@ -1,7 +1,7 @@
 """Declares the application to the core."""
 
 from common.sdk import Backups, ReplicatedApplication
-from postgres_operator import api, backup, client, pod, rules
+from postgres_operator import api, backup, client, health, operations, pod, rules
 
 POSTGRES = ReplicatedApplication[api.PostgresSpec, api.Facts](
     name="postgres",
@@ -11,13 +11,16 @@ POSTGRES = ReplicatedApplication[api.PostgresSpec, api.Facts](
     port=5432,
     user=999,
     container=pod.container,
+    objects=pod.services,
     probe=client.probe,
-    problem=rules.problem,
-    leader=rules.leader,
+    problem=health.problem,
+    leader=health.leader,
     validate=rules.validate,
     rules=rules.RULES,
     act=client.act,
-    restarts=rules.restarts,
+    operations=operations.operations,
+    restarts=operations.restarts,
+    data_loss=operations.data_loss,
     used_bytes=lambda facts: facts.used_bytes,
     backups=Backups(backup.take, backup.load),
 )

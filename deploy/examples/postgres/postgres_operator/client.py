@@ -8,13 +8,18 @@ from psycopg.conninfo import make_conninfo
 
 from common.sdk import Call, Conflict, Connection
 from postgres_operator.api import Facts
-from postgres_operator.rules import Disconnect, Promote, promotion_blocker
+from postgres_operator.health import promotion_blocker
+from postgres_operator.rules import Disconnect, Promote
 
 FACTS_QUERY = """
     SELECT pg_is_in_recovery(),
            CASE WHEN pg_is_in_recovery() THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
                 ELSE pg_current_wal_lsn() END - '0/0',
+           coalesce(pg_last_wal_replay_lsn() - '0/0', 0),
+           CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END,
            array(SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'),
+           array(SELECT application_name FROM pg_stat_replication
+                 WHERE replay_lsn < flush_lsn AND replay_lag > '1 minute'),
            (SELECT sum(pg_database_size(oid)) FROM pg_database) + (SELECT sum(size) FROM pg_ls_waldir())
 """
 DISCONNECT_QUERY = """
@@ -48,8 +53,16 @@ async def query(to: Connection, statement: str) -> tuple[Any, ...]:
 
 async def probe(to: Connection) -> Facts:
     """Ask a server for its role and position."""
-    in_recovery, position, replicas, used = await query(to, FACTS_QUERY)
-    return Facts(in_recovery=in_recovery, position=int(position), replicas=frozenset(replicas), used_bytes=int(used))
+    in_recovery, position, replayed, paused, replicas, lagging, used = await query(to, FACTS_QUERY)
+    return Facts(
+        in_recovery=in_recovery,
+        position=int(position),
+        replayed=int(replayed),
+        replay_paused=paused,
+        replicas=frozenset(replicas),
+        lagging=frozenset(lagging),
+        used_bytes=int(used),
+    )
 
 
 async def act(call: Call, members: Mapping[str, Connection]) -> None:

@@ -1,4 +1,4 @@
-"""The container of a member."""
+"""The container of a member, and an optional Service."""
 
 from importlib.resources import files
 
@@ -26,3 +26,11 @@ def container(observed: Observation) -> Manifest:
         # A fast shutdown ends all sessions, and sends the remaining WAL to the replicas.
         "lifecycle": {"preStop": {"exec": {"command": ["pg_ctl", "stop", "--mode=fast", "--no-wait"]}}},
     }
+
+
+def services(observed: Observation) -> list[Manifest]:
+    """Return the Service for reads. The core deletes it when it is no longer returned."""
+    if not observed.spec.read_service:
+        return []
+    spec = {"selector": observed.selector, "ports": [{"name": "client", "port": 5432, "targetPort": "client"}]}
+    return [{"apiVersion": "v1", "kind": "Service", "metadata": {"name": f"{observed.key.name}-read"}, "spec": spec}]

@@ -1,12 +1,11 @@
-"""Which member is the primary, and how that changes without losing a commit. Pure.
+"""How the primary changes. Only a failover can lose a commit. Pure."""
 
-The state has two keys. PRIMARY is the only member that may accept writes. PREVIOUS is set during a switchover.
-"""
+from typing import ClassVar
 
-from collections.abc import Mapping
-
-from common.sdk import Call, Plan, Refused, defer, proceed, record, restart, wait
-from postgres_operator.api import Facts, Observation, PostgresSpec
+from common.sdk import Call, Plan, Refused, proceed, record, restart, wait, when_admitted
+from postgres_operator.api import Observation, PostgresSpec
+from postgres_operator.health import is_writer_lost, new_volumes, promotion_blocker, witnesses, writer
+from postgres_operator.operations import desired_primary, handover
 
 
 class Promote(Call, frozen=True):
@@ -14,6 +13,7 @@ class Promote(Call, frozen=True):
 
     member: str
     after: tuple[str, ...]
+    destructive: ClassVar[bool] = True
 
 
 class Disconnect(Call, frozen=True):
@@ -30,19 +30,6 @@ def validate(spec: PostgresSpec) -> None:
         )
 
 
-def leader(observed: Observation) -> str:
-    """The Service stays on the previous primary during a switchover, so that the new one can catch up from it."""
-    return observed.state.get("PREVIOUS") or observed.state.get("PRIMARY", "")
-
-
-def problem(observed: Observation, name: str, facts: Facts) -> str:
-    """A replica is healthy only if the primary says that it streams."""
-    primary = observed.member(observed.state.get("PRIMARY", ""))
-    if name == primary.name:
-        return "is not promoted yet" if facts.in_recovery else ""
-    return "" if primary.facts and name in primary.facts.replicas else "is not streaming from the primary"
-
-
 def find_primary(observed: Observation) -> Plan | None:
     """Record the primary of a new cluster, or of one whose state was deleted."""
     if observed.state.get("PRIMARY"):
@@ -55,16 +42,67 @@ def find_primary(observed: Observation) -> Plan | None:
     return record(observed, "FindingPrimary", f"{name} is the primary", PRIMARY=name)
 
 
-def start_switchover(observed: Observation) -> Plan | None:
-    """Record the decision first, so that an operator that restarts carries on with it."""
-    current, desired = observed.state["PRIMARY"], f"{observed.key.name}-{observed.spec.primary}"
-    if current == desired:
+def track_volumes(observed: Observation) -> Plan | None:
+    """Record the PVCs, so that the loss of the primary's can be recognized."""
+    if not new_volumes(observed) or writer(observed).pvc is None or is_writer_lost(observed):
         return None
-    if observed.operations.window.is_closed:
-        return defer(f"a switchover to {desired}")
+    uids = " ".join(member.pvc.uid for member in observed.members if member.pvc)
+    return record(observed, "RecordingVolumes", "Recording the PVCs of the members", PVCS=uids)
+
+
+def hand_over(observed: Observation, reason: str, message: str) -> Plan:
+    """Record the decision first, so that an operator that restarts carries on with it."""
+    values = {"PRIMARY": desired_primary(observed), "PREVIOUS": observed.state["PRIMARY"]}
+    if observed.state.get("PROMOTED"):
+        values["PROMOTED"] = ""
+    return record(observed, reason, message, **values)
+
+
+def start_switchover(observed: Observation) -> Plan | None:
+    """Start when all members are healthy and the gate admits it."""
+    operation = handover(observed)
+    if operation is None:
+        return None
+    if any(member.problem for member in observed.members[observed.spec.size :]):
+        return None  # the core removes that member, which a plan from this rule would postpone
+    desired = desired_primary(observed)
+    plan = hand_over(observed, "SwitchingOver", f"Switching over to {desired}")
     if observed.blocker:
-        return wait("SwitchingOver", f"Waiting to switch over to {desired}: {observed.blocker}", 2)
-    return record(observed, "SwitchingOver", f"Switching over to {desired}", PRIMARY=desired, PREVIOUS=current)
+        plan = wait("SwitchingOver", f"Waiting to switch over to {desired}: {observed.blocker}{_remedy(observed)}", 2)
+    return when_admitted(observed, operation, plan)
+
+
+def abort(observed: Observation) -> Plan | None:
+    """Go back to the previous primary if the spec has changed again, unless the new one may have been promoted."""
+    target = observed.member(observed.state["PRIMARY"])
+    previous = writer(observed).name
+    if target.name in (previous, desired_primary(observed)) or (target.facts and not target.facts.in_recovery):
+        return None
+    return record(observed, "SwitchingOver", f"Aborting the handover to {target.name}", PRIMARY=previous)
+
+
+def fail_over(observed: Observation) -> Plan | None:
+    """Replace a primary that has lost its volume, once the user has chosen a replica."""
+    lost = writer(observed).name
+    if not is_writer_lost(observed) or observed.state["PRIMARY"] != lost:
+        return None
+    desired = desired_primary(observed)
+    blockers = {m.name: promotion_blocker(m.name, witnesses(observed, m.name)) for m in observed.members}
+    candidates = [name for name, blocker in blockers.items() if not blocker]
+    if desired in candidates:
+        return hand_over(observed, "FailingOver", f"Failing over to {desired}")
+    remedy = f"Repair a replica, or restore a snapshot into a new cluster: {'; '.join(blockers.values())}"
+    if candidates:
+        ordinal = candidates[0].rpartition("-")[2]
+        remedy = f"To fail over, set spec.primary to {ordinal}. Commits that {candidates[0]} has not received are lost"
+    return wait("PrimaryLost", f"The primary {lost} has lost its volume. {remedy}")
+
+
+def _remedy(observed: Observation) -> str:
+    member = writer(observed)
+    if member.facts or is_writer_lost(observed):
+        return ""
+    return f". If {member.name} is lost for good, delete its PVC and its pod to fail over, which can lose commits"
 
 
 def demote(observed: Observation) -> Plan | None:
@@ -75,31 +113,23 @@ def demote(observed: Observation) -> Plan | None:
     return None
 
 
-def promotion_blocker(name: str, answers: Mapping[str, Facts | None]) -> str:
-    """Say why promoting a member could lose a commit of the others. A server that does not answer may still write."""
-    own = answers[name]
-    for other, facts in answers.items():
-        if facts is None or own is None:
-            return f"{other if facts is None else name} does not answer"
-        if other != name and not facts.in_recovery:
-            return f"{other} still accepts writes"
-        if facts.position > own.position:
-            return f"{name} has not received all WAL of {other}"
-    return ""
-
-
 def promote(observed: Observation) -> Plan | None:
-    """Promote the recorded primary once it has caught up, and then end the switchover."""
-    primary, previous = observed.member(observed.state["PRIMARY"]), observed.state.get("PREVIOUS")
+    """Promote the recorded primary once it has caught up, and then end the handover."""
+    primary = observed.member(observed.state["PRIMARY"])
+    previous = observed.state.get("PREVIOUS")
     if primary.facts and not primary.facts.in_recovery:
         return record(observed, "SwitchingOver", f"{primary.name} is the primary", PREVIOUS="") if previous else None
     if primary.facts is None and not previous:
-        return None  # it is down, and there is no failover
-    others = (previous,) if previous else tuple(m.name for m in observed.members if m.name != primary.name)
-    answers = {name: observed.member(name).facts for name in (*others, primary.name)}
+        return None  # it is down, and there is no automatic failover
+    answers = witnesses(observed, primary.name)
     if blocker := promotion_blocker(primary.name, answers):
-        return wait("SwitchingOver", f"Waiting to promote {primary.name}: {blocker}", 1)
-    return proceed("SwitchingOver", f"Promoting {primary.name}", Promote(primary.name, others))
+        return wait("SwitchingOver", f"Waiting to promote {primary.name}: {blocker}{_remedy(observed)}", 1)
+    message = f"Promoting {primary.name}"
+    if writer(observed).name != primary.name:
+        # A promotion can take effect long after its request has failed, so this record rules out an abort.
+        return record(observed, "SwitchingOver", message, PROMOTED=primary.name)
+    others = tuple(name for name in answers if name != primary.name)
+    return proceed("SwitchingOver", message, Promote(primary.name, others))
 
 
 def redirect(observed: Observation) -> Plan | None:
@@ -111,10 +141,4 @@ def redirect(observed: Observation) -> Plan | None:
     return None
 
 
-def restarts(observed: Observation) -> dict[str, str]:
-    """Tell `triad plan` that a switchover restarts the primary."""
-    current, desired = observed.state.get("PRIMARY"), f"{observed.key.name}-{observed.spec.primary}"
-    return {current: f"it hands over to {desired}"} if current and current != desired else {}
-
-
-RULES = (find_primary, demote, promote, redirect, start_switchover)
+RULES = (find_primary, track_volumes, abort, demote, fail_over, promote, redirect, start_switchover)

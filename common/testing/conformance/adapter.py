@@ -15,7 +15,7 @@ from common.kube.quantity import to_bytes
 from common.kube.resource import JOB, PVC, STATEFUL_SET
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.testing.conformance.actions import SCHEDULE, members_of, standard_actions
-from common.testing.conformance.user import ANNOTATIONS, Path, User, UserAction
+from common.testing.conformance.user import ANNOTATIONS, ManifestPath, User, UserAction
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.cluster import FakeKubernetes
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
@@ -41,7 +41,7 @@ class ConformanceAdapter(Processes):
     """The manifest's version, followed by one or two upgrades."""
     sizes: Sequence[int] = (1, 2, 3, 4, 5)
     """The steps of scaling, which include the manifest's size."""
-    fields: Mapping[str, Path] = {
+    fields: Mapping[str, ManifestPath] = {
         "size": ("spec", "size"),
         "version": ("spec", "version"),
         "restart": ("spec", *IN_POD_TEMPLATE),

@@ -50,10 +50,11 @@ def _default_timings(pair: set[str]) -> tuple[str, ...]:
 
 def check_pair(adapter: AdapterFactory, pair: str) -> None:
     """Run one of `conformance_pairs`. Raises an AssertionError with the violated invariant and a trace."""
-    second, timing, first = pair.split(".")
-    if timing not in TIMINGS:
-        raise ValueError(f"The timing of {pair} must be one of {', '.join(TIMINGS)}")
+    second, _, rest = pair.partition(".")
+    timing, _, first = rest.partition(".")
     with open_scenario(adapter) as scenario:
+        if timing not in TIMINGS or not {first, second} <= scenario.actions.keys():
+            raise ValueError(f"{pair} is not a pair of the adapter's actions, such as hibernate.during.upgrade")
         scenario.kubernetes.log(f"=== pair {pair}")
         _prepare(scenario, first, second)
         scenario.request(first)

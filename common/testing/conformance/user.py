@@ -13,7 +13,7 @@ from common.kube.resource import Resource, resource_of
 from common.testing.kubernetes.cluster import FakeKubernetes
 from common.testing.kubernetes.documents import at, copied, merged, name_of
 
-Path = tuple[str | int, ...]
+ManifestPath = tuple[str | int, ...]
 ANNOTATIONS = ("metadata", "annotations")
 
 
@@ -71,7 +71,7 @@ class User:
     """Keeps the cluster's manifest, and runs `triad plan` before each apply."""
 
     def __init__(
-        self, kubernetes: FakeKubernetes, session: Session, manifest: JsonDict, fields: Mapping[str, Path]
+        self, kubernetes: FakeKubernetes, session: Session, manifest: JsonDict, fields: Mapping[str, ManifestPath]
     ) -> None:
         self.kubernetes = kubernetes
         self.session = session

@@ -68,6 +68,8 @@ def _of_cluster(
         if unfinished or not accepted_spec.differs_only_in_paused(resource):
             message = "spec.paused is set, and an edit has not been fully applied. Unset it to continue."
             return _not_ready({"reason": "Paused", "message": message}, RECONCILING)
+        if _find(conditions, HIBERNATED, "True") or _find(conditions, STANDBY, "True"):
+            fault = _find(conditions, "Degraded", "True")  # it is unavailable on purpose
         return _not_ready(fault) if fault else [Condition(READY, "True", "Paused", "spec.paused is set")]
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)

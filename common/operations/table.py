@@ -59,7 +59,7 @@ class Overlap(NamedTuple):
 
 TRAITS = {
     Type.CREATE: Traits("The first start of a cluster, until it serves"),
-    Type.RESUME: Traits("The start after hibernation, until the cluster serves"),
+    Type.RESUME: Traits("The start after hibernation or another planned stop of all members, until the cluster serves"),
     Type.REPAIR: Traits("Replacing a lost member, or a pod or PVC that cannot start", True, deletes_volumes=True),
     Type.GROWTH: Traits("Expanding PVCs, after an edit or because they are nearly full"),
     Type.IMPORT: Traits("Joining a running etcd cluster and replacing its members", True, deletes_volumes=True),

@@ -80,3 +80,15 @@ def test_the_category_has_every_kind_that_runs_pods_and_that_a_viewer_may_list()
     assert [kind.key for kind in KINDS if "triad" not in kind.categories] == [
         "ElasticsearchCluster.enterprises.upmc.com"
     ]
+
+
+@pytest.mark.parametrize("state", ["Hibernated", "Standby"])
+@pytest.mark.parametrize(("degraded", "verdict"), [("False", "True Paused"), ("True", "False VolumesMissing")])
+def test_pausing_a_cluster_that_is_unavailable_on_purpose_fails_no_release(state, degraded, verdict):
+    conditions = (
+        Condition("Available", "False", state),
+        Condition("Progressing", "False", "Paused"),
+        Condition("Degraded", degraded, "VolumesMissing"),
+        Condition(state, "True", state),
+    )
+    assert READY.edited(paused=True).reported(Plan(conditions=conditions)).verdict == verdict

@@ -6,9 +6,12 @@ from functools import partial
 
 from msgspec.structs import replace
 
+from common.control.admission import OperationType
 from common.control.outcome import with_reason
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps
-from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
+from common.operations.gate import Gate
+from common.operations.hibernation import hibernation_blocker, with_hibernation, with_stop_blocker
+from common.operations.report import with_gate
 from common.operations.settings import with_operations
 from common.sdk import Apply, Plan, Refused, Step, apply_all
 from common.snapshot.rules import snapshot_events, snapshot_metrics
@@ -46,6 +49,7 @@ from es_operator.rules import (
 )
 from es_operator.rules.conditions import unmigrated_eck_data
 from es_operator.rules.drain import drain
+from es_operator.rules.operations import cluster_gate
 
 INDEPENDENT_RULES = (
     storage.expand_volumes,
@@ -99,30 +103,32 @@ REMEDIATION_RULES = (
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one cluster, or raise Refused if manual action is required."""
-    plan = _plan_cluster(observed)
-    plan = with_search(plan, observed.backup_search, restore.ELASTICSEARCH, restore.data_origin(observed))
-    state = observed.operations.hibernation
-    if observed.hub.paused or plan.refused:
-        return plan
-    if (blocker := hibernation.hibernation_blocker(observed)) is not None:
-        return with_stop_blocker(plan, blocker)
-    return with_hibernation(plan, state, [pod.name for pod in observed.pods]) if _hibernates(observed) else plan
+    if (plan := _plan_without_rules(observed)) is not None:
+        return _with_search(observed, plan)
+    gate = cluster_gate(observed)
+    plan = _with_status(observed, gate, _plan_cluster(observed, gate))
+    return _with_hibernation(observed, gate, _with_search(observed, plan))
 
 
-def _hibernates(observed: Observation) -> bool:
+def _with_search(observed: Observation, plan: Plan) -> Plan:
+    return with_search(plan, observed.backup_search, restore.ELASTICSEARCH, restore.data_origin(observed))
+
+
+def _hibernates(observed: Observation, gate: Gate) -> bool:
     """Whether the cluster is stopping, stopped or about to resume."""
     state = observed.operations.hibernation
-    return (state.requested or state.stopped) and hibernation.hibernation_blocker(observed) is None
+    return (state.requested or state.stopped) and hibernation_blocker(gate) is None
 
 
-def _plan_cluster(observed: Observation) -> Plan:
+def _plan_without_rules(observed: Observation) -> Plan | None:
+    """Return the plan of a cluster whose objects or spec the rules cannot work with."""
     deletion = bootstrap.await_previous_cluster_deletion(observed)
     if deletion is not None:
         # No status is written: the nodes that answer belong to the previous cluster, which has another UUID.
         return replace(deletion, provisional=True)
     if observed.hub.paused:
         validation.check_version(observed)  # the status depends on the version
-        return _with_status(observed, Plan(requeue_after=status.HEALTH_POLL_SECONDS))
+        return None
     try:
         validation.validate(observed)
         takeover.check_takeover(observed)
@@ -131,24 +137,31 @@ def _plan_cluster(observed: Observation) -> Plan:
         allocation = cluster_settings.enable_allocation_despite_invalid_spec(observed)
         records = node_shutdown.delete_records_despite_invalid_spec(observed)
         renewal = tls.renew_despite_invalid_spec(observed)
-        return status.with_health(observed, refused_with_steps(refused, health_poll, allocation, records, renewal))
+        plan = status.with_health(observed, refused_with_steps(refused, health_poll, allocation, records, renewal))
+        return hibernation.with_stopped_state(observed, plan)
+    return None
+
+
+def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
+    if gate.find(OperationType.PAUSE) is not None:
+        return Plan(requeue_after=status.HEALTH_POLL_SECONDS)
     if (searching := restore.await_backup_search(observed)) is not None:
-        return _with_status(observed, searching)
+        return searching
     if (first := keystore.sync_secure_settings(observed)) is not None:
-        return replace(_with_status(observed, first), provisional=True)
+        return replace(first, provisional=True)
     replacement = bootstrap.replace_initial_masters(observed)
     if replacement is not None:
         # Record this before the pods are deleted: they are the only evidence that their volumes are empty.
         apply = Apply(bootstrap.desired_config_map(observed, upgrade.target_release(observed)))
         record = Step(apply, "Recording that none of the initial masters ever ran", alone=True, quiet=True)
         ordered = (record, *replacement.steps) if replacement.steps else ()
-        return _with_status(observed, replace(replacement, steps=ordered))
+        return replace(replacement, steps=ordered)
     release = upgrade.target_release(observed)
     prepare = partial(_mounted_object_steps, observed, release, "Taking over the cluster")
     if (adoption := takeover.adopt_source(observed, release, prepare)) is not None:
-        return replace(_with_status(observed, adoption), provisional=adoption.provisional)
-    if _hibernates(observed):
-        return _with_status(observed, _plan_hibernation(observed, release))
+        return adoption
+    if _hibernates(observed, gate):
+        return _plan_hibernation(observed, gate, release)
 
     independent = [plan for rule in INDEPENDENT_RULES if (plan := rule(observed)) is not None]
     independent += filter(None, [takeover.commit(observed, release)])
@@ -161,26 +174,27 @@ def _plan_cluster(observed: Observation) -> Plan:
         *apply_objects(observed, release),
         *storage.retention_policy_steps(observed, outcome),
         *next_steps,
-        *_job_steps(observed, release),
+        *_job_steps(observed, gate, release),
     )
     steps += tuple(step for one in independent for step in one.steps)
-    return _with_status(observed, Plan(steps, reasons=plan.reasons, requeue_after=plan.requeue_after))
+    return Plan(steps, reasons=plan.reasons, requeue_after=plan.requeue_after)
 
 
-def _plan_hibernation(observed: Observation, release: Release) -> Plan:
+def _plan_hibernation(observed: Observation, gate: Gate, release: Release) -> Plan:
     """Apply the objects, with or without their pods. No rule runs, because the nodes are missing on purpose."""
-    steps = (*apply_objects(observed, release), *_job_steps(observed, release))
+    steps = (*apply_objects(observed, release), *_job_steps(observed, gate, release))
     if not hibernation.stays_stopped(observed):
         return Plan(steps)
-    return Plan((*hibernation.preparation_steps(observed), *stopped_steps(steps)))
+    return Plan(hibernation.stop_steps(observed, gate, steps))
 
 
-def _job_steps(observed: Observation, release: Release) -> tuple[Step, ...]:
+def _job_steps(observed: Observation, gate: Gate, release: Release) -> tuple[Step, ...]:
     if takeover.jobs_blocker(observed) is not None:
         return ()
+    schedules = backup.snapshot_steps(observed, suspend=gate.suspends_schedules)
     return (
         # A snapshot of the empty cluster would be the newest one that the next optional restore finds.
-        *(() if restore.awaits_optional_restore(observed) else backup.snapshot_steps(observed)),
+        *(() if restore.awaits_optional_restore(observed) else schedules),
         *repositories.volume_probe_steps(observed),
         *restore.drill_steps(observed, release),
     )
@@ -232,7 +246,7 @@ def _secret_owner_steps(observed: Observation) -> tuple[Step, ...]:
     return (Step(SetSecretOwners(observed.wrongly_owned), why, quiet=True),) if observed.wrongly_owned else ()
 
 
-def _with_status(observed: Observation, plan: Plan) -> Plan:
+def _with_status(observed: Observation, gate: Gate, plan: Plan) -> Plan:
     ignored_data = {IGNORED_METRIC: 1.0} if unmigrated_eck_data(observed) is not None else {}
     reported: Plan = Plan(
         steps=plan.steps,
@@ -241,9 +255,19 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
         reasons=plan.reasons,
         requeue_after=plan.requeue_after,
+        provisional=plan.provisional,
         events=snapshot_events(observed.snapshots, backup.describe_snapshot),
         metrics={**snapshot_metrics(observed.snapshots), **storage.volume_metrics(observed), **ignored_data},
         annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
     )
-    reported = rebalancing.with_rebalancing(observed, reported)
-    return with_operations(reported, observed.operations, observed.now, tuple(status.deferred_work(observed)))
+    reported = with_gate(rebalancing.with_rebalancing(observed, reported, gate), gate)
+    return with_operations(reported, observed.operations, observed.now, gate.deferred)
+
+
+def _with_hibernation(observed: Observation, gate: Gate, plan: Plan) -> Plan:
+    state = observed.operations.hibernation
+    if observed.hub.paused and state.stopped:
+        return hibernation.with_stopped_state(observed, plan)
+    if (blocker := hibernation_blocker(gate)) is not None:
+        return with_stop_blocker(plan, blocker)
+    return with_hibernation(plan, state, [pod.name for pod in observed.pods]) if _hibernates(observed, gate) else plan

@@ -27,6 +27,7 @@ from es_operator.act.shutdown import enable_allocation_on_shutdown
 from es_operator.analyze import analyze
 from es_operator.api import v1_config, v1_restore, v1_snapshot
 from es_operator.controllers import restore, snapshot
+from es_operator.controllers.access import cached_blocker
 from es_operator.objects.names import OPERATOR as NAME
 from es_operator.observation.environment import CSI_DRIVER, StorageClass
 from es_operator.observe import config as config_observe
@@ -72,4 +73,5 @@ OPERATOR = Operator(
     state=owned_state(kinds.PVC, kinds.SECRET, kinds.CONFIG_MAP),
     on_shutdown=enable_allocation_on_shutdown,
     retained=retained,
+    blocker=cached_blocker,
 )

@@ -7,6 +7,7 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
+from common.control.admission import OperationStatuses
 from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
 from common.resources.fields import CertificatesExpire, Image, ObjectName, Resources, Text, keyed
 from common.resources.kind import AGE, ValidationRule
@@ -230,6 +231,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     conditions: Conditions = []
     newest_version: NewestVersion = ""
     kibana: KibanaStatus | None = None
+    operations: OperationStatuses = []
 
 
 def hub_of(resource: CustomResource[ElasticsearchClusterSpec]) -> ElasticsearchClusterSpec:
@@ -256,7 +258,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=15,
+    revision=16,
     operations="spec",
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",
@@ -264,7 +266,7 @@ KIND = Kind(
         **JOB_RESOURCES,
     },
     accepted_spec="status",
-    live_status=("phase", "health", "nodes", "ready", "nodeSets", "pendingNodes", "kibana"),
+    live_status=("phase", "health", "nodes", "ready", "nodeSets", "pendingNodes", "kibana", "operations"),
     spec_rules=(
         ValidationRule(
             "self.nodeSets.exists(s, (!has(s.roles) || 'master' in s.roles) && (!has(s.count) || s.count > 0))",

@@ -5,11 +5,14 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.control.admission import Admission, Operation
+from common.operations.gate import Gate
 from common.sdk import Call, Client, CustomResource, Destination, Key, Plan, Reason, World
 from common.snapshot.observe import job_image
-from common.snapshot.on_demand import FINAL_PHASES, pending_plan
+from common.snapshot.on_demand import FINAL_PHASES, pending_plan, waiting_plan
 from common.workload.manifests import owner_reference
 from es_operator.act.keystore import write_keystore
+from es_operator.act.preconditions import require_resource
 from es_operator.api import v1_snapshot
 from es_operator.objects.backup import job_target
 from es_operator.observation.backup import JobTarget
@@ -20,8 +23,9 @@ from es_operator.observation.tls import TlsObservation
 from es_operator.observe.cache import find_cluster, observe_cached
 from es_operator.observe.cluster import current_tls_config, keystore_blocker, observe_keystore, observe_s3_keys_blocker
 from es_operator.observe.repositories import with_repositories
+from es_operator.rules.admission import base_gate
 from es_operator.rules.keystore import await_repository_keys
-from es_operator.rules.repositories import PLUGIN_MISSING, awaited_restart, unsupported_destination
+from es_operator.rules.repositories import PLUGIN_MISSING, awaited_pods, awaited_restart, unsupported_destination
 from es_operator.rules.takeover import jobs_blocker
 
 
@@ -33,6 +37,10 @@ class ClusterAccess(Struct, frozen=True):
     keys_withheld: Reason | None = None
     blocker: Reason | None = None
     """Why the nodes cannot use the destination, whatever its keys."""
+    gate: Gate = Gate()
+    """The cluster's operations."""
+    awaited_pods: Reason | None = None
+    """Why the Job has to wait a moment although it is its turn."""
 
     def repository_client(self, destination: Destination) -> str | Plan:
         """Return the name of the client with the destination's credentials, or the plan that waits for them."""
@@ -40,6 +48,8 @@ class ClusterAccess(Struct, frozen=True):
             return pending_plan(self.blocker.code, self.blocker.message)
         if (waiting := await_repository_keys(self.keystore, destination, self.keys_withheld)) is not None:
             return waiting
+        if self.awaited_pods is not None:
+            return waiting_plan(self.awaited_pods)
         return (self.keystore.client(key_source(destination)) if self.keystore is not None else None) or ""
 
 
@@ -52,22 +62,26 @@ async def observe_access(
     owner = owner_reference(resource.kind.resource, resource.metadata)
     target = replace(job_target(secured), owner=owner, image=job_image())
     keystore = observe_keystore(world, key.namespace, observed.layout.keystore)
+    access = ClusterAccess(target, keystore, gate=base_gate(observed), awaited_pods=awaited_pods(observed))
     if destination is None or resource.status.get("phase") in FINAL_PHASES:
-        return ClusterAccess(target, keystore)
-    if observed.operations.hibernation.stopped:
-        message = f"Waiting for cluster {key.name}, which is hibernated. To start it, run `triad resume`"
-        return ClusterAccess(target, keystore, blocker=Reason("ClusterHibernated", message))
+        return access
     observed = await with_repositories(observed, world)
     writes = resource.kind.key == v1_snapshot.KIND.key
     blocker = unsupported_destination(observed, destination, writes=writes)
     blocker = blocker or jobs_blocker(observed) or awaited_restart(observed, destination, starting=True)
     if destination.provider != "s3":
-        return ClusterAccess(target, keystore, blocker=blocker)
+        return replace(access, blocker=blocker)
     if blocker is None and destination.secret_name is None:
         lacking = await observe_s3_keys_blocker(key, cluster, world)
         blocker = lacking if lacking is not None and lacking.code == PLUGIN_MISSING else None
     withheld = await keystore_blocker(key, cluster, destination.secret_name, world)
-    return ClusterAccess(target, keystore, withheld, blocker)
+    return replace(access, keys_withheld=withheld, blocker=blocker)
+
+
+def cached_blocker(admission: Admission, world: World) -> Operation | None:
+    """Return what an operation waits for, from the caches alone."""
+    cluster = require_resource(admission.cluster, world)
+    return base_gate(observe_cached(admission.cluster, cluster, world)).blocker(admission.operation)
 
 
 async def add_repository_keys(call: Call, key: Key, world: World, client: Client) -> None:

@@ -4,6 +4,11 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.control.admission import Operation, OperationType
+from common.control.failures import FAILED
+from common.control.outcome import REQUEUE_WAIT_SECONDS
+from common.operations.gate import admitted_steps
+from common.operations.report import OPERATION_WAITS
 from common.sdk import Apply, Call, Client, Condition, CustomResource, Key, Plan, Reason, Step, World
 from common.snapshot.act import create_restored_cluster
 from common.snapshot.arguments import default_destination, without_empty
@@ -19,17 +24,17 @@ from common.snapshot.on_demand import (
     name_too_long,
     status_with_start_time,
 )
+from common.snapshot.operations import run_operation, waiting_reason
 from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
-from es_operator.api import v1
+from es_operator.api import v1, v1_restore
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
 from es_operator.objects.backup import RESTORE_APPLICATION, repository_for
-from es_operator.objects.restore import restore_task
+from es_operator.objects.restore import RESTORE_JOB_SUFFIX, restore_task
 from es_operator.observation.restore import RestoreResult, SnapshotLocation
 from es_operator.observe.cache import find_cluster
 from es_operator.observe.restore import locate_snapshot, restore_progress
 
-JOB_SUFFIX = "esrestore"
 PROGRESS_POLL_SECONDS = 3.0
 PENDING_POLL_SECONDS = 10.0  # a pending restore may wait for something that no watch reports
 
@@ -57,6 +62,32 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
     """Observe the target cluster, the restore Job and its progress."""
+    observed = await _observe_alone(key, resource, world)
+    if observed.source is None or not _would_start(observed):
+        return observed
+    gate = observed.source.gate.including(*await _earlier_restores(observed, world))
+    return replace(observed, source=replace(observed.source, gate=gate))
+
+
+async def _earlier_restores(observed: RestoreObservation, world: World) -> list[Operation]:
+    """Return the older restores that can start, although their status may not say so yet, as after a resume."""
+    own = run_operation(OperationType.RESTORE, observed.meta)
+    found = []
+    for other in world.runs(v1_restore.KIND, observed.key.namespace, observed.spec.cluster_name):
+        operation = run_operation(OperationType.RESTORE, other.metadata)
+        pending = other.status.get("phase") == "Pending" and other.condition("Accepted").get("status") != "False"
+        if operation.identity < own.identity and pending and not other.condition(FAILED):
+            key = Key(observed.key.kind, observed.key.namespace, other.metadata.name)
+            if _would_start(await _observe_alone(key, other, world)):
+                found.append(operation)
+    return found
+
+
+def _would_start(observed: RestoreObservation) -> bool:
+    return any(isinstance(step.action, Apply) for step in analyze(observed).steps)
+
+
+async def _observe_alone(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
     spec: ElasticsearchRestoreSpec = resource.spec
     observed = RestoreObservation(key=key, meta=resource.metadata, spec=spec, status=resource.status, now=world.now)
     found = find_cluster(world, key.namespace, spec.cluster_name)
@@ -66,7 +97,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     place = locate_snapshot(spec, key.namespace, world)
     destination = place.destination if isinstance(place, SnapshotLocation) else None
     secret = destination.secret_name if destination is not None else None
-    name = on_demand_job_name(resource.metadata, JOB_SUFFIX)
+    name = on_demand_job_name(resource.metadata, RESTORE_JOB_SUFFIX)
     jobs = jobs_with_pods(cluster_key, world, RESTORE_APPLICATION)
     run = next((observe_job(job, pods, RestoreResult) for job, pods in jobs if job.metadata.name == name), None)
     under_way = run is not None and not run.ended and not run.start_error
@@ -123,22 +154,40 @@ def analyze(observed: RestoreObservation) -> Plan:
             f"Waiting for all nodes to join cluster {observed.spec.cluster_name} ({observed.absent_nodes} missing)"
         )
         return _in_progress(observed, "Pending", message)
-    client = observed.source.repository_client(observed.place.destination)
+    return _start_in_turn(observed, observed.source, observed.place)
+
+
+def _start_in_turn(observed: RestoreObservation, cluster: ClusterAccess, place: SnapshotLocation) -> Plan:
+    meta = observed.meta
+    operation = run_operation(OperationType.RESTORE, meta)
+    if (queued := waiting_reason(cluster.gate, operation, observed.spec.cluster_name)) is not None:
+        return _waiting(observed, queued)
+    if cluster.gate.find(OperationType.RESUME) is not None:
+        return _in_progress(observed, "Pending", f"Waiting for cluster {observed.spec.cluster_name} to resume")
+    client = cluster.repository_client(place.destination)
     if isinstance(client, Plan):
-        return _in_progress(observed, "Pending", client.reasons[0].message, client.steps)
-    target, meta, safety = observed.source.target, observed.meta, observed.safety_repository
+        return _waiting(observed, client.reasons[0], client.steps)
     desired = restore_task(
-        target,
-        observed.place,
+        cluster.target,
+        place,
         client,
         observed.spec,
         observed.key.name,
         meta.uid,
-        safety,
+        observed.safety_repository,
         new_cluster=observed.new_cluster,
     )
-    step = Step(Apply(build_job(on_demand_job_name(meta, JOB_SUFFIX), desired)), "Starting the restore Job")
-    return _in_progress(observed, "Restoring", "Selecting the snapshot", (step,))
+    step = Step(Apply(build_job(on_demand_job_name(meta, RESTORE_JOB_SUFFIX), desired)), "Starting the restore Job")
+    steps = admitted_steps([step], cluster.target.key, operation)
+    return _in_progress(observed, "Restoring", "Selecting the snapshot", steps)
+
+
+def _waiting(observed: RestoreObservation, reason: Reason, steps: tuple[Step, ...] = ()) -> Plan:
+    """Only a restore that waits for its turn delays other operations. Any other may need them, such as a restart."""
+    plan = _in_progress(observed, "Pending", reason.message, steps)
+    if reason.code != OPERATION_WAITS:
+        return plan
+    return in_progress_plan(reason.code, plan.status, steps, REQUEUE_WAIT_SECONDS)
 
 
 def _without_cluster(observed: RestoreObservation) -> Plan:

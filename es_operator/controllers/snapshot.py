@@ -34,7 +34,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
     destination = observed.spec.destination or default_destination(cluster.hub.snapshots)
     access = await observe_access(resource, cluster_key, cluster, destination, world)
     observed = replace(observed, source=access, destination=destination)
-    return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_JOBS)
+    return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_JOBS, access.gate)
 
 
 def analyze(observed: SnapshotObservation) -> Plan:

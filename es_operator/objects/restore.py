@@ -31,6 +31,7 @@ from es_operator.observation.layout import NodeGroup
 from es_operator.observation.restore import SnapshotLocation
 from es_operator.observation.upgrade import Release
 
+RESTORE_JOB_SUFFIX = "esrestore"
 RESTORE_LABEL = "triad.dev/restore"
 DRILL_STARTUP_SECONDS = 600
 DRILL_TTL_SECONDS = 900

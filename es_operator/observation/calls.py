@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import ClassVar, Literal
 
 from common.sdk import Call
 from common.workload.volume_refresh import VolumeRefresh
@@ -82,6 +82,7 @@ class ConfirmStop(Call, frozen=True):
 class RestartNode(Call, frozen=True):
     """Delete a pod so that it is recreated from the latest template, if the restart is still safe."""
 
+    destructive: ClassVar[bool] = True
     pod: str
     uid: str
     along: tuple[str, ...] = ()
@@ -108,6 +109,7 @@ class RenewStatefulSet(Call, frozen=True):
 class GiveUpMasters(Call, frozen=True):
     """Delete a StatefulSet of initial masters that never started, unless one of them is starting now."""
 
+    destructive: ClassVar[bool] = True
     name: str
     uid: str
     resource_version: str
@@ -116,6 +118,7 @@ class GiveUpMasters(Call, frozen=True):
 class ResumeBootstrap(Call, frozen=True):
     """Delete the pod of an initial master so that it reads the list of them, unless a master has been elected."""
 
+    destructive: ClassVar[bool] = True
     pod: str
     uid: str
 
@@ -123,6 +126,7 @@ class ResumeBootstrap(Call, frozen=True):
 class ReplaceBrokenPod(Call, frozen=True):
     """Delete a pod that failed to start, unless it has started in the meantime."""
 
+    destructive: ClassVar[bool] = True
     pod: str
     uid: str
 
@@ -130,6 +134,7 @@ class ReplaceBrokenPod(Call, frozen=True):
 class ReplaceShutOutNode(Call, frozen=True):
     """Delete the pod of a node that the cluster rejects, unless it has joined in the meantime."""
 
+    destructive: ClassVar[bool] = True
     pod: str
     uid: str
 
@@ -137,6 +142,7 @@ class ReplaceShutOutNode(Call, frozen=True):
 class LowerReplicas(Call, frozen=True):
     """Scale a StatefulSet down, if the nodes to remove still hold no shards."""
 
+    destructive: ClassVar[bool] = True
     workload: str
     uid: str
     resource_version: str
@@ -149,6 +155,7 @@ class LowerReplicas(Call, frozen=True):
 class DeleteDrainedClaim(Call, frozen=True):
     """Delete the PVC of a node that was drained and removed, if the cluster is complete without it."""
 
+    destructive: ClassVar[bool] = True
     claim: str
     uid: str
     node: str
@@ -157,6 +164,7 @@ class DeleteDrainedClaim(Call, frozen=True):
 class ReplaceVolume(Call, frozen=True):
     """Delete a node's PVC and its pod, which the StatefulSet recreates, if the node still has no shard and no vote."""
 
+    destructive: ClassVar[bool] = True
     claim: str
     uid: str
     node: str
@@ -165,6 +173,7 @@ class ReplaceVolume(Call, frozen=True):
 class DropSurplusCopies(Call, frozen=True):
     """Unassign the shard copies of a draining node that cannot move because every other node still has one."""
 
+    destructive: ClassVar[bool] = True
     node: str
 
 

@@ -6,6 +6,7 @@ from functools import cached_property
 
 from msgspec import Struct, field
 
+from common.control.admission import Operation, OperationType
 from common.operations import balance
 from common.operations.moves import Move, recorded_moves
 from common.operations.settings import Operations
@@ -80,7 +81,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
     was_restored: bool = False
     """Whether an ElasticsearchRestore into this cluster has succeeded."""
     is_restoring: bool = False
-    """Whether one is running."""
+    """Whether the Job of one is running."""
     backup_search: BackupSearch = BackupSearch()
     reported_version: Version | None = None
     """The newest version in the status."""
@@ -92,6 +93,10 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
     """A Kubernetes node with so many masters that losing it would lose the quorum."""
     edited: bool = False
     """Whether the spec has changed since the status was last written."""
+    backup_operations: tuple[Operation, ...] = ()
+    """The snapshots and restores that are requested or running."""
+    reported_operations: frozenset[OperationType] = frozenset()
+    """The types of the operations that were running."""
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""

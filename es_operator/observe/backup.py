@@ -86,9 +86,3 @@ def was_restored(cluster: ObjectMeta, world: World) -> bool:
     restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
     succeeded = (restore for restore in restores if restore.status.get("phase") == "Succeeded")
     return any(restore.status.get("completionTime", "") >= cluster.creation_timestamp for restore in succeeded)
-
-
-def is_restoring(cluster: ObjectMeta, world: World) -> bool:
-    """Whether a restore into this cluster is running."""
-    restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
-    return any(restore.status.get("phase") == "Restoring" for restore in restores)

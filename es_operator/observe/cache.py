@@ -7,7 +7,9 @@ from collections.abc import Iterable, Iterator
 import msgspec
 from msgspec.structs import replace
 
+from common.control.admission import OperationType
 from common.control.condition import epoch
+from common.control.operation_status import is_reported_running
 from common.control.operator import oldest_resource, resource_keys
 from common.kube import objects as kube
 from common.kube import resource as kinds
@@ -46,7 +48,8 @@ from es_operator.observation.layout import Layout
 from es_operator.observation.repositories import key_source
 from es_operator.observation.volume_move import decode_progress, with_extra_node
 from es_operator.observation.workloads import Pvc
-from es_operator.observe.backup import SNAPSHOT_JOBS, is_restoring, observe_backup_search, observe_drills, was_restored
+from es_operator.observe.backup import SNAPSHOT_JOBS, observe_backup_search, observe_drills, was_restored
+from es_operator.observe.operations import is_restoring, observe_backup_operations
 from es_operator.observe.workloads import parse_companion, parse_deployment, parse_pod, parse_stateful_set
 
 CLUSTER_KINDS = (v1.KIND, enterprises_v1.KIND)
@@ -59,6 +62,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
     deployments = world.owned(key, kinds.DEPLOYMENT)
     workloads += [parse_deployment(d) for d in deployments if names.AUXILIARY_LABEL not in d.metadata.labels]
     layout = with_extra_node(names.layout_of(key, resource, hub), decode_progress(resource.metadata.annotations))
+    snapshots = observe_snapshot_jobs(key, resource, world, s3_secret_names(hub), SNAPSHOT_JOBS)
     return Observation(
         key=key,
         resource=resource.kind.resource,
@@ -81,12 +85,14 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         s3_secrets=key_source_versions(key, (schedule.destination for schedule in hub.snapshots), world),
         keys_to_move=_outdated_s3_secret(resource, world),
         wrongly_owned=secrets_with_wrong_owner(key, resource, layout, world),
-        snapshots=observe_snapshot_jobs(key, resource, world, s3_secret_names(hub), SNAPSHOT_JOBS),
+        snapshots=snapshots,
+        backup_operations=observe_backup_operations(key, snapshots, world),
+        reported_operations=_reported_operations(resource),
         drills=observe_drills(key, resource, world),
         now=world.now,
         initial_restore_phase=_initial_restore_phase(resource.metadata, world) if hub.restore_from else "",
         was_restored=was_restored(resource.metadata, world),
-        is_restoring=is_restoring(resource.metadata, world),
+        is_restoring=is_restoring(key, world),
         backup_search=observe_backup_search(key, resource, hub, world),
         reported_version=max(
             parse_versions(str(resource.status.get(name, "")) for name in ("version", "newestVersion")), default=None
@@ -95,6 +101,12 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         edited=resource.submitted is None
         and 0 < (resource.status.get("observedGeneration") or 0) < resource.metadata.generation,
     )
+
+
+def _reported_operations(resource: CustomResource) -> frozenset[OperationType]:
+    if not resource.status.get("operations"):
+        return frozenset()
+    return frozenset(type_ for type_ in OperationType if is_reported_running(resource, type_))
 
 
 def _initial_restore_phase(cluster: kube.ObjectMeta, world: World) -> str:

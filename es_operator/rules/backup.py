@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Literal
 
+from msgspec.structs import replace
+
 from common.control.verdict import failing
 from common.sdk import Apply, Condition, Delete, SpecFinding, Step
 from common.snapshot.arguments import default_destination
@@ -26,19 +28,36 @@ from es_operator.objects.repository_needs import desired_volumes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.repositories import key_source
 from es_operator.rules.keystore import s3_keys_blocker
-from es_operator.rules.repositories import PLUGIN_MISSING, VOLUME_SHARERS, awaited_restart, unsupported_destination
+from es_operator.rules.repositories import (
+    AWAITING_RESTART,
+    PLUGIN_MISSING,
+    VOLUME_SHARERS,
+    awaited_restart,
+    unsupported_destination,
+)
 
 
-def snapshot_steps(observed: Observation) -> Iterator[Step]:
+def snapshot_steps(observed: Observation, *, suspend: bool = False) -> Iterator[Step]:
     """Apply a CronJob for each usable schedule, and delete the CronJobs of removed schedules.
 
-    An invalid schedule does not block the cluster, and its existing CronJob keeps running.
+    An invalid schedule does not block the cluster, and its existing CronJob keeps running. So does that of a
+    schedule whose new destination the nodes can reach only after a restart, which may wait for a window.
     """
     kept = {snapshot_cron_job_name(observed.key, s.name) for s in observed.hub.snapshots}
+    existing = {cron_job.schedule for cron_job in observed.snapshots.schedules}
     for schedule, client in usable_schedules(observed):
-        yield Step(Apply(snapshot_cron_job(observed, schedule, client)), f"Applying snapshot schedule {schedule.name}")
+        suspended = suspend or schedule.suspend
+        unreachable = not suspended and _awaits_restart(observed, schedule)
+        if not (unreachable and schedule.name in existing):
+            manifest = snapshot_cron_job(observed, replace(schedule, suspend=suspended or unreachable), client)
+            yield Step(Apply(manifest), f"Applying snapshot schedule {schedule.name}")
     yield from _verification_steps(observed)
     yield from delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, kept)
+
+
+def _awaits_restart(observed: Observation, schedule: IndexSchedule) -> bool:
+    awaited = awaited_restart(observed, schedule.destination)
+    return awaited is not None and awaited.code == AWAITING_RESTART
 
 
 def usable_schedules(observed: Observation) -> Iterator[tuple[IndexSchedule, str]]:

@@ -11,6 +11,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import RESTART_TIMEOUT_SECONDS, ClusterState, ShardCopy
 from es_operator.observation.settings import AWARENESS_SETTING, MINIMUM_MASTERS_SETTING, flatten_settings
 from es_operator.observation.workloads import Pod
+from es_operator.rules.admission import queued_removals
 from es_operator.rules.drain import nodes_to_drain, terminating_drained_nodes
 from es_operator.rules.remediation import ALLOCATION_FAILED
 from es_operator.rules.rollout import next_to_restart
@@ -146,7 +147,7 @@ def reconcile_minimum_masters(observed: Observation) -> Plan | None:
     needed = min(quorum(len(observed.layout.masters) + len(others)), len(observed.masters_joined))
     # While a master is missing none is removed, and a quorum of 1 would let two of them each elect themselves.
     all_there = set(observed.layout.masters).isdisjoint(observed.missing)
-    one_goes = needed == 2 == len(observed.masters_joined) and others and all_there
+    one_goes = needed == 2 == len(observed.masters_joined) and others and all_there and not queued_removals(observed)
     if one_goes and not any(map(observed.cluster.copies_on, others)):
         needed = 1
     if observed.cluster.settings.get(MINIMUM_MASTERS_SETTING) == str(needed):

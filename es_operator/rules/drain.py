@@ -12,6 +12,7 @@ from es_operator.observation.calls import ExcludeFromVoting, LowerReplicas
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import CLOSED, ClusterState
 from es_operator.observation.workloads import Workload
+from es_operator.rules.admission import queued_reason, queued_removals, removal_operation, with_admission
 from es_operator.rules.remediation import (
     STARTUP_TIMEOUT_SECONDS,
     describe_unassigned_primaries,
@@ -40,7 +41,8 @@ def nodes_to_drain(observed: Observation) -> tuple[str, ...]:
         blocker.code == DRAIN_IMPOSSIBLE or not _available_targets(observed) or not _target_is_restarting(observed)
     ):
         return ()
-    begun = (n for n in observed.draining if blocker is None or n in observed.cluster.excluded)
+    admitted = set(observed.draining).difference(queued_removals(observed))
+    begun = (n for n in admitted if blocker is None or n in observed.cluster.excluded)
     replacing = {pvc.node for pvc in observed.replacing}  # even an absent one, which may start at any moment
     return tuple(sorted(n for n in begun if n in replacing or _may_hold_shards(observed.cluster, n)))
 
@@ -164,18 +166,28 @@ def drain(observed: Observation) -> Plan | None:
     blocker = drain_blocker(observed)
     if blocker is not None:
         poll_seconds = DRAIN_POLL_SECONDS * (1 if blocker.code == "NodesStart" else 10)  # others can last for days
-        return None if role_pending(observed, "data") else wait(blocker.code, blocker.message, poll_seconds)
+        return None if drain_needs_restart(observed) else wait(blocker.code, blocker.message, poll_seconds)
     going = [p.name for p in observed.pods if p.leaving]
     if going:
         return await_termination(observed, going)
+    if (queued := queued_reason(observed, removal_operation(observed))) is not None:
+        return wait(queued.code, queued.message)  # an upgrade must not overtake it, or its nodes could not rejoin
     masters_first = role_pending(observed, "master")
     for workload in observed.workloads:
         names = _removable_nodes(observed, workload)
         waits = names and masters_first and is_master_eligible(observed, names[0])
         if names and not (waits and not _blocks_restarts(observed, workload, names[0])):
             return _remove_nodes(observed, workload, names)
-    others_first = masters_first or _drain_needs_upgrade(observed) or _drain_needs_master_restart(observed)
-    return None if others_first else await_drain(observed)
+    return None if drain_needs_restart(observed) else await_drain(observed)
+
+
+def drain_needs_restart(observed: Observation) -> bool:
+    """Whether the remaining nodes have to restart before they can take the shards or votes of the leaving ones."""
+    if not observed.leaving:
+        return False
+    if drain_blocker(observed) is not None:
+        return role_pending(observed, "data")
+    return role_pending(observed, "master") or _drain_needs_upgrade(observed) or _drain_needs_master_restart(observed)
 
 
 def await_termination(observed: Observation, going: Sequence[str]) -> Plan:
@@ -222,7 +234,7 @@ def _drain_needs_master_restart(observed: Observation) -> bool:
     return (
         stuck
         and observed.running_versions == (target_release(observed).version,)
-        and any(p.name in observed.masters_joined for p in observed.outdated)
+        and any(p.name in observed.masters_joined and p in observed.stale_pods for p in observed.outdated)
     )
 
 
@@ -282,7 +294,7 @@ def _remove_nodes(observed: Observation, workload: Workload, names: tuple[str, .
     fewer, volumes_go = workload.replicas - len(names), workload.volumes_go or observed.drains_for_move
     call = LowerReplicas(workload.name, workload.uid, workload.resource_version, fewer, names, volumes_go)
     remove = step(call, why=f"Removing {format_names(names)}: no shards are left there")
-    return release_vote(observed, names[0]) or remove
+    return release_vote(observed, names[0]) or with_admission(observed, remove, removal_operation(observed))
 
 
 def await_drain(observed: Observation) -> Plan:

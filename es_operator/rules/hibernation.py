@@ -2,29 +2,40 @@
 
 from __future__ import annotations
 
-from common.operations.hibernation import stop_blocker
-from common.sdk import Call, Reason, Step, format_names
+from collections.abc import Iterable
+
+from msgspec.structs import replace
+
+from common.control.admission import OperationType
+from common.operations.gate import Gate, admitted_steps
+from common.operations.hibernation import Hibernation, hibernation_operation, stopped_steps, with_hibernation
+from common.sdk import STATEFUL_SET, Apply, Call, Plan, Step, format_names
 from common.workload.pod_template import as_mappings, find_container
 from es_operator.objects.names import CONTAINER
 from es_operator.observation.calls import ConfirmStop, EnableAllocation, Flush
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.workloads import Pvc, Workload
+from es_operator.rules.admission import base_gate, versions_in_use
 from es_operator.rules.tls import certificate_steps, expires_before_start
 from es_operator.rules.upgrade import target_release
 from es_operator.rules.validation import has_data_role
 
 
-def hibernation_blocker(observed: Observation) -> Reason | None:
-    """Return why a cluster that should hibernate keeps running. Once it has begun to stop, only a PVC can do that."""
-    hibernation = observed.operations.hibernation
-    if not hibernation.requested:
-        return None
-    if hibernation.stopped:
-        return stop_blocker(pvcs_lost_by_stopping(observed), persistent=True)
+def hibernation_gate(observed: Observation) -> Gate:
+    """Return the base gate with a requested hibernation. Once that has begun, only a PVC can keep a pod running."""
+    state = observed.operations.hibernation
+    if not state.requested:
+        return base_gate(observed)
     stateful = (g for g in observed.layout.groups if g.count and (g.node_set.master or g.node_set.data))
-    persistent = all(_keeps_data(observed, group) for group in stateful)
-    return stop_blocker(pvcs_lost_by_stopping(observed), persistent=persistent, busy=_operation_to_finish(observed))
+    operation = hibernation_operation(
+        state,
+        pvcs_lost_by_stopping(observed),
+        persistent=state.stopped or all(_keeps_data(observed, group) for group in stateful),
+        serving=False,
+        obstacle="" if state.stopped else _needed_for_resume(observed),
+    )
+    return base_gate(observed).including(operation)
 
 
 def pvcs_lost_by_stopping(observed: Observation) -> list[Pvc]:
@@ -41,21 +52,11 @@ def _keeps_data(observed: Observation, group: NodeGroup) -> bool:
     return all(mount.get("name", claim) == claim for mount in at_data_path)
 
 
-def _operation_to_finish(observed: Observation) -> str:
-    """Name an operation that would fail, or leave nodes unable to start, if all of them stopped now."""
-    drained = observed.draining or [w.name for w in observed.workloads if _needs_drain(observed, w)]
-    started = (*observed.running_versions, *(pod.version for pod in observed.stale_pods if not observed.hub.image))
-    versions = {*filter(None, started), *(w.version for w in observed.workloads), target_release(observed).version}
-    snapshots = observed.cluster.snapshots if observed.cluster else ()
-    operations = {
-        "the first master election": not observed.cluster_uuid,
-        "the takeover to be committed": observed.taking_over,
-        f"the drain of {format_names(drained)}": drained,
-        "the upgrade to finish": len(versions - {None}) > 1,
-        "the restore to finish": observed.is_restoring,
-        f"snapshot {format_names(snapshots)} to finish": snapshots,
-    }
-    return next((name for name, in_progress in operations.items() if in_progress), "")
+def _needed_for_resume(observed: Observation) -> str:
+    """Name an edit that goes first even if it has not begun, because the nodes could not all start with it."""
+    if drained := observed.draining or [w.name for w in observed.workloads if _needs_drain(observed, w)]:
+        return f"the drain of {format_names(drained)}"
+    return "the upgrade to finish" if versions_in_use(observed) - {target_release(observed).version} else ""
 
 
 def _needs_drain(observed: Observation, workload: Workload) -> bool:
@@ -71,7 +72,20 @@ def stays_stopped(observed: Observation) -> bool:
     return observed.operations.hibernation.requested or renewing
 
 
-def preparation_steps(observed: Observation) -> tuple[Step, ...]:
+def stop_steps(observed: Observation, gate: Gate, steps: Iterable[Step]) -> tuple[Step, ...]:
+    """Rewrite the steps that apply the objects, so that they stop the nodes if it is still the hibernation's turn."""
+    operation = gate.find(OperationType.HIBERNATE)
+    found = list(_preparation_steps(observed))
+    for step in stopped_steps(steps):
+        stops_nodes = isinstance(step.action, Apply) and step.action.object["kind"] == STATEFUL_SET.kind
+        if stops_nodes and operation is not None and not operation.started:
+            found += admitted_steps([step], observed.key, operation)
+        else:
+            found.append(step)
+    return tuple(found)
+
+
+def _preparation_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the calls that precede the stop.
 
     With allocation limited, no replica is rebuilt while the nodes stop and start at different times.
@@ -83,3 +97,13 @@ def preparation_steps(observed: Observation) -> tuple[Step, ...]:
     if cluster is not None and cluster.formed and not observed.operations.hibernation.stopped:
         calls += [EnableAllocation("primaries"), Flush()] if cluster.allocation == "all" else [Flush()]
     return tuple(Step(call, "Preparing the nodes to hibernate", alone=True) for call in (*calls, ConfirmStop()))
+
+
+def with_stopped_state(observed: Observation, plan: Plan) -> Plan:
+    """Report a paused or refused cluster as hibernated, and not as down, for as long as its pods are stopped."""
+    if not observed.operations.hibernation.stopped:
+        return plan
+    stopped = with_hibernation(plan, Hibernation(requested=True, stopped=True), [pod.name for pod in observed.pods])
+    kept = {condition.type: condition for condition in plan.conditions if condition.type == "Progressing"}
+    conditions = tuple(kept.get(condition.type, condition) for condition in stopped.conditions)
+    return replace(plan, conditions=conditions, metrics=stopped.metrics)

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from common.control.admission import Operation, OperationType
 from common.control.verdict import MAINTENANCE_PENDING
 from common.sdk import Reason
 from es_operator.observation.cluster import Observation
+from es_operator.rules.admission import started_upgrade, waits_for_window
 
 
 def window_closed(observed: Observation) -> Reason | None:
     """Block restarts outside the maintenance windows, unless they are needed to restore redundancy."""
-    if not observed.operations.window.is_closed or _replicas_await_upgrade(observed):
+    if not waits_for_window(observed, started_upgrade(observed) or Operation(OperationType.RESTART, "a restart")):
         return None
     return Reason(MAINTENANCE_PENDING, "Waiting for the next maintenance window")
 
@@ -17,14 +19,3 @@ def window_closed(observed: Observation) -> Reason | None:
 def is_rolling(observed: Observation) -> bool:
     """Whether pods are outdated and do not wait for a window."""
     return bool(observed.outdated) and window_closed(observed) is None
-
-
-def _replicas_await_upgrade(observed: Observation) -> bool:
-    """Whether a half-finished upgrade may be what keeps the cluster yellow.
-
-    A primary on a newer node gets no replica on an older one. Source: Elasticsearch, "Rolling upgrades".
-    """
-    cluster = observed.cluster
-    if cluster is None or cluster.health is None or len(observed.running_versions) < 2:
-        return False
-    return cluster.health.status == "yellow" and cluster.health.settled and cluster.allocation == "all"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from common.control.admission import Operation, OperationType
 from common.operations.moves import MOVING_VOLUMES, fit_problem, moves_annotation
 from common.sdk import Plan, Reason, format_names
 from es_operator.objects.storage import desired_volume
@@ -11,11 +12,16 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.volume_move import MoveProgress, encode_progress
 from es_operator.observation.workloads import Pvc
+from es_operator.rules.admission import waits_for_window
 from es_operator.rules.drain import DRAIN_POLL_SECONDS, will_not_join
+from es_operator.rules.hibernation import hibernation_gate
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.move_records import desired_move, desired_moves
+from es_operator.rules.upgrade import target_release
 
 MOVE_IMPOSSIBLE = "MoveImpossible"
+_NEXT_STEP = Operation(OperationType.VOLUME_MOVE, "the replacement of the next PVC")
+_REPAIR = Operation(OperationType.REPAIR, "the replacement of a PVC whose node cannot start")
 
 
 def move_annotations(observed: Observation) -> dict[str, str | None]:
@@ -53,10 +59,11 @@ def _pvc_to_replace(observed: Observation, group: NodeGroup) -> Pvc | None:
     """Keep draining a node unless a restart or a scale-down is due. The elected master goes last."""
     for pvc in observed.replacing:
         return pvc if pvc.node not in observed.joined or not (observed.leaving or is_rolling(observed)) else None
+    if not is_stable(observed):
+        stuck = next((pvc for pvc in stuck_pvcs(observed, group) if _is_dispensable(observed, group, pvc)), None)
+        return stuck if stuck is not None and _may_begin_step(observed, group, _REPAIR) else None
     if not _may_begin_step(observed, group):
         return None
-    if not is_stable(observed):
-        return next((pvc for pvc in stuck_pvcs(observed, group) if _is_dispensable(observed, group, pvc)), None)
     elected = {node.name for node in observed.cluster.nodes if node.elected} if observed.cluster else set()
     return min(remaining_pvcs(observed, group), key=lambda pvc: (pvc.node in elected, -group.nodes.index(pvc.node)))
 
@@ -94,12 +101,13 @@ def is_stable(observed: Observation) -> bool:
     complete = observed.joined.issuperset(observed.layout.nodes) and all(
         p.ready and not p.leaving for p in observed.pods
     )
-    busy = observed.draining or observed.outdated or observed.terminating_pvcs or observed.taking_over
+    busy = observed.draining or observed.outdated or observed.terminating_pvcs
     return observed.health is not None and observed.health.settled and complete and not busy
 
 
-def _may_begin_step(observed: Observation, group: NodeGroup) -> bool:
-    if observed.operations.window.is_closed or observed.operations.hibernation.requested:
+def _may_begin_step(observed: Observation, group: NodeGroup, operation: Operation = _NEXT_STEP) -> bool:
+    """An upgrade that is being prepared goes first, or its snapshot would be hours old when it starts."""
+    if not hibernation_gate(observed).admits(operation) or target_release(observed).imminent:
         return False
     return has_current_template(observed, group) and is_known_to_fit(observed, group)
 
@@ -143,17 +151,12 @@ def move_problems(observed: Observation) -> Iterator[Reason]:
     return filter(None, (move_problem(observed, group) for group in observed.layout.groups))
 
 
-def deferred_pvcs(observed: Observation) -> list[str]:
-    """Return the names of the PVCs whose replacement waits for a maintenance window."""
-    groups = observed.layout.groups if observed.operations.window.is_closed else ()
-    return [pvc.name for group in groups for pvc in remaining_pvcs(observed, group) if pvc not in observed.replacing]
-
-
 def report_move(observed: Observation) -> Plan | None:
     """Report a move that is going on. One that is blocked or deferred has a condition instead."""
     groups = (group for group in observed.layout.groups if move_problem(observed, group) is None)
-    due = [] if observed.operations.window.is_closed else [c.name for g in groups for c in remaining_pvcs(observed, g)]
-    names = due or [pvc.name for pvc in observed.replacing]
+    names = [pvc.name for group in groups for pvc in remaining_pvcs(observed, group)]
+    if not names or waits_for_window(observed, _NEXT_STEP):
+        names = [pvc.name for pvc in observed.replacing]
     if names:
         message = f"Moving to new volumes; still to replace: PVC {format_names(names)}"
     elif observed.move.finishing or move_annotations(observed):

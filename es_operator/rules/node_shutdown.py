@@ -11,6 +11,7 @@ from es_operator.observation.calls import DeleteShutdown, RegisterShutdown
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node
 from es_operator.observation.node_shutdown import ShutdownRecord
+from es_operator.rules.admission import queued_removals
 from es_operator.rules.cluster_settings import restarting_nodes
 from es_operator.rules.drain import drain, drain_blocker
 from es_operator.rules.rollout import next_to_restart, restart_batch
@@ -55,7 +56,9 @@ def _is_being_removed(observed: Observation, cluster: ClusterState, node: Node) 
     """
     if node.name not in observed.departing or (cluster.snapshots and cluster.copies_on(node.name)):
         return False
-    return node.name in cluster.excluded if node.data else drain_blocker(observed) is None
+    if node.data:
+        return node.name in cluster.excluded
+    return drain_blocker(observed) is None and node.name not in queued_removals(observed)
 
 
 def _is_needed(observed: Observation, cluster: ClusterState, record: ShutdownRecord, removals: list[Node]) -> bool:

@@ -19,8 +19,8 @@ SKIPPABLE = frozenset({
 })  # fmt: skip
 NEVER_SKIPPED = frozenset({
     "DowngradeRefused", "DrainImpossible", "DrainStuck", "Draining", "IndicesTooOld", "LastMaster",
-    "MaintenancePending", "MastersMissing", "NoMaster", "NodesStart", "OneAtATime", "PVCTerminating", "PodCannotEnd",
-    "RestartUnderWay", "ShutdownStalled", "StatefulSetPending", "WaitingForPodToGo",
+    "MaintenancePending", "MastersMissing", "NoMaster", "NodesStart", "OneAtATime", "OperationWaits", "PVCTerminating",
+    "PodCannotEnd", "RestartUnderWay", "ShutdownStalled", "StatefulSetPending", "WaitingForPodToGo",
 })  # fmt: skip
 MAX_NAME_LENGTH = 40  # of an unknown name that a message repeats
 

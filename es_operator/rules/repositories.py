@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.sdk import Apply, Destination, Reason, Step
+from common.operations.report import OPERATION_WAITS
+from common.sdk import Apply, Destination, Reason, Step, format_names
 from common.snapshot.backup_volumes import volume_problem
 from es_operator.api import s3_support
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED, supports_azure_identity
@@ -76,6 +77,15 @@ def awaited_restart(observed: Observation, destination: Destination, *, starting
         if starting and _is_starting(observed, pod):
             return Reason(AWAITING_RESTART, f"Waiting for {pod.name} to start")
     return None
+
+
+def awaited_pods(observed: Observation) -> Reason | None:
+    """Return the pods that stop or start now. A shard without a replica fails a snapshot until its node is back."""
+    stopping = [pod.name for pod in observed.pods if pod.leaving and observed.now <= pod.ends]
+    starting = [pod.name for pod in observed.pods if _is_starting(observed, pod) and not pod.trouble]
+    if stopping:
+        return Reason(OPERATION_WAITS, f"Waiting for {format_names(stopping)} to terminate")
+    return Reason(OPERATION_WAITS, f"Waiting for {format_names(starting)} to start") if starting else None
 
 
 def _is_starting(observed: Observation, pod: Pod) -> bool:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from common.operations.report import OPERATION_WAITS
 from common.sdk import Call, Plan, Reason, format_names, step, wait
 from es_operator.observation.calls import EnableAllocation, ExcludeFromVoting, Flush, RestartNode
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node
 from es_operator.observation.workloads import Pod
+from es_operator.rules.admission import with_admission
 from es_operator.rules.maintenance import is_rolling
-from es_operator.rules.rollout_predicates import restart_blockers, restart_order
+from es_operator.rules.rollout_predicates import restart_blockers, restart_order, rollout_operation
 from es_operator.rules.shutdown_readiness import missing_restart_record, restart_not_prepared, restarts_by_record
 from es_operator.rules.upgrade import UPGRADE_POLL_SECONDS, prepare_upgrade
 from es_operator.rules.upgrade_checks import UPGRADE_WAITS
@@ -17,6 +19,7 @@ ROLLOUT_POLL_SECONDS = 2.0  # no watch reports that a node has rejoined
 POLL_SECONDS_BY_REASON = {
     "Recovering": 4.0, "Red": 10.0, "LastShardCopy": 10.0, "SnapshotRuns": 10.0, "NodesMissing": 10.0,
     "ExcludedByHand": 10.0, "PodCannotEnd": 10.0, "PVCTerminating": 10.0, UPGRADE_WAITS: UPGRADE_POLL_SECONDS,
+    OPERATION_WAITS: 10.0,
 }  # fmt: skip
 """Requeue delays by the reason that blocks the restart."""
 
@@ -43,7 +46,8 @@ def rolling_restart(observed: Observation) -> Plan | None:
     before = (*([EnableAllocation("primaries")] if limits else []), Flush(), *_transfer_vote(observed, free))
     along = tuple(pod.name for pod in batch[1:])
     why = _restart_message(observed, free) + (f", together with {format_names(along)}" if along else "")
-    return step(*before, RestartNode(free.name, free.uid, along), why=why)
+    restart = step(*before, RestartNode(free.name, free.uid, along), why=why)
+    return with_admission(observed, restart, rollout_operation(observed))
 
 
 def next_to_restart(observed: Observation) -> Pod | Reason:

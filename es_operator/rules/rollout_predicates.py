@@ -4,6 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
+from msgspec.structs import replace
+
+from common.control.admission import Exemption, Operation, OperationType
+from common.operations.gate import waiting_message
+from common.operations.report import OPERATION_WAITS
+from common.operations.table import STATES
 from common.sdk import Reason, format_names
 from es_operator.api.versions import Version, parse_version
 from es_operator.observation.cluster import Observation
@@ -11,9 +17,10 @@ from es_operator.observation.elasticsearch import Node
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.observation.workloads import Pod
-from es_operator.rules.drain import drain_blocker, role_pending
+from es_operator.rules.admission import base_gate, started_upgrade
+from es_operator.rules.drain import drain_blocker, drain_needs_restart, role_pending
 from es_operator.rules.maintenance import window_closed
-from es_operator.rules.overrides import is_skipped, unless_skipped
+from es_operator.rules.overrides import is_skipped, unless_skipped, with_hint
 from es_operator.rules.remediation import (
     describe_unassigned_primaries,
     missing_nodes_reason,
@@ -28,8 +35,23 @@ FAULT_DETECTION_SECONDS = 45.0  # the master drops a node after three failed che
 ALLOCATION_DELAY_SECONDS = 10.0  # from a node's return until its replicas show as initializing
 
 
+def rollout_operation(observed: Observation) -> Operation:
+    """Return the operation that restarts the outdated pods."""
+    description = f"a restart of {format_names([pod.name for pod in restart_order(observed)])}"
+    type_ = OperationType.RESTART if observed.stale_pods else OperationType.REBALANCE
+    operation = started_upgrade(observed) or Operation(type_, description)
+    exemptions = list(operation.exemptions)
+    if is_skipped(observed, "SnapshotRuns"):
+        exemptions.append(Exemption.CHECK_SKIPPED)
+    if drain_needs_restart(observed):
+        exemptions.append(Exemption.DRAIN_NEEDS_RESTART)
+    return replace(operation, exemptions=tuple(exemptions))
+
+
 def restart_blockers(observed: Observation) -> Mapping[str, Reason]:
     """Return the reason that blocks each outdated pod, by name. Pods that may restart are omitted."""
+    if not observed.outdated:
+        return {}
     whole = next((blocker for rule in CLUSTER_PREDICATES if (blocker := rule(observed)) is not None), None)
     if whole is not None:
         return {pod.name: whole for pod in observed.outdated}
@@ -153,11 +175,17 @@ def allocation_disabled(observed: Observation) -> Reason | None:
     return unless_skipped(observed, Reason("AllocationDisabled", f"{problem}. Set it to null."))
 
 
-def snapshot_running(observed: Observation) -> Reason | None:
-    """Wait for running snapshots, which a restart would leave partial."""
-    running = observed.cluster.snapshots if observed.cluster else ()
-    message = f"Waiting for snapshot {format_names(running)} to finish"
-    return unless_skipped(observed, Reason("SnapshotRuns", message)) if running else None
+def other_operation(observed: Observation) -> Reason | None:
+    """Wait for the operations that go first, such as a snapshot, which a restart would leave partial."""
+    rollout = rollout_operation(observed)
+    blocker = base_gate(observed).blocker(rollout)
+    if blocker is None or blocker.type in STATES:  # these have their own conditions
+        return None
+    if blocker.type is OperationType.SNAPSHOT:
+        awaited = Reason("SnapshotRuns", with_hint(f"Waiting for {blocker.description} to finish", "SnapshotRuns"))
+        running = observed.cluster is not None and observed.cluster.snapshots
+        return awaited if running else upgrade_imminent(observed) or awaited
+    return Reason(OPERATION_WAITS, waiting_message(rollout, blocker.description))
 
 
 def pods_not_ready(observed: Observation) -> Reason | None:
@@ -319,7 +347,7 @@ def _missing_former_masters(observed: Observation) -> list[str]:
 
 CLUSTER_PREDICATES: tuple[Callable[[Observation], Reason | None], ...] = (
     window_closed, terminating_pvc_blocker, restart_in_progress, node_missing, health_red, shards_recovering,
-    allocation_disabled, snapshot_running, pods_not_ready, stateful_set_pending, upgrade_imminent,
+    allocation_disabled, other_operation, pods_not_ready, stateful_set_pending, upgrade_imminent,
 )  # fmt: skip
 POD_PREDICATES: tuple[Callable[[Observation, Pod], Reason | None], ...] = (
     node_draining, node_registered_for_removal, data_role_not_drained, upgrade_reverted, masters_go_last,

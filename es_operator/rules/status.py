@@ -6,36 +6,43 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from common.control.admission import OperationType
 from common.control.pvc_protection import terminating_pvcs_condition
+from common.operations.gate import Gate
 from common.sdk import Call, Condition, Plan, Reason, format_names, timestamp, wait
 from common.snapshot.restore import initial_restore_name
-from common.snapshot.rules import drill_condition, drill_status, snapshot_status
+from common.snapshot.rules import (
+    drill_condition,
+    drill_status,
+    snapshot_condition,
+    snapshot_events,
+    snapshot_metrics,
+    snapshot_status,
+)
 from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules import remediation
-from es_operator.rules.backup import schedules_condition
+from es_operator.rules.admission import base_gate
+from es_operator.rules.backup import describe_snapshot, schedules_condition
 from es_operator.rules.companions import companion_conditions, kibana_status
-from es_operator.rules.conditions import advisory_conditions, encryption
+from es_operator.rules.conditions import advisory_conditions
 from es_operator.rules.disks import flood_stage, volume_full
 from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.maintenance import is_rolling
-from es_operator.rules.move_progress import deferred_pvcs
 from es_operator.rules.overrides import skipped_rules_condition
-from es_operator.rules.rebalancing import due_attempt
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
 from es_operator.rules.shutdown_readiness import restart_not_prepared
 from es_operator.rules.takeover import takeover_condition
 from es_operator.rules.tls import handshake_failure
-from es_operator.rules.upgrade import target_release
 
 UNKNOWN = "unknown"
 MAX_PENDING_NODES = 50  # otherwise a large rolling restart would rewrite a long list at every step
 _EXPECTED_REASONS = frozenset({
     "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
     "RotatingAuthority", "SnapshotRuns", "UpgradeWaits", "Recovering", "PodsNotReady", "OthersFirst", "GrowingVolumes",
-    "PreparingShutdown", "Restoring", "StatefulSetPending", "TakingOver", "MovingVolumes",
+    "PreparingShutdown", "Restoring", "StatefulSetPending", "TakingOver", "MovingVolumes", "OperationWaits",
 })  # fmt: skip
 """Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
 HEALTH_POLL_SECONDS = 40.0  # so that a full disk is reported within a minute; a poll makes up to seven requests
@@ -95,14 +102,29 @@ def with_health(observed: Observation, refused: Plan) -> Plan:
     if observed.resource == enterprises_v1.KIND.resource:
         status |= {"state": "Refused", "message": reason.message}
     else:
-        status |= {"phase": "Refused", **_node_set_status(observed, sizes)}
+        status |= {"phase": "Refused", **_node_set_status(observed, sizes), **drill_status(observed.drills)}
     conditions = (
         _available(observed),
         Condition("Progressing", "False", reason.code, reason.message),
         _degraded(observed, Plan()),
         _at_risk(observed) or Condition("AtRisk", "False", "NoPVCTerminating"),
+        snapshot_condition(observed.snapshots, observed.hub.snapshots, observed.now),
+        drill_condition(observed.drills, observed.hub.snapshots),
     )
-    return replace(refused, status=status, conditions=(*refused.conditions, *conditions))
+    return replace(
+        refused,
+        status=status,
+        conditions=(*refused.conditions, *filter(None, conditions)),
+        events=snapshot_events(observed.snapshots, describe_snapshot),
+        metrics=snapshot_metrics(observed.snapshots),
+        operations=_despite_refusal(base_gate(observed)).statuses(),
+    )
+
+
+def _despite_refusal(gate: Gate) -> Gate:
+    """Leave out the edits. They are not carried out, and one that is derived from a rejected spec may never be."""
+    edits = (OperationType.SCALE_DOWN, OperationType.VOLUME_MOVE, OperationType.UPGRADE)
+    return Gate(tuple(operation for operation in gate.operations if operation.type not in edits))
 
 
 def _node_set_status(observed: Observation, sizes: dict[str, int]) -> dict[str, object]:
@@ -137,20 +159,6 @@ def _pending_change(observed: Observation, pod: Pod) -> str:
     return "Restart" if same else "Upgrade"
 
 
-def deferred_work(observed: Observation) -> Iterator[str]:
-    """Yield what waits for the next maintenance window."""
-    if not observed.operations.window.is_closed:
-        return
-    if target_release(observed).deferred:
-        yield f"the upgrade to {observed.version}"
-    if observed.imbalance is not None and due_attempt(observed):
-        yield f"moving a master off Kubernetes node {observed.imbalance.node}"
-    if pvcs := deferred_pvcs(observed):
-        yield f"the replacement of PVC {format_names(pvcs)}"
-    if observed.outdated and not is_rolling(observed):
-        yield f"a restart of {format_names([pod.name for pod in restart_order(observed)])}"
-
-
 def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]:
     """Yield the conditions that describe the cluster's state, followed by the advisory ones."""
     yield _available(observed)
@@ -158,12 +166,10 @@ def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]
     yield _degraded(observed, plan)
     paused = _paused(observed) if observed.hub.paused else None
     yield from filter(None, (_at_risk(observed), paused, skipped_rules_condition(observed)))
-    if observed.operations.hibernation.stopped:
-        yield encryption(observed)
-        return
     schedules, drill = schedules_condition(observed), drill_condition(observed.drills, observed.hub.snapshots)
     yield from filter(None, (schedules, drill, takeover_condition(observed)))
-    yield from companion_conditions(observed)
+    if not observed.operations.hibernation.stopped:
+        yield from companion_conditions(observed)
     yield from advisory_conditions(observed)
 
 

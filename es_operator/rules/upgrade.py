@@ -6,19 +6,22 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.sdk import Plan, Reason, step
+from common.control.admission import Exemption, Operation, OperationType
+from common.sdk import Apply, Plan, Reason, step
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import Version, can_share_cluster, upgrade_error
 from es_operator.objects.workloads import image_for_version
 from es_operator.observation.cluster import Observation
 from es_operator.observation.upgrade import Release
+from es_operator.rules.admission import base_gate, waits_for_window, with_admission
 from es_operator.rules.overrides import is_skipped, unless_skipped, with_hint
 from es_operator.rules.remediation import is_stuck_pending
 from es_operator.rules.upgrade_checks import UPGRADE_CHECKS, UPGRADE_WAITS, UpgradeBlocker
 
 UPGRADE_REFUSED, DOWNGRADE_REFUSED = "UpgradeRefused", "DowngradeRefused"
 UPGRADE_POLL_SECONDS = 30.0  # the pre-upgrade checks ask every node for its settings
+_PRE_UPGRADE_SNAPSHOT = Operation(OperationType.SNAPSHOT, "the snapshot before the upgrade", identity="upgrade")
 
 
 def target_release(observed: Observation) -> Release:
@@ -44,7 +47,7 @@ def target_release(observed: Observation) -> Release:
 
 
 def _postponed_release(observed: Observation, newest: Version, desired: Version) -> Release | None:
-    """Stay on the current version until the checks pass and a window is open.
+    """Stay on the current version until the checks pass and it is the upgrade's turn.
 
     The template must not change earlier, or an evicted pod would start the upgrade. What the user has to fix is
     reported before the window.
@@ -52,13 +55,46 @@ def _postponed_release(observed: Observation, newest: Version, desired: Version)
     checks = () if desired[:2] == newest[:2] else UPGRADE_CHECKS  # a patch upgrade may be what fixes the cluster
     blockers = (blocker for check in checks if (blocker := check(observed, desired)) is not None)
     found = next((blocker for blocker in blockers if not _is_skipped(observed, blocker)), None)
-    if observed.operations.window.is_closed:
+    if waits_for_window(observed, requested_upgrade(observed)):
         problem = None if found is None or found.code == UPGRADE_WAITS else _describe_blocker(found, desired)
         return replace(_blocked_release(observed, newest, problem), deferred=True)
+    if found is None or found.prerequisite is not None:
+        found = _awaited_operation(observed) or found
     if found is None:
         return None
     blocked = _blocked_release(observed, newest, _describe_blocker(found, desired))
     return replace(blocked, prerequisite=found.prerequisite, imminent=found.imminent)
+
+
+def requested_upgrade(observed: Observation) -> Operation:
+    """Return the operation that gives the templates spec.version."""
+    exemptions = []
+    if is_skipped(observed, "SnapshotRuns") or is_skipped(observed, UPGRADE_WAITS):
+        exemptions.append(Exemption.CHECK_SKIPPED)
+    if _newest_version_crashes(observed):
+        exemptions.append(Exemption.ROLLBACK)
+    description = f"the upgrade to {observed.version}"
+    return Operation(OperationType.UPGRADE, description, exemptions=tuple(exemptions), identity="next")
+
+
+def _newest_version_crashes(observed: Observation) -> bool:
+    """Whether nodes exit on a version that no ready pod runs. They cannot go back, so only an upgrade repairs them."""
+    newest = observed.newest_started_version
+    pods = [pod for pod in observed.pods if (observed.template_version(pod) or pod.version) == newest]
+    crashes = any(pod.started and pod.trouble and not pod.leaving for pod in pods)
+    return crashes and newest not in observed.running_versions and not any(pod.ready for pod in pods)
+
+
+def _awaited_operation(observed: Observation) -> UpgradeBlocker | None:
+    """A snapshot that two versions have written can break later ones (crate-operator #61).
+
+    A pause changes no template anyway, and the nodes of a hibernated cluster start with the newest one.
+    """
+    blocker = base_gate(observed).blocker(requested_upgrade(observed))
+    if blocker is None or blocker.type is OperationType.PAUSE or observed.operations.hibernation.stopped:
+        return None
+    rule = "SnapshotRuns" if blocker.type is OperationType.SNAPSHOT else ""
+    return UpgradeBlocker(UPGRADE_WAITS, f"{blocker.description} must finish", rule=rule)
 
 
 def _refusal(observed: Observation, newest: Version, desired: Version) -> Reason | None:
@@ -105,7 +141,15 @@ def prepare_upgrade(observed: Observation) -> Plan | None:
     release = target_release(observed)
     if release.prerequisite is None or release.blocker is None:
         return None
-    return step(release.prerequisite, why=release.blocker.message, requeue_after=UPGRADE_POLL_SECONDS)
+    plan = step(release.prerequisite, why=release.blocker.message, requeue_after=UPGRADE_POLL_SECONDS)
+    if not isinstance(release.prerequisite, Apply):
+        return plan
+    return with_admission(observed, plan, _PRE_UPGRADE_SNAPSHOT) if _may_take_snapshot(observed) else None
+
+
+def _may_take_snapshot(observed: Observation) -> bool:
+    """The executor sees only the caches, in which a resume lasts until the status has reported its end."""
+    return base_gate(replace(observed, cluster=None)).admits(_PRE_UPGRADE_SNAPSHOT)
 
 
 def _upgrade_started(observed: Observation, desired: Version) -> bool:

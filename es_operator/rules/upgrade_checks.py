@@ -61,14 +61,6 @@ def check_health_not_red(observed: Observation, desired: Version) -> UpgradeBloc
     return None
 
 
-def check_no_running_snapshot(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """Require that no snapshot is running. One written by two versions can break later ones (crate-operator #61)."""
-    running = observed.cluster.snapshots if observed.cluster else ()
-    if not running:
-        return None
-    return UpgradeBlocker(UPGRADE_WAITS, f"snapshot {format_names(running)} must finish", rule="SnapshotRuns")
-
-
 def check_readiness_known(observed: Observation, desired: Version) -> UpgradeBlocker | None:
     """Require an answer to the upgrade checks, because a failed check does not mean that there are no problems."""
     survey = observed.cluster.survey if observed.cluster else None
@@ -153,7 +145,6 @@ UPGRADE_CHECKS: tuple[UpgradeCheck, ...] = (
     check_single_version,
     check_all_nodes_joined,
     check_health_not_red,
-    check_no_running_snapshot,
     check_readiness_known,
     check_system_features,
     check_index_versions,

@@ -9,6 +9,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ShardCopy
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.workloads import Pvc
+from es_operator.rules.admission import base_gate, queued_reason, replacement_operation, with_admission
 from es_operator.rules.drain import DRAIN_POLL_SECONDS, await_drain, await_termination, drain_blocker, is_drained
 from es_operator.rules.move_progress import (
     has_current_template,
@@ -72,7 +73,9 @@ def surplus_copies(observed: Observation, node: str) -> list[ShardCopy]:
     cluster = observed.cluster
     if cluster is None or not observed.drains_for_move or node not in cluster.excluded:
         return []
-    if cluster.snapshots or observed.terminating_pvcs or not observed.joined.issuperset(observed.layout.nodes):
+    if cluster.snapshots or not base_gate(observed).admits(replacement_operation(observed)):
+        return []
+    if observed.terminating_pvcs or not observed.joined.issuperset(observed.layout.nodes):
         return []
 
     def is_everywhere(copy: ShardCopy) -> bool:
@@ -90,9 +93,16 @@ def replace_volume(observed: Observation) -> Plan | None:
         if pvc.terminating and pod is not None and pod.leaving:
             return await_termination(observed, [pvc.node])
         if pvc.terminating or next_progress(observed) == observed.move:
-            why = f"Replacing PVC {pvc.name}: {pvc.node} holds no shards"
-            return await_replacement(observed, pvc) or step(ReplaceVolume(pvc.name, pvc.uid, pvc.node), why=why)
+            return await_replacement(observed, pvc) or _replace_in_turn(observed, pvc)
     return None
+
+
+def _replace_in_turn(observed: Observation, pvc: Pvc) -> Plan:
+    operation = replacement_operation(observed)
+    if (queued := queued_reason(observed, operation)) is not None:
+        return wait(queued.code, queued.message)
+    why = f"Replacing PVC {pvc.name}: {pvc.node} holds no shards"
+    return with_admission(observed, step(ReplaceVolume(pvc.name, pvc.uid, pvc.node), why=why), operation)
 
 
 def await_replacement(observed: Observation, pvc: Pvc) -> Plan | None:

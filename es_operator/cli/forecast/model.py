@@ -42,9 +42,10 @@ def joined_node(observed: Observation, pod: Pod) -> Node:
 
 
 def without_transients(observed: Observation) -> Observation:
-    """Return the cluster once what ends by itself has ended: terminating and starting pods, recoveries, snapshots."""
+    """Return the cluster once what ends by itself has ended: pods in transit, recoveries, snapshots, restores."""
     going = () if stuck_terminating_reason(observed) else [pod.name for pod in observed.pods if pod.leaving]
     observed = replace(without_pods(observed, going), tls=replace(observed.tls, untrusting_pods=(), stale=()))
+    observed = replace(observed, backup_operations=(), is_restoring=False)
     if observed.environment.previous_objects:
         environment = replace(observed.environment, previous_objects=())
         retained = tuple(pvc for pvc in observed.claims if not pvc.terminating)

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from common.cli.preview.forecast import Forecast, unknown_effect
 from common.cli.revisions import Template, is_equivalent
 from common.kube.objects import Deployment
+from common.operations.hibernation import hibernation_blocker
 from common.sdk import Apply, Delete, Manifest, Plan, Reason, StatefulSet, Step
 from es_operator.analyze import analyze
 from es_operator.cli.forecast import model
@@ -25,7 +26,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.workloads import Pod, Pvc, Workload
 from es_operator.observe.workloads import parse_companion, parse_deployment, parse_stateful_set
 from es_operator.rules.backup import pre_upgrade_snapshot
-from es_operator.rules.hibernation import hibernation_blocker
+from es_operator.rules.hibernation import hibernation_gate
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.move_progress import move_problems, report_move
 from es_operator.rules.overrides import SKIP_ANNOTATION, is_skipped
@@ -78,7 +79,8 @@ class Projection:
         if plan.refused or self._unfinished():
             return next(iter(plan.reasons), None)
         observed = self._observed
-        return hibernation_blocker(observed) or target_release(observed).blocker or next(move_problems(observed), None)
+        keeps_running = hibernation_blocker(hibernation_gate(observed))
+        return keeps_running or target_release(observed).blocker or next(move_problems(observed), None)
 
     def _take_pre_upgrade_snapshot(self) -> bool:
         """Let an upgrade go ahead that waits for a snapshot. Return whether there was one."""

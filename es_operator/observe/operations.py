@@ -1,0 +1,46 @@
+"""Observes a cluster's snapshots and restores as operations, from the caches."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from common.control.admission import Operation, OperationType
+from common.control.failures import FAILED
+from common.sdk import JOB, CustomResource, Key, World
+from common.snapshot.jobs import on_demand_job_name
+from common.snapshot.on_demand import FINAL_PHASES
+from common.snapshot.operations import reported_obstacle, run_operation, snapshot_operations
+from es_operator.api import v1_restore, v1_snapshot
+from es_operator.objects.backup import VERIFICATION_LABEL
+from es_operator.objects.restore import RESTORE_JOB_SUFFIX, RESTORE_LABEL
+from es_operator.observation.backup import BackupObservation
+
+
+def observe_backup_operations(key: Key, snapshots: BackupObservation, world: World) -> tuple[Operation, ...]:
+    """Return the snapshots and restores that are requested or running. Verifying a repository reads no data."""
+    verifications = {job.metadata.name for job in world.owned(key, JOB) if VERIFICATION_LABEL in job.metadata.labels}
+    jobs = (run for run in snapshots.runs if run.name not in verifications)
+    requests = world.runs(v1_snapshot.KIND, key.namespace, key.name)
+    return (*snapshot_operations(jobs, requests, world.now), *_restores(key, world))
+
+
+def _restores(key: Key, world: World) -> Iterator[Operation]:
+    """Only its Job shows that a restore has started: the phase is written even if the Job is not admitted."""
+    for restore in world.runs(v1_restore.KIND, key.namespace, key.name):
+        if restore.status.get("phase") in FINAL_PHASES:
+            continue
+        job = world.store(JOB).get(key.namespace, on_demand_job_name(restore.metadata, RESTORE_JOB_SUFFIX))
+        if job is None:
+            yield run_operation(OperationType.RESTORE, restore.metadata, obstacle=_obstacle(restore, world.now))
+        elif job.end is None:
+            yield run_operation(OperationType.RESTORE, restore.metadata, started=True)
+
+
+def _obstacle(restore: CustomResource, now: float) -> str:
+    creates_job = restore.status.get("phase") == "Restoring" and not restore.condition(FAILED)
+    return "" if creates_job else reported_obstacle(restore, now)
+
+
+def is_restoring(key: Key, world: World) -> bool:
+    """Whether the Job of a restore into this cluster is running. It can outlive its resource."""
+    return any(RESTORE_LABEL in job.metadata.labels and job.end is None for job in world.owned(key, JOB))

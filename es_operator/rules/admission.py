@@ -1,0 +1,148 @@
+"""The operations that can keep another waiting, and the gate that the rules and the controllers ask.
+
+Nothing here depends on a rule. `operations.py` adds what is only reported.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from common.control.admission import Exemption, Operation, OperationType
+from common.operations.gate import Gate, admitted_steps, waiting_message
+from common.operations.hibernation import hibernation_operation
+from common.operations.report import OPERATION_WAITS
+from common.sdk import Plan, Reason, format_names
+from es_operator.api.versions import Version
+from es_operator.observation.cluster import Observation
+
+RESUME_TIMEOUT_SECONDS = 1800.0
+"""How long shards may be missing after a resume. Then a snapshot of the others, or a restore, no longer waits."""
+
+
+def base_gate(observed: Observation) -> Gate:
+    """Return the gate without a hibernation that has yet to start. It also works on the caches alone."""
+    operations = (
+        _creation(observed),
+        _stop_or_start(observed),
+        Operation(OperationType.TAKEOVER, "the takeover", started=True) if observed.taking_over else None,
+        *_snapshots_and_restores(observed),
+        replacement_operation(observed) if observed.replacing else None,
+        removal_operation(observed) if observed.leaving else None,
+        started_upgrade(observed),
+    )
+    return Gate.of(operations, paused=observed.hub.paused, window=observed.operations.window)
+
+
+def waits_for_window(observed: Observation, operation: Operation) -> bool:
+    """Whether an operation waits for a maintenance window, whatever else it waits for."""
+    return bool(Gate.of([operation], paused=False, window=observed.operations.window).deferred)
+
+
+def queued_reason(observed: Observation, operation: Operation) -> Reason | None:
+    """Return what an operation waits for, or None if it is its turn."""
+    blocker = base_gate(observed).blocker(operation)
+    return None if blocker is None else Reason(OPERATION_WAITS, waiting_message(operation, blocker.description))
+
+
+def with_admission(observed: Observation, plan: Plan, operation: Operation) -> Plan:
+    """Have the executor confirm the operation's turn before the plan's last step. The others only prepare it."""
+    return replace(plan, steps=(*plan.steps[:-1], *admitted_steps(plan.steps[-1:], observed.key, operation)))
+
+
+def _creation(observed: Observation) -> Operation | None:
+    if observed.cluster_uuid or observed.taking_over:
+        return None
+    return Operation(OperationType.CREATE, "the first master election", started=True)
+
+
+def _stop_or_start(observed: Observation) -> Operation | None:
+    state = observed.operations.hibernation
+    if not (state.stopped or state.resuming):
+        return None
+    return hibernation_operation(state, (), persistent=True, serving=_has_resumed(observed))
+
+
+def _has_resumed(observed: Observation) -> bool:
+    """Whether every shard has started, or no more will."""
+    health = observed.health
+    if health is None:
+        return False
+    if health.status != "red" or not (observed.missing or health.busy):
+        return True
+    return any(observed.now - pod.created > RESUME_TIMEOUT_SECONDS for pod in observed.pods)
+
+
+def _snapshots_and_restores(observed: Observation) -> Iterator[Operation]:
+    """Include those without a resource, such as the snapshots of a lifecycle policy."""
+    yield from observed.backup_operations
+    known = {run.type for run in observed.backup_operations if run.started}
+    if observed.cluster is not None and observed.cluster.snapshots and OperationType.SNAPSHOT not in known:
+        yield Operation(OperationType.SNAPSHOT, f"snapshot {format_names(observed.cluster.snapshots)}", started=True)
+    if observed.is_restoring and OperationType.RESTORE not in known:
+        yield Operation(OperationType.RESTORE, "the restore Job of a deleted resource", started=True)
+
+
+def replacement_operation(observed: Observation) -> Operation:
+    """Return the step of a volume move that is under way."""
+    names = [pvc.name for pvc in observed.replacing]
+    return replace(move_operation(names), started=True, identity="current")
+
+
+def move_operation(pvcs: list[str]) -> Operation:
+    """Return the move of these PVCs, which has yet to start."""
+    return Operation(OperationType.VOLUME_MOVE, f"the replacement of PVC {format_names(pvcs)}")
+
+
+def removal_operation(observed: Observation) -> Operation:
+    """Return the operation that removes the leaving nodes: a scale-down, or the last step of a volume move."""
+    names = format_names(observed.leaving)
+    group = observed.layout.group(observed.move.group) if observed.move.finishing else None
+    if group is not None and observed.leaving == (group.node(group.count),):
+        return Operation(OperationType.VOLUME_MOVE, f"the drain of the extra node {names}", True, identity="extra")
+    started = not _nodes_handing_over(observed).isdisjoint(observed.leaving)
+    return Operation(OperationType.SCALE_DOWN, f"the drain of {names}", started)
+
+
+def _nodes_handing_over(observed: Observation) -> set[str]:
+    """Return the nodes that were told to give up their shards, their vote or their tasks."""
+    cluster = observed.cluster
+    if cluster is None:
+        return set()
+    return {*cluster.excluded, *cluster.votes.names, *(r.pod for r in cluster.own_shutdowns if r.removes)}
+
+
+def queued_removals(observed: Observation) -> tuple[str, ...]:
+    """Return the leaving nodes if their drain may not begin yet. One that has begun is not undone for a wait."""
+    if not observed.leaving:
+        return ()
+    removal = removal_operation(observed)
+    return () if removal.started or base_gate(observed).admits(removal) else observed.leaving
+
+
+def versions_in_use(observed: Observation) -> set[Version]:
+    """Return the versions of the nodes and the templates. The tag of a custom image need not be its version."""
+    stale = (pod.version for pod in observed.stale_pods if not observed.hub.image)
+    templates = (workload.version for workload in observed.workloads)
+    return set(filter(None, (*observed.running_versions, *stale, *templates)))
+
+
+def started_upgrade(observed: Observation) -> Operation | None:
+    """Return the upgrade whose version has reached the templates, but not every pod."""
+    rolling = observed.outdated or any(w.kind == "StatefulSet" and not w.update_revision for w in observed.workloads)
+    if not rolling or len(versions := versions_in_use(observed)) < 2:
+        return None
+    exemptions = (Exemption.REDUNDANCY,) if _replicas_await_upgrade(observed) else ()
+    return Operation(OperationType.UPGRADE, f"the upgrade to {max(versions)}", True, exemptions=exemptions)
+
+
+def _replicas_await_upgrade(observed: Observation) -> bool:
+    """Whether a half-finished upgrade may be what keeps the cluster yellow.
+
+    A primary on a newer node gets no replica on an older one. Source: Elasticsearch, "Rolling upgrades".
+    """
+    cluster = observed.cluster
+    if cluster is None or cluster.health is None or len(observed.running_versions) < 2:
+        return False
+    return cluster.health.status == "yellow" and cluster.health.settled and cluster.allocation == "all"

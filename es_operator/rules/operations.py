@@ -1,0 +1,145 @@
+"""Lists every operation of a cluster, for its status and its schedules."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from common.certificates.secret_annotations import ROTATE_CA
+from common.control.admission import Exemption, Operation, OperationType
+from common.operations.gate import Gate
+from common.sdk import format_names
+from es_operator.observation.cluster import Observation
+from es_operator.rules.admission import move_operation, removal_operation, versions_in_use
+from es_operator.rules.drain import drain_blocker, drain_needs_restart
+from es_operator.rules.hibernation import hibernation_gate
+from es_operator.rules.move_progress import move_problems
+from es_operator.rules.move_records import desired_moves
+from es_operator.rules.rebalancing import rebalance_operation
+from es_operator.rules.remediation import replace_broken_pods, replace_rejected_nodes
+from es_operator.rules.rollout_predicates import rollout_operation
+from es_operator.rules.storage import expand_full_volumes, expand_volumes, unexpandable_pvc
+from es_operator.rules.takeover import jobs_blocker
+from es_operator.rules.upgrade import requested_upgrade, target_release
+
+_LAST_STEPS = {
+    OperationType.REPAIR: "the start of the replaced pods",
+    OperationType.SCALE_UP: "the start of the new nodes",
+    OperationType.SCALE_DOWN: "the shutdown of the drained nodes",
+    OperationType.VOLUME_MOVE: "the end of the move to new volumes",
+    OperationType.UPGRADE: "the start of the last upgraded node",
+    OperationType.RESTART: "the start of the last restarted node",
+    OperationType.REBALANCE: "the start of the moved master",
+}
+
+
+def cluster_gate(observed: Observation) -> Gate:
+    """Return the gate with everything that is requested or under way."""
+    gate = hibernation_gate(observed)
+    gate = gate.including(
+        _uncommitted_takeover(observed, gate),
+        _repair(observed),
+        _growth(observed),
+        _scale_up(observed),
+        _removal(observed),
+        rollout_operation(observed) if observed.outdated else None,
+        _next_upgrade(observed),
+    )
+    later = (_remaining_move(observed), _ca_rotation(observed), rebalance_operation(observed))
+    return gate.including(*_last_steps(observed, gate.including(*later)), *later)
+
+
+def _uncommitted_takeover(observed: Observation, gate: Gate) -> Operation | None:
+    takeover = gate.find(OperationType.TAKEOVER)
+    requested = observed.hub.takeover
+    if takeover is None or requested is None or requested.commit or jobs_blocker(observed) is not None:
+        return None
+    return replace(takeover, obstacle="spec.takeover.commit to be set")
+
+
+def _repair(observed: Observation) -> Operation | None:
+    if replace_broken_pods(observed) is None and replace_rejected_nodes(observed) is None:
+        return None
+    return Operation(OperationType.REPAIR, "the replacement of a pod that cannot start or join")
+
+
+def _growth(observed: Observation) -> Operation | None:
+    growth = Operation(OperationType.GROWTH, "the expansion of the PVCs")
+    if expand_volumes(observed) is not None or expand_full_volumes(observed) is not None:
+        return replace(growth, obstacle="the cluster to resume") if observed.operations.hibernation.stopped else growth
+    pvc = unexpandable_pvc(observed)
+    return None if pvc is None else replace(growth, obstacle=f"StorageClass {pvc.storage_class} to allow it")
+
+
+def _scale_up(observed: Observation) -> Operation | None:
+    if not observed.cluster_uuid or observed.source.stateful_sets:
+        return None
+    names = []
+    for group in observed.layout.groups:
+        existing = observed.workload_for(group)
+        added = group.nodes[existing.replicas if existing else 0 : group.spec_count]
+        names += [name for name in added if observed.pod(name) is None]
+    description = f"the addition of {format_names(names)}"
+    return Operation(OperationType.SCALE_UP, description, exemptions=(Exemption.ONLINE_RESTORE,)) if names else None
+
+
+def _removal(observed: Observation) -> Operation | None:
+    if not observed.leaving:
+        return None
+    removal = removal_operation(observed)
+    if drain_needs_restart(observed):
+        return replace(removal, obstacle="the restart of the remaining nodes")
+    if drain_blocker(observed) is not None:
+        return replace(removal, obstacle="a precondition that the Progressing condition names")
+    return removal
+
+
+def _next_upgrade(observed: Observation) -> Operation | None:
+    """Return the version change that no template has yet."""
+    if not observed.cluster_uuid or not observed.workloads:
+        return None
+    release = target_release(observed)
+    if release.version == observed.version and release.version in versions_in_use(observed):
+        return None
+    upgrade = requested_upgrade(observed)
+    if release.blocker is None or release.imminent:
+        return upgrade
+    return replace(upgrade, obstacle="a precondition that the VersionAsAsked condition names")
+
+
+def _remaining_move(observed: Observation) -> Operation | None:
+    """A paused cluster has not recorded its move, so this goes by the spec."""
+    moves = desired_moves(observed).values()
+    listed = (pvc for pvc in observed.claims if any(move.replaces(pvc) for move in moves))
+    names = [pvc.name for pvc in listed if pvc not in observed.replacing and not pvc.terminating]
+    if not names:
+        return None
+    if next(move_problems(observed), None) is None:
+        return move_operation(names)
+    return replace(move_operation(names), obstacle="a precondition that the VolumesAsAsked condition names")
+
+
+def _ca_rotation(observed: Observation) -> Operation | None:
+    tls = observed.tls
+    if tls.authority is None:
+        return None
+    if tls.rotating:
+        obstacle = "" if tls.untrusting_pods or tls.stale else "the clients to load the new CA"
+    elif observed.meta.annotations.get(ROTATE_CA, "") not in ("", tls.authority.rotation):
+        obstacle = "every node to be in service"
+    else:
+        return None
+    description = "the rotation of the CA"
+    return Operation(OperationType.CA_ROTATION, description, tls.rotating, obstacle, (Exemption.NO_RESTART,))
+
+
+def _last_steps(observed: Observation, gate: Gate) -> Iterator[Operation]:
+    """Yield the operations with no step left, until their pods have started or gone. Only the status knows them."""
+    if not observed.missing and all(pod.ready and not pod.leaving for pod in observed.pods):
+        return
+    for type_, description in _LAST_STEPS.items():
+        if type_ in observed.reported_operations and gate.find(type_) is None:
+            operation = Operation(type_, description)
+            if gate.admits(operation):
+                yield operation

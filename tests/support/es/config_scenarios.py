@@ -49,6 +49,16 @@ class ItemScenarios:
         await config.apply(remoteClusters={"new": {"seed": seeds}})
         assert "cluster.remote.old.seeds" in await settings(server), "the working remote cluster was deleted"
 
+    async def test_adopted_items_stay_when_they_leave_the_spec(self, config, server):
+        await server.request("PUT", f"{PIPELINES}adopted", EMPTY)
+        await server.request("PUT", "/_cluster/settings", {"persistent": BUCKETS})
+        await config.apply(
+            ingestPipelines={"adopted": EMPTY, "own": EMPTY}, clusterSettings=BUCKETS, adoptExisting=True
+        )
+        await config.apply()
+        assert await existing(server, PIPELINES, "adopted", "own") == ["adopted"]
+        assert await settings(server) == BUCKETS
+
     async def test_recreated_resource_still_owns_its_items(self, config, server):
         await server.request("PUT", f"{PIPELINES}adopted", EMPTY)
         pipelines = {"kept": EMPTY, "removed": EMPTY, "adopted": EMPTY}

@@ -107,6 +107,8 @@ def test_on_demand_snapshot_reports_what_it_waits_for(clusters: Clusters) -> Non
     )
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     create(clusters, "ElasticsearchSnapshot", "two", clusterName="c", destination=PLACE, indices=["logs-*"])
+    eventually(lambda: "master election" in status(clusters, "ElasticsearchSnapshot", "two").get("message", ""))
+    clusters.mark_formed("c")
     eventually(lambda: "Secret s3" in status(clusters, "ElasticsearchSnapshot", "two").get("message", ""))
     give_keys(clusters, "k")
     made = eventually(lambda: [a for name, a in jobs(clusters).items() if name.startswith("two-")], seconds=60)

@@ -199,7 +199,11 @@ def test_stuck_drain_waits_for_masters_to_restart_with_new_settings() -> None:
     restarts = outdated(stuck, "c-es-m-0", "c-es-m-1", "c-es-m-2")
     assert next_calls(restarts)[-1] == RestartNode("c-es-m-2", "uid-c-es-m-2")
     newer = spec_of(MASTERS, {**DATA, "count": 3}, version="8.19.4")
-    assert waits_for(asks_for(restarts, newer)) == "DrainStuck", "the leaving node could not rejoin"
+    requested = asks_for(restarts, newer)
+    assert target_release(requested).version == restarts.version, "the upgrade waits for the drain"
+    assert next_calls(requested) == next_calls(restarts)
+    templates = tuple(msgspec.structs.replace(w, version=requested.version) for w in requested.workloads)
+    assert waits_for(replaced(requested, workloads=templates)) == "DrainStuck", "the leaving node could not rejoin"
 
 
 def test_leaving_elected_master_steps_down_when_its_drain_is_stuck() -> None:

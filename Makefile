@@ -263,6 +263,10 @@ chaos: venv ## Run the simulations with ten times SEEDS, then `make storms`
 storms: venv ## Inject random faults under client load, RUNS times for DURATION seconds (SEED)
 	@for run in $$(seq $(RUNS)); do echo "chaos: run $$run of $(RUNS)" >&2; $(BIN)/python -m tests.chaos $(ARGS); done
 
+.PHONY: histories
+histories: venv ## Play random sequences of users' actions under client load (HISTORIES, SEED, PARALLEL, REPLAY)
+	@$(BIN)/python -m tests.chaos histories $(HISTORIES) $(if $(PARALLEL),--parallel $(PARALLEL)) $(if $(REPLAY),--replay '$(REPLAY)') $(ARGS)
+
 .PHONY: bench
 bench: venv ## Run the benchmarks on new local clusters, and print JSON with each goal as met or missed
 	@$(BIN)/python -m tests.bench $(ARGS)

@@ -20,6 +20,7 @@ from deploy.install.kubeconfig import kubeconfig
 from deploy.install.waiting import WaitTimeout
 from tests.chaos.environment import Environment
 from tests.chaos.faults import FAULTS, Fault
+from tests.chaos.histories import command as histories
 from tests.chaos.invariants import check_invariants, identity
 from tests.chaos.other_applications import OtherApplications
 from tests.chaos.storm import Storm
@@ -33,8 +34,10 @@ MIX = Mix(writes_per_second=40)
 
 def main() -> int:
     """Set up the applications, inject faults, wait for recovery and check the invariants."""
-    options = _options()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that active faults are reverted
+    if sys.argv[1:2] == ["histories"]:
+        return histories.main(sys.argv[2:])
+    options = _options()
     console = Console(stderr=True)
     again = f"make chaos SEED={options.seed} DURATION={options.duration:g}"
     console.print(f"chaos: {again}", highlight=False)

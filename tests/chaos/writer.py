@@ -18,6 +18,8 @@ class Record:
     """The statistics of a writer."""
 
     acknowledged: list[int] = field(default_factory=list)
+    times: list[float] = field(default_factory=list)
+    """When each item was acknowledged, on the monotonic clock."""
     failed: int = 0
     """The number of unacknowledged requests. Each was retried until it succeeded."""
     longest_gap: float = 0.0
@@ -30,6 +32,8 @@ class Writer(ABC):
 
     period = 0.0
     """The average seconds between items. The writer catches up after a failure."""
+    pause = RATE
+    """The least seconds between items."""
 
     def __init__(self) -> None:
         self.record = Record()
@@ -71,8 +75,9 @@ class Writer(ABC):
             now = time.monotonic()
             self.record.longest_gap = max(self.record.longest_gap, now - last)
             self.record.acknowledged.append(number)
+            self.record.times.append(now)
             number, last = number + 1, now
-            await asyncio.sleep(max(RATE, began + number * self.period - now))
+            await asyncio.sleep(max(self.pause, began + number * self.period - now))
         self.record.longest_gap = max(self.record.longest_gap, time.monotonic() - last)
 
     async def _try_to_reconnect(self) -> None:

@@ -29,12 +29,18 @@ KINDS = (
 )
 
 
-def dump(cluster: Cluster, operators: Iterable[Installation], namespaces: Iterable[str], test: str) -> Path:
+def dump(
+    cluster: Cluster,
+    operators: Iterable[Installation],
+    namespaces: Iterable[str],
+    test: str,
+    kinds: Iterable[tuple[str, str]] = KINDS,
+) -> Path:
     """Write objects, events and logs to a directory named after the test. Skip whatever cannot be read."""
     folder = OUT / re.sub(r"[^\w.-]+", "_", test)
     folder.mkdir(parents=True, exist_ok=True)
     for namespace in namespaces:
-        for api_version, kind in KINDS:
+        for api_version, kind in kinds:
             objects = _listed(cluster, api_version, kind, namespace)
             if objects:
                 for found in objects:

@@ -1,0 +1,1 @@
+"""Random histories: users' actions instead of faults. See docs/development/histories.md."""

@@ -1,0 +1,193 @@
+"""What the applications have in common: most of the manifest, and how their objects are read."""
+
+from __future__ import annotations
+
+import re
+from abc import ABC, abstractmethod
+from pathlib import Path
+from typing import Any
+
+from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
+from common.kube.quantity import to_bytes
+from deploy.install.cluster import pod_is_ready
+from deploy.local.images.programs import BUSYBOX
+from tests.chaos.histories.actions import Desired
+from tests.chaos.histories.destination import BACKUP_PVC, Destination
+from tests.chaos.histories.recorder import Recorder
+from tests.chaos.histories.timeline import Pod, Run, Spec, Status, Volume
+from tests.chaos.writer import Writer
+from tests.e2e.recreation.destinations import manifest
+
+Json = dict[str, Any]
+NAME = "db"
+PASSWORD = "password-of-a-history"
+PASSWORD_SECRET = {"name": "password", "key": "password"}
+RESTART = "example.com/restart"
+SLOW_START_SECONDS = 8
+LEAP_DAY = "0 0 29 2 *"
+CLOSED_WINDOWS = [{"schedule": LEAP_DAY, "duration": "1m"}]
+RESOURCES = {"requests": {"cpu": "10m", "memory": "64Mi"}}
+
+
+class Application(ABC):
+    """One cluster in its own namespace."""
+
+    api_version = "data.triad.dev/v1"
+    run_api_version = "data.triad.dev/v1"
+    kind: str
+    deployment: str
+    images: tuple[str, ...]
+    versions: tuple[str, str]
+    """Before and after the upgrade."""
+    stateful_set = NAME
+    ca_secret = f"{NAME}-ca"
+    restores_in_place = False
+
+    def __init__(self, options: tuple[str, ...], recorder: Recorder, destination: Destination, scratch: Path) -> None:
+        self.options = options
+        self.recorder = recorder
+        self.destination = destination
+        self.scratch = scratch
+        self.snapshot_kind = f"{self.kind.removesuffix('Cluster')}Snapshot"
+        self.restore_kind = f"{self.kind.removesuffix('Cluster')}Restore"
+        self.reported_backups: set[str] = set()
+
+    @abstractmethod
+    def spec(self, desired: Desired) -> Json:
+        """Return the spec of the cluster's resource."""
+
+    @abstractmethod
+    def restore_spec(self, name: str, snapshot: str, desired: Desired) -> Json | None:
+        """Return the spec of a restore, or None if it cannot be written before the snapshot has succeeded."""
+
+    @abstractmethod
+    def client(self, writer: str, restore: str = "") -> Writer:
+        """Return a client of the cluster, or of the copy that a restore has made."""
+
+    def register(self) -> list[Path]:
+        """Make the application known to the `triad` command, and return the folders that Python must search."""
+        return []
+
+    def writers(self, desired: Desired) -> list[str]:
+        """Name the parts of the cluster that hold their own data. A snapshot covers the first."""
+        return [NAME]
+
+    def manifests(self, desired: Desired) -> list[Json]:
+        """Return what the user applies. The cluster's resource is last."""
+        resource = manifest(self.kind, NAME, self.api_version, spec=self.spec(desired))
+        resource["metadata"]["annotations"] = self.annotations(desired)
+        return [resource]
+
+    def annotations(self, desired: Desired) -> dict[str, str]:
+        return dict.fromkeys((ROTATE_CA, REMOVE_PREVIOUS_CA), str(desired.rotations)) if desired.rotations else {}
+
+    def snapshot_spec(self, name: str) -> Json:
+        return {"clusterName": NAME}
+
+    def common_spec(self, desired: Desired) -> Json:
+        schedule = "* * * * *" if "schedule" in self.options else LEAP_DAY
+        return {
+            "version": self.versions[desired.upgraded],
+            "paused": desired.paused,
+            "hibernated": desired.hibernated,
+            "maintenanceWindows": CLOSED_WINDOWS if desired.window_closed else [],
+            "snapshots": [{"name": "regular", "schedule": schedule, "destination": self.destination.spec}],
+        }
+
+    def member_spec(self, desired: Desired) -> Json:
+        template: Json = {"metadata": {"annotations": {RESTART: str(desired.restarts)}}}
+        if "slow" in self.options:
+            delay = {"name": "slow", "image": BUSYBOX, "command": ["sleep", str(SLOW_START_SECONDS)]}
+            template["spec"] = {"initContainers": [delay]}
+        storage = {"size": f"{desired.mebibytes}Mi", "storageClassName": desired.storage_class}
+        return {"podTemplate": template, "storage": storage, "resources": RESOURCES}
+
+    def expected(self, desired: Desired) -> Spec:
+        return Spec(
+            members=frozenset(f"{self.stateful_set}-{ordinal}" for ordinal in range(desired.size)),
+            version=self.versions[desired.upgraded].removeprefix("v"),
+            restart=str(desired.restarts),
+            storage_class=desired.storage_class,
+            volume_bytes=desired.mebibytes << 20,
+            hibernated=desired.hibernated,
+        )
+
+    def stored_backups(self) -> set[str]:
+        return set(self.destination.objects())
+
+    def succeeded(self, snapshot: str) -> Json | None:
+        """Return the status of a snapshot if it has succeeded."""
+        status = self.recorder.get(self.snapshot_kind, snapshot).get("status", {})
+        return status if status.get("phase") == "Succeeded" else None
+
+    def custom_kinds(self) -> list[tuple[str, str]]:
+        runs = [(self.run_api_version, kind) for kind in (self.snapshot_kind, self.restore_kind)]
+        return [(self.api_version, self.kind), *runs]
+
+    def project(self, found: Json) -> Pod | Volume | Status | Run | None:
+        """Return what the checks need of an object, and note the snapshots that it reports."""
+        kind = found["kind"]
+        name = found["metadata"]["name"]
+        status = found.get("status", {})
+        member = re.search(rf"{self.stateful_set}(-shard-\d)?-\d$", name)
+        if kind == "Pod":
+            return _pod(found) if member and member.start() == 0 else None
+        if kind == "PersistentVolumeClaim":
+            return _volume(found, member[0] if member else "") if member or name == BACKUP_PVC else None
+        if kind == self.snapshot_kind or (kind, name) == (self.kind, NAME):
+            entries = [*status.get("snapshots", ()), *([status] if status.get("phase") == "Succeeded" else ())]
+            self.reported_backups.update(entry["key"] for entry in entries if entry.get("key"))
+        if (kind, name) == (self.kind, NAME):
+            return self.status(found)
+        if kind in (self.snapshot_kind, self.restore_kind) and "schedule" not in found["spec"]:
+            ready = conditions_of(found).get("Ready", {})
+            return Run(name, status.get("phase", "Pending"), ready.get("reason", ""), ready.get("message", ""))
+        return None
+
+    def status(self, resource: Json) -> Status:
+        conditions = conditions_of(resource)
+        ready = conditions.get("Ready", {})
+        status = resource.get("status", {})
+        operations = status.get("operations", ())
+        return Status(
+            ready=ready.get("status") == "True",
+            running=tuple(one["type"] for one in operations if one["state"] == "Running"),
+            waiting=tuple((one["type"], one.get("waitsFor", "")) for one in operations if one["state"] == "Waiting"),
+            reasons=tuple(sorted({condition.get("reason", "") for condition in conditions.values()})),
+            leader=status.get("leader", ""),
+            message=ready.get("message", "the edit has not been observed"),
+        )
+
+
+def conditions_of(resource: Json) -> dict[str, Json]:
+    """Return the conditions that describe the current generation, by type."""
+    generation = resource["metadata"]["generation"]
+    conditions = resource.get("status", {}).get("conditions", ())
+    return {one["type"]: one for one in conditions if one.get("observedGeneration") == generation}
+
+
+def _pod(pod: Json) -> Pod:
+    metadata = pod["metadata"]
+    containers = pod["status"].get("containerStatuses", ())
+    return Pod(
+        name=metadata["name"],
+        uid=metadata["uid"],
+        version=pod["spec"]["containers"][0]["image"].rpartition(":")[2].removeprefix("v"),
+        restart=metadata.get("annotations", {}).get(RESTART, ""),
+        running=any("running" in container["state"] for container in containers),
+        ready=pod_is_ready(pod),
+        deleted="deletionTimestamp" in metadata,
+        revision=metadata["labels"].get("controller-revision-hash", ""),
+    )
+
+
+def _volume(pvc: Json, member: str) -> Volume:
+    metadata = pvc["metadata"]
+    return Volume(
+        name=metadata["name"],
+        uid=metadata["uid"],
+        member=member,
+        storage_class=pvc["spec"].get("storageClassName", ""),
+        capacity_bytes=to_bytes(pvc["status"].get("capacity", {}).get("storage", "0")),
+        deleted="deletionTimestamp" in metadata,
+    )

@@ -1,0 +1,99 @@
+"""etcd in a history. A restore replaces the data of the cluster itself."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import grpc
+from aetcd import rpc
+
+from tests.chaos.histories.actions import Desired
+from tests.chaos.histories.applications.application import (
+    NAME,
+    PASSWORD,
+    PASSWORD_SECRET,
+    Application,
+    Json,
+    conditions_of,
+)
+from tests.chaos.histories.checks import MOVE_NEEDS_EDIT
+from tests.chaos.histories.timeline import Status
+from tests.chaos.writer import Writer
+from tests.support.clients.connection import Attempt, Dial, Session
+
+ATTEMPT = Attempt(3.0, patient=False)
+
+
+class Etcd(Application):
+    kind = "EtcdCluster"
+    deployment = "etcd-operator"
+    versions = ("3.5.35", "3.6.16")
+    images = tuple(f"etcd-{version}" for version in versions)
+    restores_in_place = True
+
+    def spec(self, desired: Desired) -> Json:
+        spec = {**self.common_spec(desired), **self.member_spec(desired), "size": desired.size}
+        spec["snapshots"][0]["continuous"] = "continuous" in self.options
+        if "tls" not in self.options:
+            spec["tls"] = {"mode": "Own", "plaintextClients": "Allow"} if desired.tls else {"mode": "Disabled"}
+        if desired.auth:
+            users = [{"name": f"user-{n}", "passwordSecret": PASSWORD_SECRET} for n in range(desired.users + 1)]
+            spec["auth"] = {"users": users}
+            if "tls" not in self.options:
+                spec["auth"] |= {"rootPasswordSecret": PASSWORD_SECRET, "passwordLogin": True}
+        if desired.defragments:
+            spec["maintenance"] = {"defragmentation": {"mode": "Schedule", "schedule": "* * * * *"}}
+        return spec
+
+    def restore_spec(self, name: str, snapshot: str, desired: Desired) -> Json:
+        return {"clusterName": NAME, "source": {"snapshotName": snapshot}}
+
+    def status(self, resource: Json) -> Status:
+        """All fields without effect share one reason, so only the message names the remedy."""
+        status = super().status(resource)
+        ignored = conditions_of(resource).get("FieldsNotActedOn", {}).get("message", "")
+        return status._replace(reasons=(*status.reasons, MOVE_NEEDS_EDIT)) if MOVE_NEEDS_EDIT in ignored else status
+
+    def client(self, writer: str, restore: str = "") -> Writer:
+        return EtcdWriter(self._dial)
+
+    def _dial(self) -> Dial:
+        targets = (f"{self.recorder.address(f'{NAME}-client')}:2379",)
+        if "tls" not in self.options:
+            return Dial(targets, login=("root", PASSWORD) if "auth" in self.options else None)
+        files = [self.recorder.secret(f"{NAME}-client-tls", key) for key in ("ca.crt", "tls.key", "tls.crt")]
+        options = (("grpc.ssl_target_name_override", f"{NAME}-client.{self.recorder.namespace}.svc"),)
+        return Dial(targets, lambda: grpc.ssl_channel_credentials(*files), options)
+
+
+class EtcdWriter(Writer):
+    """Writes one key for each item, through the client Service."""
+
+    def __init__(self, dial: Callable[[], Dial]) -> None:
+        super().__init__()
+        self._dial = dial
+        self._session: Session | None = None
+
+    async def open(self) -> None:
+        if self._session is None:
+            dial = self._dial()
+            self._session = Session(dial.targets[0], dial)
+        await self._session.log_in()
+
+    async def write(self, number: int) -> None:
+        await self.open()
+        await self._session.put(rpc.PutRequest(key=b"/items/%d" % number, value=b"%d" % number), ATTEMPT)
+
+    async def reconnect(self) -> None:
+        await self.close()
+
+    async def stored(self) -> set[int]:
+        await self.open()
+        found = await self._session.range(rpc.RangeRequest(key=b"/items/", range_end=b"/items0"), ATTEMPT)
+        return {int(pair.value) for pair in found.kvs}
+
+    async def close(self) -> None:
+        session = self._session
+        self._session = None
+        if session is not None:
+            await session.close()

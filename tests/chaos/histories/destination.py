@@ -1,0 +1,57 @@
+"""Where a history's snapshots go, with access that is independent of the operator."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from pyrage import x25519
+
+from deploy.install.cluster import Cluster
+from tests.e2e.bucket import Bucket
+from tests.e2e.recreation.destinations import manifest
+
+BACKUP_PVC = "backups"
+KEY_SECRET = "backup-keys"
+
+
+class Destination:
+    """A bucket in the local cluster's S3 server, or a PVC."""
+
+    def __init__(self, cluster: Cluster, namespace: str, options: tuple[str, ...]) -> None:
+        self._cluster = cluster
+        self._namespace = namespace
+        self._bucket = None if "volume" in options else Bucket(cluster, namespace)
+        self.spec: dict[str, Any] = (
+            self._bucket.destination() if self._bucket else {"volume": {"claimName": BACKUP_PVC}}
+        )
+        if "encryption" in options:
+            self.spec["clientEncryption"] = {"secretName": KEY_SECRET}
+
+    def create(self) -> None:
+        key = {"key.txt": str(x25519.Identity.generate())}
+        self._cluster.apply(manifest("Secret", KEY_SECRET, stringData=key), self._namespace)
+        if self._bucket:
+            self._bucket.create()
+            self._bucket.give_access(self._cluster, self._namespace)
+        else:
+            spec = {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "2Gi"}}}
+            self._cluster.apply(manifest("PersistentVolumeClaim", BACKUP_PVC, spec=spec), self._namespace)
+
+    def remove(self) -> None:
+        if self._bucket:
+            self._bucket.remove()
+
+    def objects(self) -> list[str]:
+        if self._bucket:
+            return self._bucket.objects()
+        folder = self._folder()
+        return [str(path.relative_to(folder)) for path in folder.rglob("*")]
+
+    def read(self, key: str) -> bytes:
+        return self._bucket.read(key) if self._bucket else (self._folder() / key).read_bytes()
+
+    def _folder(self) -> Path:
+        pvc = self._cluster.get("v1", "PersistentVolumeClaim", self._namespace, BACKUP_PVC)
+        volume = self._cluster.get("v1", "PersistentVolume", None, pvc["spec"]["volumeName"])
+        return Path(volume["spec"]["local"]["path"])

@@ -1,0 +1,144 @@
+"""Plays one history, and collects the evidence for the checks."""
+
+from __future__ import annotations
+
+import threading
+from collections import Counter
+
+from deploy.install.waiting import TIMEOUT_FACTOR
+from tests.chaos.histories.applications.application import Application
+from tests.chaos.histories.checks import CLASS_STAYS, MOVE_NEEDS_EDIT, Evidence
+from tests.chaos.histories.load import Load
+from tests.chaos.histories.sequence import SETTLE, History, pause_seconds
+from tests.chaos.histories.timeline import QUIET_SECONDS, Frame
+from tests.chaos.histories.user import User
+
+TICK_SECONDS = 0.5
+STALL_SECONDS = 180 * TIMEOUT_FACTOR
+"""How long a cluster may go without reaching a new state."""
+BRIEF_QUIET_SECONDS = 2.0
+REMEDIES = {
+    "LeaderMustChange": ("switchover",),
+    CLASS_STAYS: ("move", "5s", "move"),
+    MOVE_NEEDS_EDIT: ("restart",),
+}
+"""What the status tells the user to do for these reasons."""
+MAX_REMEDIES = 2
+
+
+class Stalled(Exception):
+    """The cluster has not settled, and makes no progress."""
+
+
+class Player:
+    """Issues the steps, and reads the data back whenever the cluster becomes ready."""
+
+    def __init__(
+        self, application: Application, user: User, load: Load, evidence: Evidence, cancelled: threading.Event
+    ) -> None:
+        self._application = application
+        self._recorder = application.recorder
+        self._user = user
+        self._load = load
+        self._evidence = evidence
+        self._cancelled = cancelled
+        self._has_read = False
+        self._remedies: Counter[str] = Counter()
+
+    def play(self, history: History) -> None:
+        """Afterwards, each state that holds work back is ended, and the cluster has to converge."""
+        evidence = self._evidence
+        try:
+            self._user.create()
+            for step in (*history.steps, "unpause", "open-window"):
+                self._step(step)
+            if self._user.desired.hibernated:
+                self._step(SETTLE)
+                self._step("resume")
+            self._settle(QUIET_SECONDS)
+        except Stalled as stall:
+            evidence.stall = str(stall)
+        finally:
+            self._load.stop()
+            evidence.frames = self._recorder.frames()
+            evidence.ended = self._recorder.now()
+            evidence.writes = self._load.writes()
+        evidence.reported_backups = frozenset(self._application.reported_backups)
+        if evidence.reported_backups:
+            evidence.stored_backups = frozenset(self._application.stored_backups())
+
+    def _step(self, step: str) -> None:
+        self._load.start(self._application.writers(self._user.desired))
+        if step == SETTLE:
+            self._settle(BRIEF_QUIET_SECONDS)
+        elif (seconds := pause_seconds(step)) is not None:
+            end = self._recorder.now() + seconds
+            while self._recorder.now() < end:
+                self._tick()
+        else:
+            self._user.do(step)
+            self._has_read = False
+
+    def _tick(self) -> Frame:
+        self._user.send_runs()
+        if self._cancelled.wait(TICK_SECONDS):
+            raise InterruptedError("the run was cancelled")
+        frame = self._recorder.frames()[-1]
+        if not frame.status.ready or frame.spec.hibernated:
+            self._has_read = False
+        elif not self._has_read:
+            self._has_read = not self._read(copies=[])
+        return frame
+
+    def _read(self, copies: list[str]) -> list[str]:
+        """Read the cluster and these restored copies. Returns the error, if there is one."""
+        writers = self._application.writers(self._user.desired)
+        try:
+            self._evidence.readings += [self._load.read(writers[0], restore) for restore in copies]
+            self._evidence.readings += [self._load.read(writer) for writer in writers]
+        except Exception as failure:  # each client has its own errors, and the caller tries again
+            return [f"the data cannot be read: {failure!r}"]
+        return []
+
+    def _settle(self, quiet_seconds: float) -> None:
+        """Wait until the cluster has matched its spec for a while, and serves its clients."""
+        states = set()
+        progressed = unsettled = self._recorder.now()
+        while True:
+            frame = self._tick()
+            now = self._recorder.now()
+            if frame.progress() not in states:
+                states.add(frame.progress())
+                progressed = now
+            if lacks := frame.unsettled():
+                unsettled = now
+            elif now - unsettled >= quiet_seconds and not (lacks := self._unserved(frame, since=unsettled)):
+                return
+            if now - progressed > STALL_SECONDS:
+                raise Stalled(f"no progress since {progressed:.0f} s: {'; '.join(lacks) or 'it does not stay ready'}")
+            if now - progressed > QUIET_SECONDS and self._apply_remedy(frame):
+                states.clear()
+
+    def _unserved(self, frame: Frame, since: float) -> list[str]:
+        """Return what the clients of a settled cluster lack."""
+        if frame.spec.hibernated:
+            return []
+        if self._user.rotated_ca and self._user.rotated_ca == self._user.current_ca():
+            return ["the CA has not been rotated"]
+        writes = self._load.writes()
+        for name in self._application.writers(self._user.desired):
+            if not writes[name] or writes[name][-1] < since:
+                return [f"{name} accepts no writes: {self._load.writers[name].record.last_failure}"]
+        restored = [r.name for r in frame.runs.values() if r.name in self._evidence.sources and r.phase == "Succeeded"]
+        return self._read([] if self._application.restores_in_place else restored)
+
+    def _apply_remedy(self, frame: Frame) -> bool:
+        reason = next((reason for reason in frame.status.reasons if reason in REMEDIES), None)
+        if reason is None or self._remedies[reason] == MAX_REMEDIES:
+            return False
+        self._remedies[reason] += 1
+        if "switchover" in REMEDIES[reason] and self._user.desired.size == 1:
+            self._step("scale-up")
+        for step in REMEDIES[reason]:
+            self._step(step)
+        return True

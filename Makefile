@@ -118,7 +118,7 @@ version: ## Copy the version in common/version.py into the chart, the manifests 
 
 .PHONY: unit
 unit: venv ## Run the unit tests, which need no cluster or network
-	DECLARED_PROGRAMS= $(BIN)/python -m pytest tests/unit tests/world -n auto --dist worksteal $(ARGS)
+	DECLARED_PROGRAMS= $(BIN)/python -m pytest tests/unit tests/world tests/conformance -n auto --dist worksteal $(ARGS)
 
 .PHONY: world
 world: venv ## Test the etcd and Elasticsearch rules in SEEDS random simulations of STEPS steps

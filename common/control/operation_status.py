@@ -23,7 +23,7 @@ def with_operation_status(plan: Plan, kind: Kind) -> Plan:
         return plan
     if kind.operations == "spec":
         return replace(plan, status={**plan.status, FIELD: msgspec.to_builtins(list(operations))})
-    running = {operation.type for operation in operations if operation.state == "Running"}
+    running = {operation.type for operation in operations if _is_running(operation)}
     reason = next((type_.value for type_ in OperationType if type_ in running), WAITING)
     message = " ".join(f"{operation.message}." for operation in operations)[:MAX_MESSAGE_LENGTH]
     return replace(plan, conditions=(*plan.conditions, Condition(OPERATIONS, "True", reason, message)))
@@ -35,5 +35,10 @@ def is_reported_running(resource: CustomResource, type_: OperationType) -> bool:
         reported = msgspec.convert(resource.status.get(FIELD, ()), list[OperationStatus])
     except msgspec.ValidationError:  # an SDK application may have a field of its own with this name
         reported = []
-    listed = (operation.type for operation in reported if operation.state == "Running")
+    listed = (operation.type for operation in reported if _is_running(operation))
     return type_ in listed or resource.condition(OPERATIONS).get("reason") == type_
+
+
+def _is_running(operation: OperationStatus) -> bool:
+    """Pods go on starting in a paused cluster, and only the status remembers why."""
+    return operation.state == "Running" or operation.type in (OperationType.CREATE, OperationType.RESUME)

@@ -23,14 +23,16 @@ def resource(kind, status):
     return CustomResource(metadata=ObjectMeta(name="db"), kind=kind, spec=None, status=status)
 
 
-def reported(kind):
-    return resource(kind, build_status(OPERATOR, resource(kind, {}), with_operation_status(PLAN, kind), 0.0))
+def reported(kind, plan=PLAN):
+    return resource(kind, build_status(OPERATOR, resource(kind, {}), with_operation_status(plan, kind), 0.0))
 
 
 @pytest.mark.parametrize("kind", [v1.KIND, PROMETHEUS], ids=["field", "condition"])
 def test_the_next_reconcile_reads_what_was_running(kind):
     assert is_reported_running(reported(kind), OperationType.RESUME)
     assert not is_reported_running(reported(kind), OperationType.SNAPSHOT)
+    paused = Plan(operations=(OperationStatus(type="Resume", state="Waiting", waits_for="Pause"),))
+    assert is_reported_running(reported(kind, paused), OperationType.RESUME)
 
 
 def test_a_kind_of_another_project_gets_a_condition_until_it_cannot_be_observed():

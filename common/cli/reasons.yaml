@@ -100,6 +100,8 @@
     Hibernating: The pods are being stopped, or hibernation waits for an operation to finish. | If it lasts, read the
       message.
     HibernationRefused: The pods have no PVCs, so stopping them would delete the data. | Run `triad resume`.
+    VolumesMissing: The PVC of a member was deleted while the cluster is hibernated. | Recreate the PVC if its volume was
+      retained. Otherwise resume the cluster, and restore a backup unless the other members have the data.
     Resuming: The certificates are renewed before the pods of a hibernated cluster start.
     ClusterHibernated: The snapshot or restore waits, because its cluster is hibernated. | Run `triad resume`.
     MaxSizeReached: A nearly full volume has its maximum size, or its StorageClass does not allow expansion. | Raise the

@@ -74,6 +74,8 @@ def _of_cluster(
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)
     if (hibernation := conditions.get(HIBERNATED)) is not None:
+        if hibernation["status"] == "True" and (degraded := _find(conditions, "Degraded", "True")):
+            return _not_ready(degraded, STALLED)
         if hibernation["status"] == "True" and FAILED not in conditions:
             return [Condition(READY, "True", hibernation["reason"], hibernation["message"])]
         refused = hibernation["reason"] == HIBERNATION_REFUSED

@@ -25,6 +25,7 @@ HIBERNATING = "Hibernating"
 REQUEUE_HIBERNATED_SECONDS = 3600.0
 """Certificates are still renewed."""
 RESUMING = "Resuming"
+VOLUMES_MISSING = "VolumesMissing"
 _NO_PVCS = "persistent storage"
 
 
@@ -109,10 +110,13 @@ def _stopped(manifest: Manifest) -> Manifest:
     return {**manifest, "metadata": metadata, "spec": {**spec, "replicas": 0}}
 
 
-def with_hibernation(plan: Plan, hibernation: Hibernation, pods: Sequence[str]) -> Plan:
+def with_hibernation(
+    plan: Plan, hibernation: Hibernation, pods: Sequence[str], missing_pvcs: Sequence[str] = ()
+) -> Plan:
     """Replace the health in the plan of a stopped cluster, whose remaining pods are `pods`.
 
-    Its metrics are dropped, so that no alert fires for old snapshots.
+    Its metrics are dropped, so that no alert fires for old snapshots. `missing_pvcs` held data and are gone: no pod
+    delays the deletion of a stopped member's PVC.
     """
     settled = hibernation.requested and hibernation.stopped and not pods
     if settled:
@@ -128,11 +132,25 @@ def with_hibernation(plan: Plan, hibernation: Hibernation, pods: Sequence[str]) 
     }
     finding = () if settled else (SpecFinding(code, message, error=False),)
     own = Condition(HIBERNATED, "True" if settled else "False", code, message, finding)
-    return replace(
+    plan = replace(
         plan,
         conditions=(*(health.get(condition.type, condition) for condition in plan.conditions), own),
         reasons=() if settled else (Reason(code, message),),
         requeue_after=REQUEUE_HIBERNATED_SECONDS if settled else REQUEUE_WAIT_SECONDS,
         metrics={"cluster_hibernated": 1.0},
         unready_pods=(),
+    )
+    return _with_missing_pvcs(plan, missing_pvcs) if missing_pvcs else plan
+
+
+def _with_missing_pvcs(plan: Plan, names: Sequence[str]) -> Plan:
+    message = (
+        f"PVC {format_names(names)} was deleted. If its PersistentVolume was retained, recreate the PVC. Otherwise "
+        "resume the cluster, and restore a backup unless the other members have the data"
+    )
+    others = (condition for condition in plan.conditions if condition.type != "Degraded")
+    return replace(
+        plan,
+        conditions=(*others, Condition("Degraded", "True", VOLUMES_MISSING, message)),
+        reasons=(*plan.reasons, Reason(VOLUMES_MISSING, message)),
     )

@@ -78,6 +78,8 @@ def _hibernation(by_type: dict[str, Finding]) -> State | None:
         return State("Rejected", (accepted, own))
     if _FAILED in by_type:
         return State("Degraded", (by_type[_FAILED], own))
+    if (degraded := by_type.get("Degraded", Finding())).status == "True":
+        return State("Degraded", (degraded, own))
     return State("Hibernated" if own.status == "True" else "Progressing", (own,))
 
 

@@ -2,10 +2,11 @@
 
 import msgspec
 
-from common.control.plan import Apply, apply_all
+from common.control.plan import Apply, Plan, apply_all
 from common.kube.objects import StatefulSet
-from common.operations.hibernation import stop_blocker, stopped_steps
+from common.operations.hibernation import Hibernation, stop_blocker, stopped_steps, with_hibernation
 from common.workload.pvc import ObservedPVC
+from tests.support.readiness import cases
 
 
 def stopped(*specs):
@@ -35,3 +36,12 @@ def test_pods_keep_running_while_their_data_would_go_with_them():
     assert stop_blocker([], persistent=False).code == "HibernationRefused"
     assert "data-db-0" in stop_blocker([pvc], persistent=True).message
     assert stop_blocker([], persistent=True) is None
+
+
+def test_a_hibernated_cluster_that_lost_a_pvc_is_not_ready():
+    def verdict(*missing):
+        plan = with_hibernation(Plan(), Hibernation(requested=True, stopped=True), (), missing)
+        return cases()["ready"].stored.reported(plan).verdict
+
+    assert verdict() == "True Hibernated"
+    assert verdict("data-db-0") == "False VolumesMissing Stalled"

@@ -105,3 +105,9 @@ def test_a_denied_record_is_only_a_warning():
     cluster = sample("etcd", "RecordsIncomplete=True Forbidden")
     state = cluster_state(cluster)
     assert (state.name, [found.type for found in warnings(cluster, state)]) == ("Ready", ["RecordsIncomplete"])
+
+
+def test_a_hibernated_cluster_that_lost_a_pvc_is_degraded():
+    stopped = ("Hibernated=True Hibernated", "Available=False Hibernated")
+    assert cluster_state(sample("etcd", *stopped)).name == "Hibernated"
+    assert cluster_state(sample("etcd", *stopped, "Degraded=True VolumesMissing")).name == "Degraded"

@@ -21,10 +21,11 @@ from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
 from prom_operator.server.objects.moves import MAX_SHARE
-from prom_operator.server.observation.workload import Shard, Workload, data_volume_name
+from prom_operator.server.observation.shards import Shard, is_on_delete
+from prom_operator.server.observation.workload import Workload, data_volume_name
 from prom_operator.server.rules.full_rollouts import full_stateful_sets, rollout_blocker
 from prom_operator.server.rules.moves import replicas_to_move
-from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, is_on_delete, rollout_order
+from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, rollout_order
 from prom_operator.server.rules.shard_retention import retention_seconds
 from prom_operator.server.rules.storage import PVC_TERMINATING
 

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Any, ClassVar, TypeVar
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonMapping
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.balance import Imbalance
 from common.operations.hibernation import stop_blocker
@@ -28,6 +27,7 @@ from prom_operator.server.observation.budgets import Budgets
 from prom_operator.server.observation.moves import ReplicaMove
 from prom_operator.server.observation.owned import GoverningService, OwnedFile
 from prom_operator.server.observation.reloads import PodReload
+from prom_operator.server.observation.shards import Shard
 from prom_operator.server.observation.volume_jobs import VolumeJobs
 from prom_operator.server.observation.writes import PodWrites, reports_full_volume
 
@@ -40,91 +40,6 @@ VERSION_LABEL = "app.kubernetes.io/version"
 
 ServerSpec = CommonSpec | AlertmanagerSpec | ThanosRulerSpec
 WebSpec = Web | AlertmanagerWeb | RulerWeb
-
-
-class ShardPod(Struct, frozen=True, kw_only=True, order=True):
-    """A pod that a StatefulSet controls, in any phase."""
-
-    ordinal: int
-    uid: str
-    resource_version: str
-    ready: bool
-    terminating: bool
-    outdated: bool
-    """It does not have the StatefulSet's template."""
-    failing: bool = False
-    """It cannot be scheduled, or a container cannot start."""
-
-
-class Shard(Struct, frozen=True, kw_only=True):
-    """The StatefulSet of one shard. Kinds without sharding have exactly one."""
-
-    number: int
-    name: str
-    uid: str
-    resource_version: str = ""
-    deleting: bool = False
-    desired: int = 0
-    """Its spec.replicas; the next three fields come from its status."""
-    replicas: int = 0
-    updated: int = 0
-    available: int = 0
-    previous: int = 0
-    """During a rollout, the number of pods that have the template of the last finished one."""
-    pods: tuple[ShardPod, ...] = ()
-    generation_observed: bool = True
-    claim_templates: tuple[Manifest, ...] = ()
-    service_name: str = ""
-    pod_management: str = ""
-    version: str = ""
-    """The application version of the pod template."""
-    template_digest: str = ""
-    pvc_digest: str = ""
-    """The digest of the PVC template. Both digests come from annotations, and are empty for an adopted StatefulSet."""
-    adoption: AdoptedTemplate | None = None
-    """Set if prometheus-operator wrote the pod template."""
-    update_strategy: JsonMapping = {}
-    partition_before_pause: int | None = None
-    """Set while the operator has paused its rollouts."""
-    deletes_pvcs: bool = False
-    """Its PVCs are deleted with it."""
-    corrected_digest: str = ""
-    """The digest of the template with all corrections; empty if 0.1.0 wrote the StatefulSet."""
-    retained: str = ""
-    """The value of RETAINED_ANNOTATION."""
-    has_zone: bool = False
-    """Its config reloader has the variables for sharding by zone."""
-    mounts: frozenset[tuple[str, str]] = frozenset()
-    """The kind and name of each ConfigMap and Secret that its pod template mounts."""
-    resumed_replicas: int | None = None
-    """Its spec.replicas from before hibernation stopped it."""
-    retention_flags: tuple[str, ...] = ()
-    """The arguments in its pod template that limit the age and the size of Prometheus's data."""
-
-    @property
-    def partition(self) -> int:
-        """Pods with a lower ordinal are not updated."""
-        return int((self.update_strategy.get("rollingUpdate") or {}).get("partition") or 0)
-
-    @property
-    def own_partition(self) -> int:
-        """The partition that it has when its rollouts are not paused."""
-        return self.partition if self.partition_before_pause is None else self.partition_before_pause
-
-    @property
-    def has_starting_pod(self) -> bool:
-        """Whether a desired pod is not ready, and has not failed to start either."""
-        return sum(pod.ready or pod.failing for pod in self.pods) < self.desired
-
-    @property
-    def replaced(self) -> bool:
-        """Whether every desired pod has the current template."""
-        return self.generation_observed and self.updated >= self.desired
-
-    @property
-    def stable(self) -> bool:
-        """Whether every desired pod has the current template and is available."""
-        return self.replaced and not self.deleting and self.available >= self.desired
 
 
 class RunningPod(Struct, frozen=True, kw_only=True):
@@ -323,33 +238,6 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
 
 
 Observed = TypeVar("Observed", bound=Workload)
-
-
-class AdoptedTemplate(Struct, frozen=True):
-    """A pod template that was last written by prometheus-operator."""
-
-    input_hash: str
-    valid_for: str = ""
-    """The generation or digest that the template is known to match; "-" if outdated, empty if not checked yet."""
-    mounts: frozenset[tuple[str, str]] = frozenset()
-    """The kind and name of each ConfigMap and Secret that it mounts."""
-
-    def annotation(self, valid_for: str) -> str:
-        """Return the value of ADOPTION_ANNOTATION."""
-        return f"{self.input_hash} {valid_for}"
-
-
-def mounted_objects(template: Manifest) -> frozenset[tuple[str, str]]:
-    """Return the kind and name of each ConfigMap and Secret that a pod template mounts."""
-    return frozenset(_mounted_objects((template.get("spec") or {}).get("volumes") or ()))
-
-
-def _mounted_objects(volumes: Iterable[JsonMapping]) -> Iterator[tuple[str, str]]:
-    for volume in volumes:
-        for source in (volume, *((volume.get("projected") or {}).get("sources") or ())):
-            for field, kind in (("configMap", "ConfigMap"), ("secret", "Secret")):
-                if named := source.get(field):
-                    yield kind, named.get("secretName") or named.get("name", "")
 
 
 def pod_version(labels: Mapping[str, str]) -> str:

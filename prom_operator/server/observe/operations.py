@@ -12,7 +12,8 @@ from common.sdk import POD, STATEFUL_SET, CustomResource, Key, Pod, World
 from common.workload.pvc_expansion import allows_expansion
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.moves import observe_moves
-from prom_operator.server.observe.workload import Observe, observe_shards
+from prom_operator.server.observe.shards import observe_shards
+from prom_operator.server.observe.workload import Observe
 
 
 def with_routine_operations(observe: Observe) -> Observe:

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
 
 from msgspec import Raw
 from msgspec.structs import replace
 
 from common.control import accepted_spec
 from common.control.condition import epoch
-from common.kube.json_types import JsonDict
-from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.resource import NAMESPACE
 from common.sdk import (
     CONFIG_MAP,
@@ -24,30 +21,22 @@ from common.sdk import (
     CustomResource,
     Key,
     Pod,
-    StatefulSet,
     World,
 )
-from common.snapshot.observe import pod_start_error
 from common.workload import volume_refresh
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.names import KIND
-from common.workload.payload import decode_spec, stored_data
+from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import can_expand_to
-from prom_operator.config.prometheus.retention import retention_flags
-from prom_operator.config.references import NOT_READ, Reference, Value, reloader_variables
+from prom_operator.config.references import NOT_READ, Reference, Value
 from prom_operator.server import names
 from prom_operator.server.observation import workload
 from prom_operator.server.observation.owned import GoverningService, OwnedFile
-from prom_operator.server.observation.workload import (
-    ADOPTION_ANNOTATION,
-    INPUT_HASH,
-    AdoptedTemplate,
-    Observed,
-    mounted_objects,
-)
+from prom_operator.server.observation.workload import Observed
 from prom_operator.server.observe.moves import has_static_class
 from prom_operator.server.observe.references import ReferenceCache, value_in_file
+from prom_operator.server.observe.shards import observe_shards
 from prom_operator.server.observe.views import find_referenced
 
 Observe = Callable[[Key, CustomResource, World], Awaitable[workload.Workload]]
@@ -146,79 +135,6 @@ def resolve_references(
         else:
             known[reference] = cached.value
     return known, tuple(unread)
-
-
-def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
-    """Yield the StatefulSets of a resource."""
-    own: list[StatefulSet] = world.owned(key, STATEFUL_SET)
-    pods: dict[str, list[Pod]] = defaultdict(list)
-    for pod in world.owned(key, POD):
-        if (controller := pod.metadata.controller) is not None:
-            pods[controller.uid].append(pod)
-    for item in own:
-        number = item.metadata.labels.get(names.SHARD, "0")
-        if not number.isdecimal():
-            continue
-        spec = decode_spec(item, JsonDict)
-        status, annotations_ = item.status, item.metadata.annotations
-        template = spec.get("template") or {}
-        labels = template.get("metadata", {}).get("labels") or {}
-        adopted = _adopted_template(annotations_, template)
-        partition = annotations_.get(names.PAUSED_ROLLOUT, "")
-        yield workload.Shard(
-            number=int(number),
-            name=item.metadata.name,
-            uid=item.metadata.uid,
-            resource_version=item.metadata.resource_version,
-            deleting=item.metadata.deletion_timestamp is not None,
-            desired=spec.get("replicas", 1),
-            replicas=status.replicas,
-            updated=status.updated_replicas,
-            available=status.available_replicas,
-            previous=status.current_replicas if status.current_revision != status.update_revision else 0,
-            pods=tuple(_shard_pods(pods[item.metadata.uid], status.update_revision)),
-            generation_observed=status.observed_generation >= item.metadata.generation,
-            claim_templates=tuple(spec.get("volumeClaimTemplates") or ()),
-            service_name=spec.get("serviceName", ""),
-            pod_management=spec.get("podManagementPolicy", ""),
-            version=annotations_.get(names.VERSION_ANNOTATION, "") if adopted is None else workload.pod_version(labels),
-            template_digest=annotations_.get(names.TEMPLATE_ANNOTATION, "") if adopted is None else "",
-            pvc_digest=annotations_.get(names.PVC_ANNOTATION, "") if adopted is None else "",
-            adoption=adopted,
-            update_strategy=spec.get("updateStrategy") or {},
-            partition_before_pause=int(partition) if partition.isdecimal() else None,
-            deletes_pvcs=(spec.get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted") == "Delete",
-            corrected_digest=annotations_.get(names.CORRECTED_ANNOTATION, ""),
-            retained=annotations_.get(names.RETAINED_ANNOTATION, ""),
-            has_zone="TOPOLOGY_ZONE" in reloader_variables((template.get("spec") or {}).get("containers") or ()),
-            mounts=mounted_objects(template),
-            resumed_replicas=item.resumed_replicas if HIBERNATED_REPLICAS in annotations_ else None,
-            retention_flags=retention_flags(template),
-        )
-
-
-def _adopted_template(annotations: Mapping[str, str], template: JsonDict) -> AdoptedTemplate | None:
-    """Return None if the template is ours. Its labels decide, because StatefulSet annotations survive a takeover."""
-    input_hash = annotations.get(INPUT_HASH)
-    if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
-        return None
-    recorded, _, valid_for = annotations.get(ADOPTION_ANNOTATION, "").partition(" ")
-    return AdoptedTemplate(input_hash, valid_for if recorded == input_hash else "", mounted_objects(template))
-
-
-def _shard_pods(pods: Iterable[Pod], revision: str) -> Iterator[workload.ShardPod]:
-    for pod in pods:
-        meta = pod.metadata
-        if (ordinal := meta.name.rpartition("-")[2]).isdecimal():
-            yield workload.ShardPod(
-                ordinal=int(ordinal),
-                uid=meta.uid,
-                resource_version=meta.resource_version,
-                ready=pod.ready,
-                terminating=meta.deletion_timestamp is not None,
-                outdated=bool(revision) and pod.revision != revision,
-                failing=bool(pod_start_error([pod])),
-            )
 
 
 def running_pods(key: Key, world: World) -> list[Pod]:

@@ -11,7 +11,8 @@ from common.sdk import Manifest, Plan, Reason, Refused, Step
 from common.workload.manifests import DIGEST_LENGTH, json_digest
 from common.workload.pod_template import as_mapping
 from prom_operator.server.observation.calls import DropKeys, KeepPods, RemoveFinalizer
-from prom_operator.server.observation.workload import AdoptedTemplate, Shard, Workload
+from prom_operator.server.observation.shards import AdoptedTemplate, Shard
+from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.rollout import recreate_next
 from prom_operator.server.rules.status import PODS_KEPT
 from prom_operator.server.rules.validation import REQUEUE_NOW_SECONDS

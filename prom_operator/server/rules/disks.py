@@ -5,7 +5,8 @@ from __future__ import annotations
 from common.sdk import Condition, format_names
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from prom_operator.server.names import ALERTMANAGER
-from prom_operator.server.observation.workload import Shard, Workload
+from prom_operator.server.observation.shards import Shard
+from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import DISKS, REPAIR_PENDING, metrics_port
 from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
 

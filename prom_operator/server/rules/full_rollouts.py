@@ -12,9 +12,9 @@ from common.sdk import STATEFUL_SET, Apply, Manifest, Plan, Reason, Step, format
 from common.workload.full_volumes import VOLUME_FULL
 from prom_operator.server.names import PAUSED_ROLLOUT, TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmReplicas, PauseRollout, known_failures
-from prom_operator.server.observation.workload import Shard, Workload
+from prom_operator.server.observation.shards import Shard, is_on_delete
+from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import reports_full_volume
-from prom_operator.server.rules.rollout import is_on_delete
 
 
 def full_stateful_sets(observed: Workload) -> set[str]:

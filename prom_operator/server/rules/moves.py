@@ -23,9 +23,10 @@ from prom_operator.server.objects import moves as objects
 from prom_operator.server.objects.moves import Task, move_job_name
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMove
-from prom_operator.server.observation.workload import ShardPod, Workload, requested_bytes
+from prom_operator.server.observation.shards import ShardPod, is_on_delete
+from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.full_rollouts import confirm_writes
-from prom_operator.server.rules.rollout import immutable_changes, is_on_delete
+from prom_operator.server.rules.rollout import immutable_changes
 from prom_operator.server.rules.static_volumes import REQUEUE_REFUSED_SECONDS, static_volume_problem
 from prom_operator.server.rules.status import combine_plans
 from prom_operator.server.rules.storage import replaced_pvcs

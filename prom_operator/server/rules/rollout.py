@@ -9,11 +9,11 @@ from msgspec.structs import replace
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.control.storage import orphan_stateful_set
 from common.kube.compare import covers
-from common.kube.json_types import JsonMapping
 from common.sdk import Manifest, Plan, Reason, Refused, proceed, wait
 from common.workload.manifests import json_digest
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.observation.workload import Shard, Workload
+from prom_operator.server.observation.shards import Shard, is_on_delete
+from prom_operator.server.observation.workload import Workload
 
 RECREATING, ROLLING_SHARDS = "Recreating", "RollingShards"
 
@@ -43,11 +43,6 @@ def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tupl
 def rollout_order(shard: Shard) -> tuple[bool, int]:
     """The sort key of shards that wait for a change: unhealthy ones first, then by number."""
     return _is_settled(shard), shard.number
-
-
-def is_on_delete(update_strategy: JsonMapping | None) -> bool:
-    """Whether pods get a new template only when the user deletes them."""
-    return (update_strategy or {}).get("type") == "OnDelete"
 
 
 def _is_settled(shard: Shard) -> bool:

@@ -13,7 +13,8 @@ from common.workload.pod_template import as_mapping
 from prom_operator.config.prometheus.retention import retention_flags
 from prom_operator.config.syntax import duration_ms, not_a_duration
 from prom_operator.server.observation.calls import RetainShard
-from prom_operator.server.observation.workload import Shard, Workload
+from prom_operator.server.observation.shards import Shard
+from prom_operator.server.observation.workload import Workload
 
 
 def retention_seconds(observed: Workload) -> float:

@@ -14,9 +14,9 @@ from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves
 from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused, Step
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
-from prom_operator.server.observation.workload import STORAGE_SHRINKS, Shard, Workload, requested_bytes
+from prom_operator.server.observation.shards import Shard, is_on_delete
+from prom_operator.server.observation.workload import STORAGE_SHRINKS, Workload, requested_bytes
 from prom_operator.server.rules.full_rollouts import confirm_writes, full_stateful_sets
-from prom_operator.server.rules.rollout import is_on_delete
 
 EXPANSION_POLL_SECONDS = 15.0
 PVC_TERMINATING = "PVCTerminating"

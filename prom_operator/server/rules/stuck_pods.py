@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from common.sdk import POD, Delete, Plan, Reason, Step
 from prom_operator.server.observation.calls import ResumeRollout
-from prom_operator.server.observation.workload import Shard, ShardPod, Workload
+from prom_operator.server.observation.shards import Shard, ShardPod, is_on_delete
+from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.full_rollouts import full_stateful_sets
-from prom_operator.server.rules.rollout import is_on_delete
 
 
 def replace_stuck_pods(observed: Workload) -> Plan:

@@ -21,9 +21,9 @@ from common.workload.pvc import ObservedPVC
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.objects.room import room_job
 from prom_operator.server.observation.calls import ConfirmReplicas, known_failures
+from prom_operator.server.observation.shards import Shard, ShardPod, is_on_delete
 from prom_operator.server.observation.volume_jobs import VolumeJob
-from prom_operator.server.observation.workload import Shard, ShardPod, Workload
-from prom_operator.server.rules.rollout import is_on_delete
+from prom_operator.server.observation.workload import Workload
 
 MEASUREMENT_VALID_SECONDS = 45.0
 

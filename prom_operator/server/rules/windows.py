@@ -13,7 +13,9 @@ from msgspec.structs import replace
 from common.control.verdict import MAINTENANCE_PENDING
 from common.sdk import STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused
 from prom_operator.server.names import CORRECTED_ANNOTATION, TEMPLATE_ANNOTATION
-from prom_operator.server.observation.workload import Shard, Workload, mounted_objects
+from prom_operator.server.observation.pod_inputs import mounted_objects
+from prom_operator.server.observation.shards import Shard
+from prom_operator.server.observation.workload import Workload
 
 
 def pending(work: str) -> Reason:

@@ -1,0 +1,100 @@
+"""Observe the StatefulSets of a server, with their pods."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+
+from common.kube.json_types import JsonDict
+from common.kube.objects import HIBERNATED_REPLICAS
+from common.sdk import (
+    POD,
+    STATEFUL_SET,
+    Key,
+    Pod,
+    StatefulSet,
+    World,
+)
+from common.snapshot.observe import pod_start_error
+from common.workload.names import KIND
+from common.workload.payload import decode_spec
+from prom_operator.config.prometheus.retention import retention_flags
+from prom_operator.config.references import reloader_variables
+from prom_operator.server import names
+from prom_operator.server.observation import workload
+from prom_operator.server.observation.pod_inputs import mounted_objects
+from prom_operator.server.observation.shards import AdoptedTemplate, Shard, ShardPod
+from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
+
+
+def observe_shards(key: Key, world: World) -> Iterator[Shard]:
+    """Yield the StatefulSets of a resource."""
+    own: list[StatefulSet] = world.owned(key, STATEFUL_SET)
+    pods: dict[str, list[Pod]] = defaultdict(list)
+    for pod in world.owned(key, POD):
+        if (controller := pod.metadata.controller) is not None:
+            pods[controller.uid].append(pod)
+    for item in own:
+        number = item.metadata.labels.get(names.SHARD, "0")
+        if not number.isdecimal():
+            continue
+        spec = decode_spec(item, JsonDict)
+        status, annotations_ = item.status, item.metadata.annotations
+        template = spec.get("template") or {}
+        labels = template.get("metadata", {}).get("labels") or {}
+        adopted = _adopted_template(annotations_, template)
+        partition = annotations_.get(names.PAUSED_ROLLOUT, "")
+        yield Shard(
+            number=int(number),
+            name=item.metadata.name,
+            uid=item.metadata.uid,
+            resource_version=item.metadata.resource_version,
+            deleting=item.metadata.deletion_timestamp is not None,
+            desired=spec.get("replicas", 1),
+            replicas=status.replicas,
+            updated=status.updated_replicas,
+            available=status.available_replicas,
+            previous=status.current_replicas if status.current_revision != status.update_revision else 0,
+            pods=tuple(_shard_pods(pods[item.metadata.uid], status.update_revision)),
+            generation_observed=status.observed_generation >= item.metadata.generation,
+            claim_templates=tuple(spec.get("volumeClaimTemplates") or ()),
+            service_name=spec.get("serviceName", ""),
+            pod_management=spec.get("podManagementPolicy", ""),
+            version=annotations_.get(names.VERSION_ANNOTATION, "") if adopted is None else workload.pod_version(labels),
+            template_digest=annotations_.get(names.TEMPLATE_ANNOTATION, "") if adopted is None else "",
+            pvc_digest=annotations_.get(names.PVC_ANNOTATION, "") if adopted is None else "",
+            adoption=adopted,
+            update_strategy=spec.get("updateStrategy") or {},
+            partition_before_pause=int(partition) if partition.isdecimal() else None,
+            deletes_pvcs=(spec.get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted") == "Delete",
+            corrected_digest=annotations_.get(names.CORRECTED_ANNOTATION, ""),
+            retained=annotations_.get(names.RETAINED_ANNOTATION, ""),
+            has_zone="TOPOLOGY_ZONE" in reloader_variables((template.get("spec") or {}).get("containers") or ()),
+            mounts=mounted_objects(template),
+            resumed_replicas=item.resumed_replicas if HIBERNATED_REPLICAS in annotations_ else None,
+            retention_flags=retention_flags(template),
+        )
+
+
+def _adopted_template(annotations: Mapping[str, str], template: JsonDict) -> AdoptedTemplate | None:
+    """Return None if the template is ours. Its labels decide, because StatefulSet annotations survive a takeover."""
+    input_hash = annotations.get(INPUT_HASH)
+    if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
+        return None
+    recorded, _, valid_for = annotations.get(ADOPTION_ANNOTATION, "").partition(" ")
+    return AdoptedTemplate(input_hash, valid_for if recorded == input_hash else "", mounted_objects(template))
+
+
+def _shard_pods(pods: Iterable[Pod], revision: str) -> Iterator[ShardPod]:
+    for pod in pods:
+        meta = pod.metadata
+        if (ordinal := meta.name.rpartition("-")[2]).isdecimal():
+            yield ShardPod(
+                ordinal=int(ordinal),
+                uid=meta.uid,
+                resource_version=meta.resource_version,
+                ready=pod.ready,
+                terminating=meta.deletion_timestamp is not None,
+                outdated=bool(revision) and pod.revision != revision,
+                failing=bool(pod_start_error([pod])),
+            )

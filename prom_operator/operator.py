@@ -117,6 +117,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         dependents=(*SELECTABLE_KINDS, V1ALPHA1, V1BETA1),
         state=stateful_objects,
         retained=retained,
+        blocker=snapshot.live_blocker,
         flags=FLAGS,
         why_unmanaged=why_unmanaged,
         background=maintain_kubelet_service,

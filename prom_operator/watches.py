@@ -7,7 +7,7 @@ from typing import Any
 
 from common.control.key import owner_key
 from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE
-from common.sdk import SERVICE, Key, Object, ObjectMeta, RawObject, Resource, World
+from common.sdk import JOB, SERVICE, STATEFUL_SET, Key, Object, ObjectMeta, RawObject, Resource, World
 from common.workload.names import APPLICATION, INSTANCE
 from prom_operator.api import alertmanager, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec
@@ -36,11 +36,10 @@ def affected_keys(resource: Resource, old: Any, new: Any, world: World, cache: R
         return list(dict.fromkeys((*_keys_selecting(resource, old, new, world), *based)))
     if resource == NAMESPACE and (old is None or new is None or old.metadata.labels != new.metadata.labels):
         return [key for key, spec in _specs(world, *ALL_SERVERS) if selects_namespaces(spec)]
-    if resource == CRON_JOB and old is None:  # a new schedule is searched for earlier backups
-        owner = owner_key(new)
-        schedule = world.resource(owner) if owner is not None and owner.kind == v1_snapshot.KIND.key else None
-        if schedule is not None and schedule.spec is not None:
-            return [Key(v1.KIND.key, meta.namespace, schedule.spec.prometheus_name)]
+    if resource == JOB or (resource == CRON_JOB and old is None):  # a new schedule is searched for earlier backups
+        return list(_server_of_snapshot(owner_key(new or old), world))
+    if resource == STATEFUL_SET:
+        return list(_schedules_of_server(workload_owner(new or old), world))
     if resource == SERVICE:  # all resources that share a deleted governing Service, or one if it only changed
         kinds = (kind for kind, names in ALL_SERVERS.items() if names.governing_service == meta.name)
         sharers = sorted(key for key, _ in _specs(world, *kinds) if key.namespace == meta.namespace)
@@ -50,6 +49,20 @@ def affected_keys(resource: Resource, old: Any, new: Any, world: World, cache: R
     if (source := REFERENCE_KINDS.get(resource)) is not None:
         return cache.referrers(source, meta.namespace, meta.name)
     return ()
+
+
+def _server_of_snapshot(owner: Key | None, world: World) -> Iterator[Key]:
+    snapshot = world.resource(owner) if owner is not None and owner.kind == v1_snapshot.KIND.key else None
+    if snapshot is not None and snapshot.spec is not None:
+        yield Key(v1.KIND.key, snapshot.metadata.namespace, snapshot.spec.prometheus_name)
+
+
+def _schedules_of_server(server: Key | None, world: World) -> Iterator[Key]:
+    """They are suspended while the pods stop or start."""
+    if server is not None and server.kind == v1.KIND.key:
+        for snapshot in world.runs(v1_snapshot.KIND, server.namespace, server.name):
+            if snapshot.spec.schedule is not None:
+                yield Key(v1_snapshot.KIND.key, server.namespace, snapshot.metadata.name)
 
 
 def _specs(world: World, *kinds: str) -> Iterator[tuple[Key, ServerSpec]]:

@@ -27,6 +27,11 @@ class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
     time_zone: TimeZone = None
     jobs: JobSettings = JobSettings()
 
+    @property
+    def cluster_name(self) -> str:
+        """The name by which the core finds the snapshots of a cluster."""
+        return self.prometheus_name
+
 
 class SnapshotInfo(Struct, rename="camel", frozen=True, kw_only=True):
     """The snapshot of one shard."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
@@ -9,11 +10,28 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit, Forecast
 from common.control import accepted_spec
+from common.control.admission import OperationType
 from common.control.storage import GrowClaim
 from common.control.verdict import MAINTENANCE_PENDING
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import NAMESPACE
-from common.sdk import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET, CustomResource, Key, Operator, Reason, Refused, World
+from common.operations.gate import CLOSED_WINDOW
+from common.operations.observe import observe_operations
+from common.operations.report import OPERATION_WAITS
+from common.sdk import (
+    CONFIG_MAP,
+    POD,
+    PVC,
+    SECRET,
+    STATEFUL_SET,
+    CustomResource,
+    Key,
+    Operator,
+    Plan,
+    Reason,
+    Refused,
+    World,
+)
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired
 from prom_operator.cli.forecast_messages import (
@@ -41,7 +59,8 @@ from prom_operator.server.names import RULER, SERVER
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.workload import ServerSpec, Workload
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
-from prom_operator.server.rules.windows import edit_must_wait
+from prom_operator.server.rules.admission import CONFIGURATION_WAITS
+from prom_operator.server.rules.windows import restarting_edit
 
 KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
@@ -69,16 +88,17 @@ async def _observe_and_read(
     tried: set[Reference] = set()
     while True:
         observed: Workload = await operator.observe(key, resource, world)
-        if tried.issuperset(observed.unread):
+        unread = (*observed.unread, *(observed.previous.unread if observed.previous else ()))
+        if tried.issuperset(unread):
             return observed
-        tried.update(observed.unread)
-        await _read_references(observed, world, cache)
+        tried.update(unread)
+        await _read_references(unread, world, cache)
 
 
-async def _read_references(observed: Workload, world: World, cache: ReferenceCache) -> None:
+async def _read_references(unread: Iterable[Reference], world: World, cache: ReferenceCache) -> None:
     if world.lookup is None:
         return
-    for reference in observed.unread:
+    for reference in unread:
         resource = SECRET if reference.source == SECRET.kind else CONFIG_MAP
         with suppress(LookupForbidden):
             found = await world.lookup.get(resource, reference.namespace, reference.name, ReferencedData)
@@ -99,17 +119,15 @@ async def forecast(edit: Edit) -> Forecast:
             )
         return Forecast(blocked=Reason("Paused", "spec.paused is set; edits take effect when it is removed"))
     observed = await _observe(key, resource, edit.after)
-    if observed.previous is not None and edit_must_wait(observed, BUILDERS[key.kind].apply):
+    restarting = restarting_edit(observed, BUILDERS[key.kind].apply)
+    if observed.previous is not None and restarting is not None and restarting.blocker == CLOSED_WINDOW:
         observed = observed.previous
     before, after = await _baseline(edit), build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
-    result = predict_hibernation(running, after) if observed.hibernates else predict_pods(running, before, after)
-    result = with_rebalancing_restart(with_moves(result, observed), edit.plan, observed)
-    if observed.operations.hibernation.requested and observed.stop_blocker is not None:
-        result = replace(result, blocked=observed.stop_blocker)
+    result = _predict_effects(running, before, after, edit.plan)
     messages, losses = [*result.messages, *storage_messages(before, after)], list(result.data_loss)
     messages += configuration_messages(before, after, restarts=bool(result.restarts))
-    messages += (*growth_messages(before, after), *budget_messages(observed))
+    messages += (*growth_messages(before, after), *budget_messages(observed), *await _window_messages(edit, resource))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
         messages.append(OPTIONAL_RESTORE_NOTE)
     if before is not None and (running.pods or running.pvcs):
@@ -123,6 +141,34 @@ async def forecast(edit: Edit) -> Forecast:
         findings=(*after.findings, *(item.finding for item in after.skipped)),
         selected=frozenset((*_selected(after), *(item.ref for item in after.skipped))),
     )
+
+
+def _predict_effects(running: Running, before: Desired | None, after: Desired, plan: Plan) -> Forecast:
+    """Include the effects that follow a wait for another operation."""
+    observed = after.observed
+    hibernation = observed.gate.find(OperationType.HIBERNATE)
+    stops = hibernation is not None and not hibernation.obstacle
+    if stops and observed.gate.find(OperationType.UPGRADE) is None:
+        return predict_hibernation(running, after)
+    result = predict_pods(running, before, after)
+    if stops:
+        stopped = predict_hibernation(running, after)
+        losses = tuple(dict.fromkeys((*result.data_loss, *stopped.data_loss)))
+        return replace(stopped, restarts=result.restarts, data_loss=losses)
+    result = with_rebalancing_restart(with_moves(result, observed), plan, observed)
+    return result if hibernation is None else replace(result, blocked=observed.stop_blocker)
+
+
+async def _window_messages(edit: Edit, resource: CustomResource) -> list[str]:
+    """Say why an edit does not wait for the window, also in the forecast for the time when that is open."""
+    world = copy.copy(edit.after)
+    world.ignores_windows = False
+    if not observe_operations(resource, (), world).window.is_closed:
+        return []
+    restarting = restarting_edit(await _observe(edit.key, resource, world), BUILDERS[edit.key.kind].apply)
+    if restarting is None or restarting.blocker == CLOSED_WINDOW:
+        return []
+    return [f"The edit does not wait for the maintenance window: {restarting.need or 'a pod cannot start'}."]
 
 
 async def _observe(key: Key, resource: CustomResource, world: World) -> Workload:
@@ -142,7 +188,7 @@ async def _baseline(edit: Edit) -> Desired | None:
         if not accepted_spec.stored_spec(live):
             return None
         live = accepted_spec.fallback(live) or live
-    elif live.condition(MAINTENANCE_PENDING).get("status") == "True":
+    elif _is_waiting(live):
         live = accepted_spec.fallback(live) or live
     if live.spec is None:
         return None
@@ -150,6 +196,11 @@ async def _baseline(edit: Edit) -> Desired | None:
         return build_desired(await _observe(edit.key, live, edit.before))
     except Refused:
         return None
+
+
+def _is_waiting(live: CustomResource) -> bool:
+    queued = live.condition("Reconciled").get("reason") in (OPERATION_WAITS, CONFIGURATION_WAITS)
+    return queued or live.condition(MAINTENANCE_PENDING).get("status") == "True"
 
 
 def _unknown(edit: Edit, before: Desired | None, after: Desired) -> Iterator[str]:

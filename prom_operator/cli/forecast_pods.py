@@ -16,6 +16,7 @@ from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Re
 from common.cli.units import duration
 from common.kube.json_types import JsonDict, JsonMapping
 from common.operations import balance
+from common.operations.gate import CLOSED_WINDOW
 from common.sdk import POD, PVC, Manifest, PersistentVolumeClaim, Plan, Pod, Reason, StatefulSet
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
@@ -24,7 +25,7 @@ from prom_operator.server.objects.moves import MAX_SHARE
 from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload, data_volume_name
 from prom_operator.server.rules.full_rollouts import full_stateful_sets, rollout_blocker
-from prom_operator.server.rules.moves import replicas_to_move
+from prom_operator.server.rules.moves import move_operation, replicas_to_move
 from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, rollout_order
 from prom_operator.server.rules.shard_retention import retention_seconds
 from prom_operator.server.rules.storage import PVC_TERMINATING
@@ -97,8 +98,11 @@ def predict_hibernation(running: Running, after: Desired) -> Forecast:
 
 def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
     """Add the volume moves that may start. They follow any rollout."""
-    moved = [] if observed.operations.window.is_closed else replicas_to_move(observed)
-    moved = [(pod, pvc) for pod, pvc in moved if not pvc.waits]
+    moved = [
+        (pod, pvc)
+        for pod, pvc in replicas_to_move(observed)
+        if not pvc.waits and observed.gate.blocker(move_operation(observed, pod)) != CLOSED_WINDOW
+    ]
     if not moved:
         return forecast
     first = max((restart.wave for restart in forecast.restarts), default=0) + 1

@@ -8,19 +8,20 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.outcome import join_names
+from common.control.admission import Operation
 from common.operations.moves import moves_annotation
 from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Plan, Refused, Step
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Observed, Workload
+from prom_operator.server.rules.admission import Decision, admit_changes, waiting_reason, without_configuration
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rules.full_rollouts import pause_full_rollouts
 from prom_operator.server.rules.growth import grow_full_volumes
-from prom_operator.server.rules.hibernation import hibernate
+from prom_operator.server.rules.hibernation import admit_hibernation, hibernate
 from prom_operator.server.rules.moves import move_volumes, refuse_interrupting_move
 from prom_operator.server.rules.operations import with_routine_status
 from prom_operator.server.rules.reports import report_conditions
-from prom_operator.server.rules.rollout import RECREATING, ROLLING_SHARDS, recreate
+from prom_operator.server.rules.rollout import RECREATING, recreate
 from prom_operator.server.rules.static_volumes import refuse_static_volumes
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
 from prom_operator.server.rules.storage import (
@@ -32,7 +33,7 @@ from prom_operator.server.rules.storage import (
 from prom_operator.server.rules.stuck_pods import replace_stuck_pods
 from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
 from prom_operator.server.rules.wal_repair import repair_wals
-from prom_operator.server.rules.windows import deferred_rollouts, edit_must_wait, pending
+from prom_operator.server.rules.windows import restarting_edit
 
 
 def analyze_workload(
@@ -43,10 +44,11 @@ def analyze_workload(
 ) -> Plan:
     """Run the rules. A refusal becomes a refused plan that still reports the pods and protects their PVCs."""
     try:
-        plan = run_rules(observed, refuse_invalid, apply)
+        plan, operations = run_rules(observed, refuse_invalid, apply)
     except Refused as refused:
-        return _refused_plan(_as_deployed(observed), refused, status_of)
-    return with_routine_status(observed, with_status(observed, plan, status_of(observed)))
+        deployed = _as_deployed(observed)
+        return with_routine_status(deployed, _refused_plan(deployed, refused, status_of))
+    return with_routine_status(observed, with_status(observed, plan, status_of(observed)), operations)
 
 
 def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, object]]) -> Plan:
@@ -75,49 +77,67 @@ def _as_deployed(observed: Observed) -> Observed:
     if hasattr(spec, "shards"):
         deployed = max((shard.number + 1 for shard in observed.shards), default=1)
         spec = replace(spec, shards=min(deployed, observed.shard_count) if observed.retains_shards else deployed)
-    return replace(observed, spec=spec)
+    return replace(observed, spec=spec, refused=True)
 
 
 def run_rules(
     observed: Observed,
     refuse_invalid: Callable[[Observed], None],
     apply: Callable[[Observed], Plan],
-) -> Plan:
+) -> Decision:
     """Return the next plan, or raise Refused."""
     if (plan := namespace_terminating(observed)) is not None:
-        return plan
+        return Decision(plan)
     if (plan := paused(observed)) is not None:
-        return plan
+        return Decision(plan, _paused_operations(observed, refuse_invalid, apply))
     refuse_outdated_fallback(observed)
     refuse_invalid(observed)
     refuse_interrupting_move(observed)
     refuse_static_volumes(observed)
-    plan = _reconcile(observed, observed, apply)  # also if it waits, so that an invalid edit is refused at once
-    if plan.provisional or observed.previous is None or not edit_must_wait(observed, apply):
-        return plan
+    decision = _reconcile(observed, observed, apply)  # also if it waits, so that an invalid edit is refused at once
+    edit = None if decision.plan.provisional else restarting_edit(observed, apply)
+    if observed.previous is None or edit is None or edit.blocker is None:
+        return decision
     try:
-        kept = _reconcile(observed.previous, observed, apply)
-    except Refused:  # the edit is a repair
-        return plan
-    waiting = pending("an edit of the spec that restarts the pods")
-    return replace(kept, reasons=(waiting, *kept.reasons), provisional=True)
+        kept, operations = _reconcile(observed.previous, observed, apply)
+    except Refused:  # the edit is accepted, and its rollouts wait
+        return decision
+    kept = replace(kept, reasons=(waiting_reason(edit.operation, edit.blocker), *kept.reasons), provisional=True)
+    return Decision(without_configuration(observed, kept) if edit.need else kept, (*operations, edit.operation))
 
 
-def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], Plan]) -> Plan:
+def _paused_operations(
+    observed: Observed, refuse_invalid: Callable[[Observed], None], apply: Callable[[Observed], Plan]
+) -> tuple[Operation, ...]:
+    """Return the rollouts that wait for the pause to end. A paused spec is never rejected."""
+    if record_adoption(observed) or read_references(observed):
+        return ()
+    try:
+        refuse_invalid(observed)
+        return _apply_or_recreate(observed, apply).operations
+    except Refused:
+        return ()
+
+
+def _reconcile(observed: Workload, submitted: Workload, apply: Callable[[Any], Plan]) -> Decision:
     """Plan for the spec of `observed`. The volumes always grow to the size of the `submitted` one."""
     plan = record_adoption(observed) or read_references(observed)
-    deletions, move = None, None
+    operations: tuple[Operation, ...] = ()
+    deletions = None
+    move = None
     if plan is None:
+        plan, operations = _apply_or_recreate(observed, apply)
         annotations = {VERSIONS_ANNOTATION: observed.versions_record, **moves_annotation(desired_moves(observed))}
-        plan = replace(_apply_or_recreate(observed, apply), annotations=annotations)
+        plan = replace(plan, annotations=annotations)
         if not any(reason.code == RECREATING for reason in plan.reasons):
             deletions = combine_plans(replace_stuck_pods(observed), repair_wals(observed))
-        move = _with_successors(observed, move_volumes(observed), apply)
+        starting = (replace(step.admission.operation, started=True) for step in plan.steps if step.admission)
+        move = _with_successors(observed, move_volumes(observed, observed.gate.including(*starting)), apply)
     expansion = expand_pvcs(submitted)
     growth = None if expansion is not None and expansion.steps else grow_full_volumes(submitted)
     # Pods are deleted last, so that nothing else fails with the role of 0.1.0, which may not delete them.
     plan = reduce(combine_plans, (expansion, growth, deletions), plan)
-    return combine_plans(_leave_to_move(observed, _protect(observed, plan)), move)
+    return Decision(combine_plans(_leave_to_move(observed, _protect(observed, plan)), move), operations)
 
 
 def _protect(observed: Workload, plan: Plan) -> Plan:
@@ -131,14 +151,11 @@ def _leave_to_move(observed: Workload, plan: Plan) -> Plan:
     return without_stateful_sets(plan, [move.record.stateful_set]) if move is not None and move.stops_pod else plan
 
 
-def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) -> Plan:
+def _apply_or_recreate(observed: Observed, apply: Callable[[Observed], Plan]) -> Decision:
     full = hibernate(observed, apply(observed))  # first, so that a refusal comes before any StatefulSet is deleted
     stopping = observed.move is not None and observed.move.stops_pod
     plan = _with_successors(observed, (None if stopping else recreate(observed)) or full, apply)
-    if not (waiting := deferred_rollouts(observed, plan, full)):
-        return plan
-    reasons = (pending(f"a restart of {join_names(waiting)}"), *(r for r in full.reasons if r.code != ROLLING_SHARDS))
-    return replace(without_stateful_sets(full, waiting), reasons=reasons)
+    return admit_changes(observed, admit_hibernation(observed, plan), full, apply)
 
 
 def _with_successors(observed: Observed, plan: Plan, apply: Callable[[Observed], Plan]) -> Plan:

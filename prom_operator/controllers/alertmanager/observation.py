@@ -49,6 +49,11 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
         return tuple(replace(item, ignored_fields=item.ignored_with(self.version)) for item in found)
 
     @property
+    def file_patterns(self) -> tuple[str, ...]:
+        """The notification templates."""
+        return self.template_patterns
+
+    @property
     def configuration(self) -> SecretKey:
         """The Secret key that contains the user's configuration."""
         return config_secret_key(self.name, self.spec)

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
+from common.control.admission import OperationType
 from common.kube.json_types import JsonDict
-from common.sdk import Apply, Condition, Plan, Reason, Step
+from common.operations.gate import admitted_steps
+from common.sdk import Apply, Condition, Key, Plan, Reason, Step
 from common.snapshot.jobs import build_job, on_demand_job_name
 from common.snapshot.on_demand import (
     FINAL_PHASES,
@@ -14,9 +18,10 @@ from common.snapshot.on_demand import (
     name_too_long,
     status_with_start_time,
 )
+from common.snapshot.operations import run_operation, waiting_reason
 from common.snapshot.restore import create_cluster_call
 from common.workload.names import MAX_NAME_LENGTH
-from prom_operator.api.v1 import PROMETHEUS
+from prom_operator.api.v1 import KIND, PROMETHEUS
 from prom_operator.config.version import parse
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.restore.objects import restore_pvc, restore_task
@@ -48,7 +53,14 @@ def analyze_restore(observed: RestoreObservation) -> Plan:
         return _in_progress(observed, Reason("SourceMissing", observed.location))
     if observed.missing_secret:
         return _in_progress(observed, Reason("SecretMissing", missing_secret_message(observed.missing_secret)))
-    return _restore(observed, observed.location)
+    started = bool(observed.runs) or observed.status.get("phase") == "Restoring"
+    operation = run_operation(OperationType.RESTORE, observed.meta, started=started)
+    target = Key(KIND.key, observed.key.namespace, observed.spec.prometheus_name)
+    if (waiting := waiting_reason(observed.gate, operation, target.name)) is not None:
+        return _in_progress(observed, waiting)
+    plan = _restore(observed, observed.location)
+    # Otherwise the Prometheus does not exist yet, so there is nothing to read live.
+    return replace(plan, steps=admitted_steps(plan.steps, target, operation)) if observed.initial else plan
 
 
 def _permanent_failure(observed: RestoreObservation) -> Reason | None:

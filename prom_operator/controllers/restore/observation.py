@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.operations.gate import Gate
 from common.sdk import Call, Destination, Manifest
 from common.snapshot.observation import ObservedJob, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
@@ -51,6 +52,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     image: str = ""
     assignment: Mapping[str, object] = {}
     """The metadata that assigns the new Prometheus to the operator instance of the restore."""
+    gate: Gate = Gate()
+    """The operations of the target, which include other restores to its name."""
 
 
 class CreateClaim(Call, frozen=True):

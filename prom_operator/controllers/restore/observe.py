@@ -17,6 +17,7 @@ from prom_operator.controllers.restore.objects import APPLICATION
 from prom_operator.controllers.restore.observation import MAX_VOLUMES, RestoreObservation, SnapshotLocation
 from prom_operator.controllers.snapshot.observe import missing_secret
 from prom_operator.server.observation.job_results import RestoreResult
+from prom_operator.server.observe.gate import cached_gate
 from prom_operator.settings import CONTROLLER_ID, Settings, settings_of
 
 
@@ -47,6 +48,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         runs=tuple(observe_job(job, pods, RestoreResult) for job, pods in jobs_with_pods(key, world, APPLICATION)),
         image=job_image(),
         assignment=_assignment(resource.metadata, settings_of(world)),
+        gate=cached_gate(Key(PROMETHEUS.key, namespace, name), world),
     )
 
 

@@ -6,9 +6,13 @@ from collections.abc import Sequence
 
 import msgspec
 
+from common.control.admission import Operation, OperationType
+from common.control.condition import epoch
 from common.control.verdict import failing
 from common.kube.json_types import JsonDict
-from common.sdk import Apply, Condition, Event, Plan, Reason, SpecFinding, Step, timestamp
+from common.operations.gate import admitted_steps
+from common.operations.report import OPERATION_WAITS
+from common.sdk import Apply, Condition, Event, Key, Manifest, Plan, Reason, SpecFinding, Step, timestamp
 from common.snapshot.api import SnapshotSchedule
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (
@@ -20,6 +24,7 @@ from common.snapshot.on_demand import (
     running_plan,
 )
 from common.snapshot.on_demand import POLL_SECONDS as RETRY_SECONDS
+from common.snapshot.operations import CLUSTER_HIBERNATED, STARTING, run_operation, waiting_reason
 from common.snapshot.rules import (
     INVALID_SCHEDULE,
     delete_obsolete_cron_jobs,
@@ -29,6 +34,7 @@ from common.snapshot.rules import (
     snapshot_status,
 )
 from common.workload.schedule import schedule_error, time_zone_error
+from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.snapshot.objects import snapshot_task
@@ -37,6 +43,9 @@ from prom_operator.controllers.snapshot.observation import SnapshotObservation, 
 POSSIBLE, SUCCEEDED = "Possible", "Succeeded"
 PROMETHEUS_MISSING = "PrometheusMissing"
 POLL_SECONDS = 3.0  # pod events reconcile only the Prometheus, so readiness is polled
+HANDOVER_SECONDS = 15.0
+"""How long after a run the next one gives way to an edit that has waited for it."""
+_WAITING_EDIT = Operation(OperationType.RESTART, "an edit of the Prometheus")
 
 
 def analyze_snapshot(observed: SnapshotObservation) -> Plan:
@@ -72,7 +81,8 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
     if observed.status.get("phase") in FINAL_PHASES:
         return Plan(status=observed.status, conditions=_final_conditions(observed.status))
     runs = {run.name: run for run in observed.snapshots.runs if not run.schedule}
-    desired = {on_demand_job_name(observed.meta, f"promsnap-{s.replica.shard}"): s for s in observed.sources}
+    sources = (source for source in observed.sources if not _was_added(observed, source))
+    desired = {on_demand_job_name(observed.meta, f"promsnap-{s.replica.shard}"): s for s in sources}
     cleanup = delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set())
     if runs and runs.keys() >= desired.keys():
         return msgspec.structs.replace(_report_runs(observed, tuple(runs.values())), steps=cleanup)
@@ -80,13 +90,27 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
         blocked = _blocked(observed, reason, Condition(SUCCEEDED, "Unknown", reason.code, reason.message))
         return msgspec.structs.replace(blocked, steps=cleanup)
     if observed.hibernated:
-        return _pending(Reason("ClusterHibernated", _hibernated_message(observed)), cleanup)
+        return _pending(Reason(CLUSTER_HIBERNATED, _hibernated_message(observed)), cleanup)
     if observed.not_ready:
         message = f"Waiting for {', '.join(observed.not_ready[:5])} to be ready with the admin API enabled"
         return _pending(Reason("PodsNotReady", message), cleanup)
+    server = Key(PROMETHEUS.key, observed.key.namespace, observed.spec.prometheus_name)
+    operation = run_operation(OperationType.SNAPSHOT, observed.meta)
+    if (reason := waiting_reason(observed.gate, operation, server.name)) is not None:
+        return _pending(reason, cleanup)
     tasks = {name: snapshot_task(s, observed.meta, observed.spec) for name, s in desired.items() if name not in runs}
     steps = (Step(Apply(build_job(name, task)), "Taking an on-demand snapshot") for name, task in tasks.items())
-    return _pending(Reason("Starting", "Creating the snapshot Jobs"), (*cleanup, *steps))
+    admitted = admitted_steps(steps, server, operation)
+    return _pending(Reason(STARTING, "Creating the snapshot Jobs"), (*cleanup, *admitted))
+
+
+def _was_added(observed: SnapshotObservation, source: SnapshotSource) -> bool:
+    """Whether a shard was added after the snapshot had started. It has no samples, so its Job would fail."""
+    if observed.status.get("phase") != "Running" or not observed.snapshots.runs:
+        return False
+    if source.volume_created is None:
+        return any(other.volume_created is not None for other in observed.sources)
+    return source.volume_created >= epoch(observed.status.get("startTime"))
 
 
 def _hibernated_message(observed: SnapshotObservation) -> str:
@@ -111,13 +135,13 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
         conditions = [condition] if condition is not None and observed.snapshots.schedules else []
         return _blocked(observed, reason, *conditions)
     names = {cron_job_name(observed.key.name, shard_name(s.replica.shard)): s for s in observed.sources}
-    tasks = {name: snapshot_task(source, observed.meta, observed.spec) for name, source in names.items()}
-    schedule, suspend, time_zone = observed.spec.schedule or "", observed.suspended, observed.spec.time_zone
-    cron_jobs = (
-        build_cron_job(name, task, schedule, suspend=suspend, time_zone=time_zone) for name, task in tasks.items()
-    )
-    steps = tuple(Step(Apply(manifest), "Applying the snapshot schedule") for manifest in cron_jobs)
-    problem = condition.message if condition is not None and condition.status == "False" else ""
+    steps = (Step(Apply(_cron_job(observed, *item)), "Applying the snapshot schedule") for item in names.items())
+    awaited = next(filter(None, (_awaited(observed, source) for source in observed.sources)), None)
+    waiting = "" if awaited is None else f"The schedule is suspended for {awaited.description}"
+    if waiting and condition is not None and condition.status == "True":
+        code = CLUSTER_HIBERNATED if observed.hibernated else OPERATION_WAITS
+        condition = Condition(condition.type, "Unknown", code, f"{waiting}. {condition.message}")
+    problem = condition.message if condition is not None and condition.status == "False" else waiting
     return Plan(
         steps=(*steps, *delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set(names))),
         conditions=(_possible(), *([condition] if condition is not None else [])),
@@ -129,15 +153,31 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
         },
         events=_events(observed),
         metrics={} if observed.hibernated else snapshot_metrics(observed.snapshots),
-        requeue_after=RETRY_SECONDS,
+        requeue_after=POLL_SECONDS if waiting and not observed.hibernated else RETRY_SECONDS,
     )
+
+
+def _awaited(observed: SnapshotObservation, source: SnapshotSource) -> Operation | None:
+    """Return the operation for which a shard's schedule is suspended. The CronJob makes up for a missed run."""
+    gate = observed.gate.including(_WAITING_EDIT if observed.edit_waits else None)
+    if gate.suspends_schedules:
+        return gate.blocker(run_operation(OperationType.SNAPSHOT, observed.meta)) or _WAITING_EDIT
+    just_ended = any(observed.now < run.ended + HANDOVER_SECONDS for run in observed.snapshots.runs)
+    return _WAITING_EDIT if observed.edit_waits and just_ended else source.interruption
+
+
+def _cron_job(observed: SnapshotObservation, name: str, source: SnapshotSource) -> Manifest:
+    spec = observed.spec
+    task = snapshot_task(source, observed.meta, spec)
+    suspend = spec.suspend or _awaited(observed, source) is not None
+    return build_cron_job(name, task, spec.schedule or "", suspend=suspend, time_zone=spec.time_zone)
 
 
 def _schedule(observed: SnapshotObservation, source: SnapshotSource) -> SnapshotSchedule:
     return SnapshotSchedule(
         name=shard_name(source.replica.shard),
         schedule=observed.spec.schedule or "",
-        suspend=observed.suspended,
+        suspend=observed.spec.suspend,
         destination=observed.spec.destination,
         retention=observed.spec.retention,
     )

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from common.control.admission import Operation, OperationType
+from common.operations.gate import Gate
 from common.sdk import ObjectMeta
 from common.snapshot.observation import ObservedRun, ObservedSnapshots, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
@@ -22,7 +24,11 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     replica: Replica
     volume_uid: str = ""
     """The UID of the replica's PVC."""
+    volume_created: float | None = None
+    """When that PVC was created, in seconds since the epoch."""
     image: str
+    interruption: Operation | None = None
+    """What has stopped the pod, or is about to."""
 
 
 class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
@@ -35,12 +41,13 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     """One per shard; empty if a Job cannot mount the volumes."""
     snapshots: Snapshots = Snapshots()
     missing_secret: str = ""
-    hibernated: bool = False
-    """Hibernation has stopped the Prometheus."""
+    gate: Gate = Gate()
+    edit_waits: bool = False
+    """The Prometheus reports that an edit waits for another operation."""
     not_ready: tuple[str, ...] = ()
-    """Source pods that are not ready, or have not yet restarted with the admin API enabled."""
+    """Source pods that are not ready, are about to restart, or lack the admin API."""
 
     @property
-    def suspended(self) -> bool:
-        """Whether the schedule starts no Jobs."""
-        return self.spec.suspend or self.hibernated
+    def hibernated(self) -> bool:
+        """Whether hibernation has stopped the Prometheus."""
+        return self.gate.find(OperationType.HIBERNATE) is not None

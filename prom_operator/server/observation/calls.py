@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import NamedTuple
+from typing import ClassVar, NamedTuple
 
 from common.sdk import Call, Manifest
 from common.workload.volume_refresh import VolumeRefresh
@@ -44,6 +44,8 @@ class RefreshPods(Call, frozen=True):
 class KeepPods(Call, frozen=True):
     """Annotate an adopted StatefulSet, and optionally scale it, without changing its pod template."""
 
+    destructive: ClassVar[bool] = True
+
     stateful_set: str
     uid: str
     resource_version: str
@@ -62,6 +64,8 @@ class RetainShard(Call, frozen=True):
 
 class ScaleShard(Call, frozen=True):
     """Stop or start a StatefulSet that the operator does not apply. Its PVCs are kept."""
+
+    destructive: ClassVar[bool] = True
 
     stateful_set: str
     uid: str
@@ -86,7 +90,10 @@ class RemoveFinalizer(Call, frozen=True):
 
 
 class ConfirmClaims(Call, frozen=True):
-    """Read PVCs from the API server, and stop the plan if one of them is being deleted."""
+    """Read PVCs from the API server, and stop the plan if one of them is being deleted.
+
+    The executor's own check misses a PVC that a user created without our labels, because no cache has it.
+    """
 
     claims: tuple[str, ...]
 
@@ -126,6 +133,8 @@ class PauseRollout(Call, frozen=True):
 class ResumeRollout(Call, frozen=True):
     """Set the partition of a StatefulSet so that its rollout continues. This undoes PauseRollout."""
 
+    destructive: ClassVar[bool] = True
+
     stateful_set: str
     uid: str
     resource_version: str
@@ -148,6 +157,8 @@ class CreateMoveClaim(Call, frozen=True):
 
 class RecordMove(Call, frozen=True):
     """Record the next phase of a move on its staging PVC."""
+
+    destructive: ClassVar[bool] = True
 
     claim: str
     resource_version: str

@@ -2,20 +2,75 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+import posixpath
+from collections.abc import Iterator
+from typing import NamedTuple
 
 from common.kube.json_types import JsonMapping
 from common.sdk import Manifest
+from common.workload.pod_template import as_mapping, as_mappings, find_container
+
+_FEATURE_FLAG = "--enable-feature="
 
 
-def mounted_objects(template: Manifest) -> frozenset[tuple[str, str]]:
+class MountedPath(NamedTuple):
+    """A directory or file in a container."""
+
+    path: str
+    volume: str
+    source: str = ""
+    """The name of the ConfigMap or Secret that it comes from, if any."""
+
+
+def mounted_objects(template: Manifest, *, only_required: bool = False) -> frozenset[tuple[str, str]]:
     """Return the kind and name of each ConfigMap and Secret that a pod template mounts."""
-    return frozenset(_mounted_objects((template.get("spec") or {}).get("volumes") or ()))
+    return frozenset(
+        (kind, _source_name(source))
+        for volume in _pod_field(template, "volumes")
+        for kind, source in _sources(volume)
+        if not (only_required and source.get("optional"))
+    )
 
 
-def _mounted_objects(volumes: Iterable[JsonMapping]) -> Iterator[tuple[str, str]]:
-    for volume in volumes:
-        for source in (volume, *((volume.get("projected") or {}).get("sources") or ())):
-            for field, kind in (("configMap", "ConfigMap"), ("secret", "Secret")):
-                if named := source.get(field):
-                    yield kind, named.get("secretName") or named.get("name", "")
+def mounted_paths(template: Manifest, container: str) -> set[MountedPath]:
+    """Return the mounts of a container. A volume that lists its files is represented by those."""
+    volumes = {str(volume.get("name")): volume for volume in _pod_field(template, "volumes")}
+    found = set()
+    for mount in as_mappings(find_container(template, container).get("volumeMounts")):
+        name = str(mount.get("name"))
+        root = posixpath.join("/", str(mount.get("mountPath")))
+        sources = [source for _, source in _sources(volumes.get(name, {}))]
+        for source in sources or [{}]:
+            items = [] if mount.get("subPath") else as_mappings(source.get("items"))
+            paths = [posixpath.join(root, str(item.get("path"))) for item in items] or [root]
+            found |= {MountedPath(posixpath.normpath(path), name, _source_name(source)) for path in paths}
+    return found
+
+
+def variables(template: Manifest, container: str) -> set[str]:
+    """Return the environment variables that a configuration can use, as it has to spell them."""
+    of_reloader = as_mappings(find_container(template, "config-reloader").get("env"))
+    of_server = as_mappings(find_container(template, container).get("env"))
+    return {f"$({item.get('name')})" for item in of_reloader} | {f"${{{item.get('name')}}}" for item in of_server}
+
+
+def features(template: Manifest, container: str) -> set[str]:
+    """Return the features that the flags of a container enable."""
+    arguments = map(str, find_container(template, container).get("args") or ())
+    lists = (argument.removeprefix(_FEATURE_FLAG) for argument in arguments if argument.startswith(_FEATURE_FLAG))
+    return {feature for listed in lists for feature in listed.split(",")}
+
+
+def _pod_field(template: Manifest, name: str) -> list[JsonMapping]:
+    return as_mappings(as_mapping(template.get("spec")).get(name))
+
+
+def _sources(volume: JsonMapping) -> Iterator[tuple[str, JsonMapping]]:
+    for part in (volume, *as_mappings(as_mapping(volume.get("projected")).get("sources"))):
+        for field, kind in (("configMap", "ConfigMap"), ("secret", "Secret")):
+            if source := as_mapping(part.get(field)):
+                yield kind, source
+
+
+def _source_name(source: JsonMapping) -> str:
+    return str(source.get("secretName") or source.get("name", ""))

@@ -20,6 +20,11 @@ class ShardPod(Struct, frozen=True, kw_only=True, order=True):
     """It does not have the StatefulSet's template."""
     failing: bool = False
     """It cannot be scheduled, or a container cannot start."""
+    starting: bool = False
+    """It is new and not ready, and nothing suggests that it will not be."""
+    stopping: bool = False
+    """It is terminating, and not overdue."""
+    version: str = ""
 
 
 class Shard(Struct, frozen=True, kw_only=True):
@@ -66,6 +71,11 @@ class Shard(Struct, frozen=True, kw_only=True):
     """Its spec.replicas from before hibernation stopped it."""
     retention_flags: tuple[str, ...] = ()
     """The arguments in its pod template that limit the age and the size of Prometheus's data."""
+    template: Manifest = {}
+    missing_mounts: frozenset[tuple[str, str]] = frozenset()
+    """The required ones of `mounts` that do not exist. Observed only while a pod is Pending."""
+    unfinished: bool = False
+    """Not all pods have been ready with the current template yet."""
 
     @property
     def partition(self) -> int:
@@ -76,6 +86,19 @@ class Shard(Struct, frozen=True, kw_only=True):
     def own_partition(self) -> int:
         """The partition that it has when its rollouts are not paused."""
         return self.partition if self.partition_before_pause is None else self.partition_before_pause
+
+    @property
+    def pinned(self) -> bool:
+        """Whether its update strategy keeps some pods from being replaced."""
+        return is_on_delete(self.update_strategy) or self.partition > 0
+
+    @property
+    def rolling(self) -> bool:
+        """Whether the StatefulSet controller is replacing its pods, or waits for the last one to start."""
+        if self.pinned or not self.desired:
+            return False
+        outdated = any(pod.outdated for pod in self.pods if pod.ordinal < self.desired)
+        return outdated or (self.unfinished and self.has_starting_pod)
 
     @property
     def has_starting_pod(self) -> bool:

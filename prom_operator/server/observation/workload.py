@@ -7,10 +7,13 @@ from functools import cached_property
 from typing import Any, ClassVar, TypeVar
 
 from msgspec import Struct
+from msgspec.structs import replace
 
+from common.control.admission import Operation, OperationType
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.balance import Imbalance
-from common.operations.hibernation import stop_blocker
+from common.operations.gate import Gate
+from common.operations.hibernation import hibernation_blocker, hibernation_operation
 from common.operations.settings import Operations
 from common.sdk import Condition, Key, Manifest, ObjectMeta, Reason, Version
 from common.workload.pvc import ObservedPVC
@@ -25,9 +28,17 @@ from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
 from prom_operator.server.observation.budgets import Budgets
 from prom_operator.server.observation.moves import ReplicaMove
+from prom_operator.server.observation.operations import (
+    creation,
+    is_serving,
+    started_rollouts,
+    started_scale_down,
+    volume_move,
+)
 from prom_operator.server.observation.owned import GoverningService, OwnedFile
 from prom_operator.server.observation.reloads import PodReload
 from prom_operator.server.observation.shards import Shard
+from prom_operator.server.observation.silences import SilenceWrites
 from prom_operator.server.observation.volume_jobs import VolumeJobs
 from prom_operator.server.observation.writes import PodWrites, reports_full_volume
 
@@ -132,11 +143,22 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     imbalance: Imbalance | None = None
     """One such shard for which another node is free."""
     previous: Workload | None = None
-    """While the window is closed: the same for the last accepted spec, with the submitted replica counts."""
+    """While a restart would have to wait: the same for the last accepted spec, with the submitted replica counts."""
+    runs: tuple[Operation, ...] = ()
+    """The unfinished snapshots and restores."""
+    new: bool = False
+    """The status has never reported a pod as ready."""
+    refused: bool = False
+    """`spec` cannot be applied. Only the rules can tell, so they set this."""
 
     @property
     def selected(self) -> tuple[Selected, ...]:
         """The monitors, rules or AlertmanagerConfigs that the configuration is generated from."""
+        return ()
+
+    @property
+    def file_patterns(self) -> tuple[str, ...]:
+        """The files that the user's configuration names, although the generated one may name copies of them."""
         return ()
 
     @property
@@ -191,17 +213,62 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         reported_full = reports_full_volume(self.reported)
         return tuple(item.pod for item in writes if item.needs_room(reported_full=reported_full))
 
+    def room_obstacle(self, pod: str) -> str:
+        """What one of `pods_needing_room` needs before it may stop, as a noun phrase."""
+        if any(isinstance(w, SilenceWrites) and w.pod == pod and w.failing is None for w in self.writes or ()):
+            return f"two successful saves of the silences of {pod} after a failed one, which take up to 30 minutes"
+        return f"room on the volume of {pod}; see DisksHaveRoom and AtRisk"
+
+    @property
+    def active_shards(self) -> list[Shard]:
+        """The StatefulSets that follow the spec."""
+        return [shard for shard in self.shards if shard.number < self.shard_count]
+
+    @cached_property
+    def gate(self) -> Gate:
+        """The operations that can make another one wait."""
+        serving = is_serving(self.shards, self.spec.replicas)
+        found = (
+            creation(self.shards, self.operations.hibernation) if self.new and not serving else None,
+            *self.runs,
+            self._hibernation(serving=serving),
+            self._started_move(),
+            *started_rollouts(self.active_shards),
+            started_scale_down(self.shards),
+        )
+        return Gate.of(found, paused=self.spec.paused, window=self.operations.window)
+
+    def _hibernation(self, *, serving: bool) -> Operation | None:
+        state = self.operations.hibernation
+        persistent = self.pvc_template is not None and all(shard.claim_templates for shard in self.shards)
+        if state.stopped:
+            return hibernation_operation(state, (), persistent=persistent, serving=serving)
+        pvcs = (ObservedPVC(name=name, uid="", terminating=True) for name in self.terminating_claims)
+        obstacle = next(map(self.room_obstacle, self.pods_needing_room), "")
+        if self.refused:
+            obstacle = "a spec that can be applied; see the Accepted condition"
+        return hibernation_operation(state, pvcs, persistent=persistent, serving=serving, obstacle=obstacle)
+
+    def _started_move(self) -> Operation | None:
+        """A move lasts until its pod has started again, unless that is about to be stopped or removed."""
+        if self.move is None:
+            return None
+        record = self.move.record
+        shard = next((shard for shard in self.shards if shard.name == record.stateful_set), None)
+        expected = record.stateful_set in self.stateful_sets and not self.operations.hibernation.requested
+        starting = record.phase == "Restored" and expected and (shard is None or shard.has_starting_pod)
+        return volume_move(record.pod, started=True) if self.move.stops_pod or starting else None
+
     @cached_property
     def stop_blocker(self) -> Reason | None:
-        """Why hibernation must not stop the pods."""
-        persistent = self.pvc_template is not None and all(shard.claim_templates for shard in self.shards)
-        terminating = (ObservedPVC(name=name, uid="", terminating=True) for name in self.terminating_claims)
-        busy = f"the move of the volume of {self.move.record.pod}" if self.move and self.move.stops_pod else ""
-        if self.pods_needing_room and not self.operations.hibernation.stopped:
-            busy = busy or f"room on the volume of {self.pods_needing_room[0]}; see DisksHaveRoom and AtRisk"
-        return stop_blocker(
-            () if self.operations.hibernation.stopped else terminating, persistent=persistent, busy=busy
-        )
+        """Why hibernation must not stop the pods, whether or not it is requested."""
+        state = self.operations.hibernation
+        if not state.requested:
+            requested = replace(self.operations, hibernation=replace(state, requested=True))
+            return replace(self, operations=requested).stop_blocker
+        operation = self.gate.find(OperationType.HIBERNATE)
+        stopped = operation is not None and operation.started and not operation.obstacle
+        return None if stopped else hibernation_blocker(self.gate)
 
     @property
     def hibernates(self) -> bool:

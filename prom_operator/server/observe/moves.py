@@ -9,7 +9,7 @@ from common.control import accepted_spec
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import STORAGE_CLASS
 from common.operations.moves import recorded_moves
-from common.sdk import POD, PVC, CustomResource, PersistentVolumeClaim, World
+from common.sdk import POD, PVC, CustomResource, Key, PersistentVolumeClaim, World
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import StorageClass
 from prom_operator.server.observation import moves
@@ -22,7 +22,7 @@ def observe_moves(observed: Workload, resource: CustomResource, world: World) ->
     """Add the moves to the observation. The PVCs that a move deletes do not count as Terminating."""
     key, accepted = observed.key, resource.condition("Accepted")
     pvcs: list[PersistentVolumeClaim] = world.owned(key, PVC)
-    move = next(filter(None, (_observe_move(pvc, world) for pvc in pvcs)), None)
+    move = observe_move(key, world)
     replaced = () if move is None else (move.staging.name, move.record.pvc if move.record.phase == "Copied" else "")
     # An edit is the difference to the last accepted spec, because a webhook may have changed the StatefulSet.
     before = accepted_spec.spec_before_edit(resource) or resource.spec
@@ -52,6 +52,11 @@ async def has_static_class(observed: Workload, resource: CustomResource, world: 
     except LookupForbidden:
         return False
     return found is None or found.provisioner == "kubernetes.io/no-provisioner"
+
+
+def observe_move(key: Key, world: World) -> ReplicaMove | None:
+    """Return the move that is in progress."""
+    return next(filter(None, (_observe_move(pvc, world) for pvc in world.owned(key, PVC))), None)
 
 
 def _observe_move(staging: PersistentVolumeClaim, world: World) -> ReplicaMove | None:

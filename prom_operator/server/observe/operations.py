@@ -7,10 +7,14 @@ from collections import defaultdict
 from msgspec.structs import replace
 
 from common.control import accepted_spec
+from common.control.admission import OperationType
+from common.control.operation_status import is_reported_running
 from common.operations.observe import observe_imbalance, observe_operations
 from common.sdk import POD, STATEFUL_SET, CustomResource, Key, Pod, World
 from common.workload.pvc_expansion import allows_expansion
+from prom_operator.server.observation.operations import RESTARTING_EDIT
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observe.gate import observe_run_operations
 from prom_operator.server.observe.moves import observe_moves
 from prom_operator.server.observe.shards import observe_shards
 from prom_operator.server.observe.workload import Observe
@@ -26,12 +30,16 @@ def with_routine_operations(observe: Observe) -> Observe:
         observed = observe_moves(await observe(key, resource, world), resource, world)
         classes = {pvc.storage_class for pvc in observed.claims if operations.max_size}
         fixed = frozenset([name for name in classes if await allows_expansion(name, world.lookup) is False])
-        observed = await _observe_balance(replace(observed, operations=operations, fixed_classes=fixed), world)
+        runs = observe_run_operations(key, world)
+        new = not resource.condition("Available") or is_reported_running(resource, OperationType.CREATE)
+        observed = replace(observed, operations=operations, runs=runs, new=new, fixed_classes=fixed)
+        observed = await _observe_balance(observed, world)
         accepted = accepted_spec.fallback(resource) if resource.submitted is None else None
-        if accepted is None or not operations.window.is_closed:
+        if accepted is None or observed.spec.paused or observed.gate.admits(RESTARTING_EDIT):
             return observed
         previous = await observe(key, _with_immediate_fields(accepted, observed), world)
-        previous = replace(observe_moves(previous, accepted, world), operations=operations, edit_rejected=False)
+        previous = observe_moves(previous, accepted, world)
+        previous = replace(previous, operations=operations, runs=runs, new=new, edit_rejected=False)
         return replace(observed, previous=previous)
 
     return observe_all

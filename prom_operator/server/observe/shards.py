@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
+from typing import cast
 
+from common.control.condition import epoch
 from common.kube.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import (
@@ -19,12 +21,19 @@ from common.snapshot.observe import pod_start_error
 from common.workload.names import KIND
 from common.workload.payload import decode_spec
 from prom_operator.config.prometheus.retention import retention_flags
-from prom_operator.config.references import reloader_variables
+from prom_operator.config.references import ReferenceKind, reloader_variables
 from prom_operator.server import names
 from prom_operator.server.observation import workload
 from prom_operator.server.observation.pod_inputs import mounted_objects
 from prom_operator.server.observation.shards import AdoptedTemplate, Shard, ShardPod
 from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
+from prom_operator.server.observe.views import find_referenced
+
+START_TIMEOUT_SECONDS = 1800.0
+"""Twice what the default startup probe of Prometheus allows."""
+PENDING_TIMEOUT_SECONDS = 600.0
+"""The status of a pod does not say that a volume cannot be mounted."""
+STOP_MARGIN_SECONDS = 60.0
 
 
 def observe_shards(key: Key, world: World) -> Iterator[Shard]:
@@ -44,6 +53,8 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
         labels = template.get("metadata", {}).get("labels") or {}
         adopted = _adopted_template(annotations_, template)
         partition = annotations_.get(names.PAUSED_ROLLOUT, "")
+        own_pods = pods[item.metadata.uid]
+        missing = _missing_mounts(template, own_pods, world)
         yield Shard(
             number=int(number),
             name=item.metadata.name,
@@ -55,7 +66,7 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
             updated=status.updated_replicas,
             available=status.available_replicas,
             previous=status.current_replicas if status.current_revision != status.update_revision else 0,
-            pods=tuple(_shard_pods(pods[item.metadata.uid], status.update_revision)),
+            pods=tuple(_shard_pods(own_pods, status.update_revision, world.now, unmountable=bool(missing))),
             generation_observed=status.observed_generation >= item.metadata.generation,
             claim_templates=tuple(spec.get("volumeClaimTemplates") or ()),
             service_name=spec.get("serviceName", ""),
@@ -73,6 +84,9 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
             mounts=mounted_objects(template),
             resumed_replicas=item.resumed_replicas if HIBERNATED_REPLICAS in annotations_ else None,
             retention_flags=retention_flags(template),
+            template=template,
+            missing_mounts=missing,
+            unfinished=status.current_revision not in ("", status.update_revision),
         )
 
 
@@ -85,16 +99,34 @@ def _adopted_template(annotations: Mapping[str, str], template: JsonDict) -> Ado
     return AdoptedTemplate(input_hash, valid_for if recorded == input_hash else "", mounted_objects(template))
 
 
-def _shard_pods(pods: Iterable[Pod], revision: str) -> Iterator[ShardPod]:
+def _missing_mounts(template: JsonDict, pods: Iterable[Pod], world: World) -> frozenset[tuple[str, str]]:
+    pending = next((pod for pod in pods if pod.status.phase == "Pending"), None)
+    if pending is None or world.offline:
+        return frozenset()
+    return frozenset(
+        (kind, name)
+        for kind, name in mounted_objects(template, only_required=True)
+        if find_referenced(cast("ReferenceKind", kind), pending.metadata.namespace, name, world) is None
+    )
+
+
+def _shard_pods(pods: Iterable[Pod], revision: str, now: float, *, unmountable: bool) -> Iterator[ShardPod]:
     for pod in pods:
         meta = pod.metadata
         if (ordinal := meta.name.rpartition("-")[2]).isdecimal():
+            age = now - (epoch(meta.creation_timestamp) or now)
+            stuck = pod.status.phase == "Pending" and (unmountable or age > PENDING_TIMEOUT_SECONDS)
+            failing = stuck or bool(pod_start_error([pod]))
+            terminating = meta.deletion_timestamp is not None
             yield ShardPod(
                 ordinal=int(ordinal),
                 uid=meta.uid,
                 resource_version=meta.resource_version,
                 ready=pod.ready,
-                terminating=meta.deletion_timestamp is not None,
+                terminating=terminating,
                 outdated=bool(revision) and pod.revision != revision,
-                failing=bool(pod_start_error([pod])),
+                failing=failing,
+                starting=not (pod.ready or failing or terminating) and age < START_TIMEOUT_SECONDS,
+                stopping=now < epoch(meta.deletion_timestamp) + STOP_MARGIN_SECONDS and terminating,
+                version=workload.pod_version(meta.labels),
             )

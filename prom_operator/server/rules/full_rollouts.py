@@ -40,7 +40,7 @@ def rollout_blocker(names: set[str]) -> Reason:
     """Return the reason for the rollouts of these StatefulSets."""
     message = (
         f"The rollout of StatefulSet {format_names(sorted(names))} waits, because writes have failed and a restart "
-        "on a full volume loses data. See the conditions DisksHaveRoom and AtRisk"
+        "on a full volume loses data. See the conditions DisksHaveRoom, AtRisk and OperationsInProgress"
     )
     return Reason(VOLUME_FULL, message)
 

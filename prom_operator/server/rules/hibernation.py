@@ -6,16 +6,30 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from common.control.admission import OperationType
+from common.operations.gate import admitted_steps
 from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
 from common.sdk import Plan, Step
 from prom_operator.server.observation.calls import ScaleShard
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.storage import stateful_set_of
 
 
 def hibernate(observed: Workload, plan: Plan) -> Plan:
     """Rewrite the steps of a plan so that no pod runs, if the server hibernates."""
     steps = stopped_steps(plan.steps) if observed.hibernates else plan.steps
     return replace(plan, steps=(*steps, *_scale_retained_shards(observed)))
+
+
+def admit_hibernation(observed: Workload, plan: Plan) -> Plan:
+    """Mark the steps that begin to stop the pods, since a snapshot may have started meanwhile."""
+    operation = observed.gate.find(OperationType.HIBERNATE)
+    if operation is None or operation.started or not observed.hibernates:
+        return plan
+    steps: list[Step] = []
+    for step in plan.steps:
+        steps += admitted_steps([step], observed.key, operation) if stateful_set_of(step) else [step]
+    return replace(plan, steps=tuple(steps))
 
 
 def _scale_retained_shards(observed: Workload) -> Iterator[Step]:

@@ -11,9 +11,11 @@ from collections.abc import Iterator
 from msgspec import UNSET
 from msgspec.structs import replace
 
+from common.control.admission import Operation, OperationType
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Action
 from common.control.storage import delete_unbound_pvc, orphan_stateful_set
+from common.operations.gate import CLOSED_WINDOW, Gate, admitted_steps
 from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
 from common.sdk import JOB, POD, PVC, Apply, Delete, Plan, Refused, Step, proceed, wait
 from common.snapshot.failure import VOLUME_TOO_SMALL
@@ -23,15 +25,16 @@ from prom_operator.server.objects import moves as objects
 from prom_operator.server.objects.moves import Task, move_job_name
 from prom_operator.server.observation import calls
 from prom_operator.server.observation.moves import MoveRecord, Phase, ReplicaMove
-from prom_operator.server.observation.shards import ShardPod, is_on_delete
+from prom_operator.server.observation.operations import volume_move
+from prom_operator.server.observation.shards import ShardPod
 from prom_operator.server.observation.workload import Workload, requested_bytes
+from prom_operator.server.rules.admission import waiting_reason
 from prom_operator.server.rules.full_rollouts import confirm_writes
 from prom_operator.server.rules.rollout import immutable_changes
 from prom_operator.server.rules.static_volumes import REQUEUE_REFUSED_SECONDS, static_volume_problem
 from prom_operator.server.rules.status import combine_plans
 from prom_operator.server.rules.storage import replaced_pvcs
 from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
-from prom_operator.server.rules.windows import pending
 
 MOVE_FAILED = "VolumeMoveFailed"
 _PROGRESS = {
@@ -77,14 +80,24 @@ def replicas_to_move(observed: Workload) -> list[tuple[str, ObservedPVC]]:
     return sorted(found, key=lambda item: not _is_failing(observed, item[0]))
 
 
-def move_volumes(observed: Workload) -> Plan:
-    """Return the next step of the move in progress, or start one."""
+def move_operation(observed: Workload, pod: str) -> Operation:
+    """Return the move of a replica that has not been stopped yet. It is a repair if the volume keeps the pod down."""
+    operation = volume_move(pod)
+    unbound = any(pvc.waits for pvc in observed.claims if pvc.name == observed.pvc_name(pod))
+    if unbound or pod in observed.out_of_space:
+        return replace(operation, type=OperationType.REPAIR, identity="move")
+    unsaved = observed.names is ALERTMANAGER and pod in observed.pods_needing_room
+    return replace(operation, obstacle=observed.room_obstacle(pod)) if unsaved else operation
+
+
+def move_volumes(observed: Workload, gate: Gate) -> Plan:
+    """Return the next step of the move in progress, or start one. `gate` includes what the same plan starts."""
     move = observed.move
     if move is None:
-        return combine_plans(_delete_jobs(observed), _start(observed))
+        return combine_plans(_delete_jobs(observed), _start(observed, gate))
     match move.record.phase:
         case "Checking":
-            return _check(observed, move)
+            return _check(observed, move, gate)
         case "Copying":
             return _copy(observed, move)
         case "Copied":
@@ -93,7 +106,7 @@ def move_volumes(observed: Workload) -> Plan:
             return _finish(observed, move)
 
 
-def _start(observed: Workload) -> Plan | None:
+def _start(observed: Workload, gate: Gate) -> Plan | None:
     if (problem := static_volume_problem(observed)) is not None:
         return wait(MOVE_FAILED, problem.message, REQUEUE_REFUSED_SECONDS)
     for pod, pvc in replicas_to_move(observed)[:1]:
@@ -101,8 +114,8 @@ def _start(observed: Workload) -> Plan | None:
             deletions = delete_unbound_pvc(observed.meta.namespace, pvc, pod, _pending_pod_uid(observed, pod))
             unbound = _moving(f"Deleting PVC {pvc.name}, which never got a volume", *deletions)
             return _await_stateful_set(observed, pod) or unbound
-        if observed.operations.window.is_closed:
-            return _await_window(pod)
+        if (waiting := _await_turn(gate, move_operation(observed, pod))) is not None:
+            return waiting
         record = MoveRecord(pod=pod, pvc=pvc.name, source_uid=pvc.uid, spec_digest=objects.spec_digest(observed))
         return _moving(
             f"Creating a staging PVC for {pod}", calls.CreateMoveClaim(objects.staging_pvc(observed, record))
@@ -110,7 +123,7 @@ def _start(observed: Workload) -> Plan | None:
     return None
 
 
-def _check(observed: Workload, move: ReplicaMove) -> Plan:
+def _check(observed: Workload, move: ReplicaMove, gate: Gate) -> Plan:
     pod = move.record.pod
     first = next((name for name, _ in replicas_to_move(observed)), pod)
     healthy = pod in _ready_pods(observed) and not _is_failing(observed, pod)
@@ -119,9 +132,11 @@ def _check(observed: Workload, move: ReplicaMove) -> Plan:
         return _delete_staging(observed, move, f"The volume of {pod} is not moved now")
     if (failed := _failure(observed, move, "copy")) is not None:
         return failed
-    if observed.operations.window.is_closed:
-        return combine_plans(_await_window(pod), _delete_jobs(observed))
-    if observed.names is ALERTMANAGER and pod in observed.pods_needing_room:
+    operation = move_operation(observed, pod)
+    if (waiting := _await_turn(gate, operation)) is not None:
+        # The result of the check would be days old when the window opens.
+        return combine_plans(waiting, _delete_jobs(observed) if gate.blocker(operation) == CLOSED_WINDOW else None)
+    if operation.obstacle:
         remedy = "Free space on the volume, or delete the pod and lose the silences that no other replica has"
         return _moving(f"Waiting for {pod} to save its silences before moving its full volume. {remedy}")
     waiting = _run(observed, move, "check") or _await_stateful_set(observed, pod) or _await_others(observed, pod)
@@ -129,7 +144,8 @@ def _check(observed: Workload, move: ReplicaMove) -> Plan:
     checks = (step.action for step in confirm_writes(observed, move.record.stateful_set))
     record = replace(move.record, source_full=True if pod in observed.pods_needing_room else UNSET)
     why = f"Stopping {pod} to move its volume"
-    return waiting or _record(replace(move, record=record), "Copying", why, unused, *checks)
+    stop = _record(replace(move, record=record), "Copying", why, unused, *checks)
+    return waiting or replace(stop, steps=(*stop.steps[:-1], *admitted_steps(stop.steps[-1:], observed.key, operation)))
 
 
 def _copy(observed: Workload, move: ReplicaMove) -> Plan:
@@ -239,17 +255,20 @@ def _conflict(move: ReplicaMove, alternative: str) -> Plan:
     return wait(MOVE_FAILED, message, None)
 
 
-def _await_window(pod: str) -> Plan:
-    return Plan(reasons=(pending(f"the move of the volume of {pod}"),))
+def _await_turn(gate: Gate, operation: Operation) -> Plan | None:
+    if (blocker := gate.blocker(operation)) is None:
+        return None
+    reason = waiting_reason(operation, blocker)
+    external = blocker.type in (OperationType.CLOSED_WINDOW, OperationType.SNAPSHOT)
+    return Plan(reasons=(reason,)) if external else _moving(reason.message)
 
 
 def _await_stateful_set(observed: Workload, pod: str) -> Plan | None:
     name = pod.rpartition("-")[0]
     shard = next((shard for shard in observed.shards if shard.name == name), None)
-    if shard and not shard.deleting and name not in (*immutable_changes(observed), *observed.blocked_stateful_sets):
-        pinned = is_on_delete(shard.update_strategy) or shard.partition
-        if shard.replaced or (shard.generation_observed and pinned):
-            return None
+    current = shard and not shard.deleting and (shard.replaced or (shard.generation_observed and shard.pinned))
+    if current and name not in (*immutable_changes(observed), *observed.blocked_stateful_sets):
+        return None
     return _moving(f"Waiting for StatefulSet {name} to be up to date before moving the volume of {pod}")
 
 

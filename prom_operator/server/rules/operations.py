@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from msgspec.structs import replace
 
-from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING
+from common.control.admission import Operation
+from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, OPERATIONS
 from common.operations.moves import DATA_DOES_NOT_FIT
+from common.operations.report import with_gate
 from common.operations.settings import with_operations
 from common.sdk import Condition, Plan
 from prom_operator.server.observation.workload import Workload
@@ -14,16 +18,19 @@ from prom_operator.server.rules.growth import ROOM, room_conditions, volume_metr
 from prom_operator.server.rules.hibernation import with_hibernation_status
 from prom_operator.server.rules.moves import MOVE_FAILED
 from prom_operator.server.rules.rebalancing import BALANCED, with_rebalancing
+from prom_operator.server.rules.requests import reported_gate
 from prom_operator.server.rules.status import combine_plans
 
-_CONDITIONS = frozenset({BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, ROOM, "AnnotationsValid"})
+REQUEUE_UNWATCHED_SECONDS = 60.0
+"""No event says that a snapshot request is gone, or that a Pending pod has become a case for a repair."""
+_CONDITIONS = frozenset({BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, ROOM, "AnnotationsValid"})
 
 
-def with_routine_status(observed: Workload, plan: Plan) -> Plan:
+def with_routine_status(observed: Workload, plan: Plan, decided: Sequence[Operation] = ()) -> Plan:
     """Complete a plan that has its other conditions. A preliminary one keeps the reported conditions."""
-    if observed.spec.paused or (plan.provisional and not _deferred(plan)):
+    if plan.provisional and not decided:
         return plan
-    budgets = reconcile_budgets(observed)
+    budgets = _budgets(observed, plan)
     conditions = (
         *(c for c in plan.conditions if c.type not in _CONDITIONS),
         *budgets.conditions,
@@ -31,13 +38,21 @@ def with_routine_status(observed: Workload, plan: Plan) -> Plan:
     )
     metrics = {**plan.metrics, **volume_metrics(observed)}
     plan = replace(combine_plans(plan, budgets), conditions=conditions, metrics=metrics)
-    plan = with_rebalancing(observed, _with_failed_move(plan))
-    deferred, plan = _deferred(plan), with_hibernation_status(observed, plan)
-    return _with_opening_time(with_operations(plan, observed.operations, observed.now, deferred))
+    plan, rebalancing = with_rebalancing(observed, _with_failed_move(plan))
+    gate = observed.gate if plan.refused else reported_gate(observed, plan, decided).including(*rebalancing)
+    plan = with_gate(with_hibernation_status(observed, plan), gate)
+    if observed.runs or (gate.deferred and any(shard.has_starting_pod for shard in observed.shards)):
+        plan = combine_plans(plan, Plan(requeue_after=REQUEUE_UNWATCHED_SECONDS))
+    return _with_opening_time(with_operations(plan, observed.operations, observed.now, gate.deferred))
 
 
-def _deferred(plan: Plan) -> list[str]:
-    return [reason.message for reason in plan.reasons if reason.code == MAINTENANCE_PENDING]
+def _budgets(observed: Workload, plan: Plan) -> Plan:
+    """Existing budgets protect full and Terminating volumes under a refused spec too."""
+    budgets = reconcile_budgets(observed)
+    if not observed.spec.paused and (observed.budgets.own or not plan.refused):
+        return budgets
+    applied = observed.budgets.own.keys() >= set(observed.stateful_sets)
+    return Plan(conditions=tuple(c for c in budgets.conditions if applied or c.status != "True"))
 
 
 def _with_failed_move(plan: Plan) -> Plan:

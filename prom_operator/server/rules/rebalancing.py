@@ -4,22 +4,24 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.control.admission import Operation, OperationType
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.operations.api import REBALANCING_ANNOTATION
-from common.operations.balance import REBALANCING, attempt_annotation, pod_to_move, with_balance
+from common.operations.balance import REBALANCING, Imbalance, attempt_annotation, pod_to_move, with_balance
+from common.operations.gate import admitted_steps
 from common.sdk import POD, Delete, Plan, Reason, Step
 from prom_operator.server.observation.calls import ConfirmClaims
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.admission import Decision, waiting_reason
 from prom_operator.server.rules.full_rollouts import confirm_writes
 from prom_operator.server.rules.status import PODS_KEPT, combine_plans
-from prom_operator.server.rules.windows import pending
 
 BALANCED = "Balanced"
 REQUEUE_CROWDED_SECONDS = 120.0
 """No watch reports a new or uncordoned node."""
 
 
-def with_rebalancing(observed: Workload, plan: Plan) -> Plan:
+def with_rebalancing(observed: Workload, plan: Plan) -> Decision:
     """Add the Balanced condition, and the restart if the plan has nothing else to do."""
     ready = sum(pod.ready for pod in observed.pods) >= observed.spec.replicas * observed.shard_count
     settled = ready and observed.replaced and all(shard.stable for shard in observed.shards) and not observed.hibernates
@@ -30,26 +32,30 @@ def with_rebalancing(observed: Workload, plan: Plan) -> Plan:
     plan = with_balance(plan, observed.imbalance, settled=settled, moves=moves, setting=setting)
     if observed.crowded:
         plan = combine_plans(plan, Plan(requeue_after=REQUEUE_CROWDED_SECONDS))
-    if not (moves and idle) or observed.pods_needing_room or (restart := _restart(observed)) is None:
-        return plan
-    return replace(combine_plans(plan, restart), annotations={**plan.annotations, **restart.annotations})
-
-
-def _restart(observed: Workload) -> Plan | None:
     imbalance = observed.imbalance
-    if imbalance is None or (pod := pod_to_move(imbalance, observed.meta.annotations, imbalance.pods[::-1])) is None:
-        return None
-    if observed.operations.window.is_closed:
-        return Plan(reasons=(pending(f"moving {pod} off node {imbalance.node}"),))
+    if imbalance is None or not (moves and idle) or observed.pods_needing_room:
+        return Decision(plan)
+    if (pod := pod_to_move(imbalance, observed.meta.annotations, imbalance.pods[::-1])) is None:
+        return Decision(plan)
+    operation = Operation(OperationType.REBALANCE, f"moving {pod} off node {imbalance.node}")
+    restart = _restart(observed, imbalance, pod, operation)
+    annotations = {**plan.annotations, **restart.annotations}
+    return Decision(replace(combine_plans(plan, restart), annotations=annotations), (operation,))
+
+
+def _restart(observed: Workload, imbalance: Imbalance, pod: str, operation: Operation) -> Plan:
+    if (blocker := observed.gate.blocker(operation)) is not None:
+        return Plan(reasons=(waiting_reason(operation, blocker),))
     attempt = attempt_annotation(imbalance, pod)
     if not attempt.items() <= observed.meta.annotations.items():
         return Plan(annotations=attempt, requeue_after=REQUEUE_SOON_SECONDS)
     why = f"Restarting {pod} to move it off node {imbalance.node}"
+    delete = Delete(POD.api_version, POD.kind, observed.meta.namespace, pod, imbalance.movable[pod])
     steps = (
         Step(
             ConfirmClaims((observed.pvc_name(pod),)), f"Checking that the PVC of {pod} is not being deleted", quiet=True
         ),
         *confirm_writes(observed, pod.rpartition("-")[0]),
-        Step(Delete(POD.api_version, POD.kind, observed.meta.namespace, pod, imbalance.movable[pod]), why),
+        *admitted_steps([Step(delete, why)], observed.key, operation),
     )
     return Plan(steps, reasons=(Reason(REBALANCING, why),), annotations=attempt)

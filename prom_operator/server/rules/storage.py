@@ -109,7 +109,7 @@ def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:
     blocked = observed.blocked_stateful_sets
     steps = list(_pause_rollouts(observed))
     for step in (*_resume_rollouts(observed), *plan.steps):
-        name = _stateful_set_of(step)
+        name = stateful_set_of(step)
         if name in blocked:
             continue
         if name and _may_stop_pods(observed, name, step) and (pvcs := _pvc_names(observed, name)):
@@ -142,10 +142,11 @@ def _resume_rollouts(observed: Workload) -> Iterator[Step]:
 
 def without_stateful_sets(plan: Plan, names: Collection[str]) -> Plan:
     """Remove the steps that change these StatefulSets or delete their pods."""
-    return replace(plan, steps=tuple(step for step in plan.steps if _stateful_set_of(step) not in names))
+    return replace(plan, steps=tuple(step for step in plan.steps if stateful_set_of(step) not in names))
 
 
-def _stateful_set_of(step: Step) -> str:
+def stateful_set_of(step: Step) -> str:
+    """Return the StatefulSet that a step changes or deletes a pod of, or an empty string."""
     match step.action:
         case Apply(object={"kind": STATEFUL_SET.kind, "metadata": metadata}):
             return str(metadata["name"])

@@ -12,6 +12,8 @@ from prom_operator.server.observation.shards import Shard, ShardPod, is_on_delet
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.full_rollouts import full_stateful_sets
 
+REPLACING_STUCK_POD = "ReplacingStuckPod"
+
 
 def replace_stuck_pods(observed: Workload) -> Plan:
     """Delete at most one pod of each shard: one that is not ready, is outdated, and blocks the rollout."""
@@ -22,7 +24,7 @@ def replace_stuck_pods(observed: Workload) -> Plan:
             continue
         name = f"{shard.name}-{pod.ordinal}"
         why = f"Deleting pod {name}: it has an outdated template and is not ready, which blocks the rollout"
-        reasons.append(Reason("ReplacingStuckPod", why))
+        reasons.append(Reason(REPLACING_STUCK_POD, why))
         if "rollingUpdate" not in shard.update_strategy and pod.ordinal < shard.previous:
             # Without a partition, the controller would recreate this pod with the previous template.
             call = ResumeRollout(shard.name, shard.uid, shard.resource_version, 0)

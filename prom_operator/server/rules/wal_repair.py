@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.control.outcome import REQUEUE_WAIT_SECONDS
+from common.operations.gate import PAUSE
 from common.sdk import JOB, POD, Apply, Delete, Plan, Step
 from common.snapshot.failure import VOLUME_TOO_SMALL
 from common.snapshot.jobs import job_name
@@ -21,6 +22,7 @@ from common.workload.pvc import ObservedPVC
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.objects.room import room_job
 from prom_operator.server.observation.calls import ConfirmReplicas, known_failures
+from prom_operator.server.observation.operations import WAL_REPAIR
 from prom_operator.server.observation.shards import Shard, ShardPod, is_on_delete
 from prom_operator.server.observation.volume_jobs import VolumeJob
 from prom_operator.server.observation.workload import Workload
@@ -67,8 +69,8 @@ def pods_without_room(observed: Workload) -> list[str]:
 
 def _turn_blocker(observed: Workload, name: str) -> str:
     """Return what prevents the restart, whatever room the volume has."""
-    if observed.spec.paused:
-        return "spec.paused is set"
+    if (blocker := observed.gate.blocker(WAL_REPAIR)) is not None:
+        return "spec.paused is set" if blocker == PAUSE else f"{blocker.description} is under way"
     found = _find_pod(observed, name)
     if found is None or found[0].deleting or not found[0].generation_observed:
         return "its StatefulSet is being updated"

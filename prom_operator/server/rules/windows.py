@@ -1,48 +1,68 @@
-"""Decide which restarts wait for a maintenance window.
+"""Decide whether an edit waits for a maintenance window, or for another operation.
 
 An edit that restarts pods waits as a whole, because its configuration may need the new version or the new mounts.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from typing import Any
+from collections.abc import Callable
+from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.verdict import MAINTENANCE_PENDING
-from common.sdk import STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused
-from prom_operator.server.names import CORRECTED_ANNOTATION, TEMPLATE_ANNOTATION
-from prom_operator.server.observation.pod_inputs import mounted_objects
-from prom_operator.server.observation.shards import Shard
+from common.control.admission import Operation
+from common.sdk import Plan, Refused
+from prom_operator.server.names import CORRECTED_ANNOTATION
+from prom_operator.server.observation.operations import RESTARTING_EDIT
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.admission import is_repair, rollout_operation
+from prom_operator.server.rules.config_needs import need_for_edit, stateful_sets
 
 
-def pending(work: str) -> Reason:
-    """Return the reason for work that waits for the window. `work` is a noun phrase."""
-    return Reason(MAINTENANCE_PENDING, work)
+class RestartingEdit(NamedTuple):
+    """An edit that restarts pods, at a time when an ordinary restart would wait."""
+
+    operation: Operation
+    blocker: Operation | None
+    """If there is one, the last accepted spec stays in effect."""
+    need: str = ""
+    """What does not work without the edit, as a clause."""
 
 
-def edit_must_wait(observed: Workload, apply: Callable[[Any], Plan]) -> bool:
-    """Whether the last accepted spec stays in effect, because the submitted one would restart pods."""
+def restarting_edit(observed: Workload, apply: Callable[[Any], Plan]) -> RestartingEdit | None:
+    """Compare the submitted spec with the last accepted one. Pods that are stopped start with the newest spec."""
     previous = observed.previous
-    if (
-        previous is None
-        or not (observed.shards or observed.pods or observed.move)
-        or any(map(_needs_repair, observed.shards))
-    ):
-        return False
+    running = observed.pods or observed.move or any(shard.desired for shard in observed.shards)
+    if previous is None or observed.hibernates or not running:
+        return None
+    after = apply(replace(observed, shards=()))
+    need = ""
     try:
-        return _restart_inputs(observed, apply) != _restart_inputs(previous, apply)
-    except Refused:
-        return True
+        if not previous.unread:
+            before = apply(replace(previous, shards=()))
+            if _restart_inputs(observed, after) == _restart_inputs(previous, before):
+                return None
+            need = need_for_edit(observed, before, after)
+    except Refused as refused:
+        need = f"the last accepted spec no longer works ({refused.reason.code})"
+    repairs = any(is_repair(shard, desired) for desired in stateful_sets(after)[:1] for shard in observed.shards)
+    operation = rollout_operation(observed, RESTARTING_EDIT.description, repairs=repairs, needed=bool(need))
+    gate = replace(observed, move=None).gate if _may_repair_move(observed, previous) else observed.gate
+    return RestartingEdit(operation, gate.blocker(operation), need)
 
 
-def _restart_inputs(observed: Workload, apply: Callable[[Any], Plan]) -> list[object]:
+def _may_repair_move(observed: Workload, previous: Workload) -> bool:
+    """A move builds its PVCs and Jobs from the spec, so it must not wait for an edit that waits for it."""
+    jobs = (job.state for job in observed.move_jobs.jobs)
+    stuck = any(job.start_error or (job.ended and not job.succeeded) for job in jobs)
+    return stuck or observed.pvc_template != previous.pvc_template
+
+
+def _restart_inputs(observed: Workload, plan: Plan) -> list[object]:
     """Return the parts of the desired StatefulSets whose change would restart a pod."""
     adopted = any(shard.adoption is not None for shard in observed.shards)
     inputs: list[object] = []
-    for manifest in _stateful_sets(apply(replace(observed, shards=()))):
+    for manifest in stateful_sets(plan):
         spec = manifest["spec"]
         inputs += (
             manifest["metadata"]["annotations"][CORRECTED_ANNOTATION],
@@ -51,34 +71,3 @@ def _restart_inputs(observed: Workload, apply: Callable[[Any], Plan]) -> list[ob
             spec if adopted else None,
         )
     return inputs
-
-
-def deferred_rollouts(observed: Workload, *plans: Plan) -> set[str]:
-    """Return the StatefulSets whose rollout these plans would start while the window is closed.
-
-    Scaling does not wait. Neither does a change of the mounted files: until then, the pods would miss rules or jobs.
-    """
-    shards = {s.name: s for s in observed.shards if s.adoption is None and s.desired and not _needs_repair(s)}
-    return {
-        shard.name
-        for plan in (plans if observed.operations.window.is_closed else ())
-        for manifest in _stateful_sets(plan)
-        if (shard := shards.get(manifest["metadata"]["name"])) is not None
-        and manifest["metadata"]["annotations"][TEMPLATE_ANNOTATION] != shard.template_digest
-        and manifest["spec"]["replicas"] == shard.desired
-        and mounted_objects(manifest["spec"]["template"]) == shard.mounts
-    }
-
-
-def _needs_repair(shard: Shard) -> bool:
-    """Whether a rollout is stuck, or no pod can start. While a healthy pod runs, another's outage starts nothing."""
-    failing = [pod for pod in shard.pods if pod.failing]
-    stuck = any(pod.outdated for pod in shard.pods) and any(not pod.outdated for pod in failing)
-    return stuck or (bool(failing) and not any(pod.ready for pod in shard.pods))
-
-
-def _stateful_sets(plan: Plan) -> Iterator[Manifest]:
-    for step in plan.steps:
-        match step.action:
-            case Apply(object={"kind": STATEFUL_SET.kind} as manifest) | Delete(successor={} as manifest):
-                yield dict(manifest)

@@ -21,6 +21,7 @@ from prom_operator.controllers.alertmanager.objects.pod import stateful_set
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects.web import probe_files
+from prom_operator.server.rules.admission import CONFIGURATION_WAITS
 from prom_operator.server.rules.apply import apply_unsharded
 from prom_operator.server.rules.corrections import uncorrected_spec
 from prom_operator.server.rules.rollout import has_desired_template, has_desired_volume
@@ -53,8 +54,9 @@ def configured_condition(observed: Observation) -> Condition:
 
 
 def with_unapplied_config(observed: Observation, plan: Plan) -> Plan:
-    """Add the Configured condition to a refused or paused plan, which writes no configuration."""
-    if not (plan.refused or observed.spec.paused) or not any(c.type == CONFIGURED for c in observed.reported):
+    """Add the Configured condition to a plan that writes no configuration."""
+    waits = any(reason.code == CONFIGURATION_WAITS for reason in plan.reasons)
+    if not (plan.refused or observed.spec.paused or waits) or not any(c.type == CONFIGURED for c in observed.reported):
         return plan
     if _was_configured(observed):
         message = "The configuration that was last applied stays in effect; see Reconciled"

@@ -1,0 +1,117 @@
+"""Observe a PrometheusSnapshot from the caches: its Prometheus, its Jobs and their results."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+import msgspec
+
+from common.control.admission import Admission, Operation, OperationType
+from common.operations.report import OPERATION_WAITS
+from common.sdk import CustomResource, Destination, Key, World, timestamp
+from common.snapshot.observation import SnapshotOutcome
+from common.snapshot.observe import (
+    SnapshotJobFormat,
+    observe_snapshot_jobs,
+    snapshot_outcome,
+    with_destinations,
+)
+from common.snapshot.on_demand import FINAL_PHASES
+from common.snapshot.result import decode_result
+from prom_operator.api.v1 import KIND as PROMETHEUS
+from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
+from prom_operator.controllers.snapshot.observation import SnapshotObservation
+from prom_operator.controllers.snapshot.observe.sources import (
+    is_ready,
+    observe_sources,
+    running_spec,
+    source_interruptions,
+)
+from prom_operator.server.names import SNAPSHOT_APPLICATION
+from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary
+from prom_operator.server.observation.operations import shard_rollout
+from prom_operator.server.observe.gate import cached_gate
+from prom_operator.server.observe.shards import observe_shards
+from prom_operator.server.observe.views import find_referenced
+from prom_operator.server.rules.admission import CONFIGURATION_WAITS
+
+
+async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
+    """Return the observed state of a PrometheusSnapshot."""
+    spec: PrometheusSnapshotSpec = resource.spec
+    snapshots = observe_snapshot_jobs(key, resource, world, (), RESULT_FORMAT)
+    request = SnapshotObservation(
+        key=key,
+        meta=resource.metadata,
+        spec=spec,
+        status=resource.status,
+        now=world.now,
+        snapshots=await with_destinations(snapshots, key.namespace, [spec.destination], world),
+        missing_secret=missing_secret(key.namespace, spec.destination, world),
+    )
+    server = Key(PROMETHEUS.key, key.namespace, spec.prometheus_name)
+    found = world.resource(server)
+    if found is None or found.spec is None:
+        return request
+    prometheus = running_spec(found)
+    shards = {shard.number: shard for shard in observe_shards(server, world)}
+    sources = tuple(observe_sources(server, found, prometheus, _shard_count(request, prometheus, shards), world))
+    pending = spec.schedule is None and resource.status.get("phase") not in FINAL_PHASES and not world.offline
+    not_ready = [
+        s.replica.pod for s in sources if pending and not await is_ready(s, shards.get(s.replica.shard), world)
+    ]
+    return msgspec.structs.replace(
+        request,
+        prometheus=prometheus,
+        sources=sources,
+        not_ready=tuple(not_ready),
+        gate=cached_gate(server, world),
+        edit_waits=found.condition("Reconciled").get("reason") in (OPERATION_WAITS, CONFIGURATION_WAITS),
+    )
+
+
+def _shard_count(request: SnapshotObservation, prometheus: PrometheusSpec, shards: Collection[int]) -> int:
+    """An on-demand snapshot includes the shards whose removal waits for it."""
+    desired = max(1, prometheus.shards)
+    retains = (prometheus.shard_retention_policy or {}).get("whenScaled") == "Retain"
+    return desired if retains or request.spec.schedule is not None else max(desired, len(shards))
+
+
+def live_blocker(admission: Admission, world: World) -> Operation | None:
+    """Return what an operation of any server waits for. A snapshot also needs its replicas to keep running."""
+    server = admission.cluster
+    blocker = cached_gate(server, world).blocker(admission.operation)
+    resource = world.resource(server)
+    if blocker is not None or resource is None or admission.operation.type is not OperationType.SNAPSHOT:
+        return blocker
+    interruptions = source_interruptions(server, world)
+    for shard in observe_shards(server, world):
+        if shard.number >= max(1, resource.spec.shards):
+            interruptions.pop(f"{shard.name}-0", None)
+        elif shard.deleting or not shard.generation_observed:
+            return shard_rollout(shard, OperationType.RESTART)
+    return next(iter(interruptions.values()), None)
+
+
+def missing_secret(namespace: str, destination: Destination, world: World) -> str:
+    """Return the name of a Secret of the destination that does not exist, or an empty string."""
+    named = () if world.offline else destination.secret_names
+    return next((name for name in named if find_referenced("Secret", namespace, name, world) is None), "")
+
+
+def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None:
+    result = decode_result(message, SnapshotResult)
+    if result is None:
+        return None
+
+    def to_status(item: SnapshotSummary) -> SnapshotInfo:
+        return SnapshotInfo(
+            key=item.key, shard=result.shard, time=item.time, size=item.size, version=item.version,
+            samples_from=timestamp(item.min_time / 1000), samples_until=timestamp((item.max_time - 1) / 1000),
+        )  # fmt: skip
+
+    return snapshot_outcome(result, to_status)
+
+
+RESULT_FORMAT = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotInfo, _parse_message)

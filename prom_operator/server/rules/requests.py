@@ -1,0 +1,79 @@
+"""List all operations of a server for its status, including those that make no other wait."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from common.control.admission import Operation, OperationType
+from common.operations.gate import Gate
+from common.operations.moves import DATA_DOES_NOT_FIT
+from common.sdk import Plan, format_names
+from prom_operator.server.observation.operations import SCALE_DOWN, WAL_REPAIR, shard_rollout
+from prom_operator.server.observation.workload import Workload, requested_bytes
+from prom_operator.server.rules.admission import shrinking_shards
+from prom_operator.server.rules.moves import MOVE_FAILED, move_operation, replicas_to_move
+from prom_operator.server.rules.storage import replaced_pvcs
+from prom_operator.server.rules.stuck_pods import REPLACING_STUCK_POD
+from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
+
+
+def reported_gate(observed: Workload, plan: Plan, decided: Sequence[Operation]) -> Gate:
+    """Return the gate with every operation. `decided` are those that the rules have started or held back."""
+    if observed.hibernates:
+        return observed.gate.including(*_growth(observed))
+    rollouts = [one for one in decided if one.type in (OperationType.RESTART, OperationType.UPGRADE)]
+    return observed.gate.including(
+        *_repairs(observed, plan),
+        *_growth(observed),
+        *_rollouts(observed, rollouts),
+        *_scaling(observed),
+        *_move(observed, plan),
+    )
+
+
+def _repairs(observed: Workload, plan: Plan) -> Iterator[Operation]:
+    if pods := repairable_pods(observed):
+        blocked = all(restart_blocker(observed, pod) for pod in pods)
+        yield replace(WAL_REPAIR, obstacle="what the AtRisk condition names" if blocked else "")
+    if any(reason.code == REPLACING_STUCK_POD for reason in plan.reasons):
+        yield Operation(OperationType.REPAIR, "the replacement of a pod that blocks the rollout")
+
+
+def _growth(observed: Workload) -> Iterator[Operation]:
+    size = requested_bytes(observed.pvc_template) or 0
+    if pvcs := [pvc for pvc in observed.claims if pvc.growing or pvc.may_grow(size)]:
+        replaced = replaced_pvcs(observed)
+        if names := [pvc.name for pvc in pvcs if pvc.uid not in replaced]:
+            obstacle = "a StorageClass that allows it" if observed.expandable is False else ""
+            yield Operation(OperationType.GROWTH, f"the expansion of PVC {format_names(names)}", obstacle=obstacle)
+
+
+def _rollouts(observed: Workload, decided: Sequence[Operation]) -> Iterator[Operation]:
+    """Add what keeps the pods from restarting. A paused StatefulSet may have the new template already."""
+    obstacle = next(map(observed.room_obstacle, observed.pods_needing_room), "")
+    if observed.blocked_stateful_sets:
+        obstacle = "a PVC that is being deleted; see the AtRisk condition"
+    for shard in observed.active_shards:
+        if shard.partition_before_pause is not None and any(pod.outdated for pod in shard.pods):
+            begun = shard_rollout(shard, OperationType.RESTART)
+            yield replace(begun, started=False, obstacle=obstacle or "the repaired pod to start")
+    yield from (replace(operation, obstacle=obstacle) for operation in decided)
+
+
+def _scaling(observed: Workload) -> Iterator[Operation]:
+    if shrinking_shards(observed) and observed.gate.find(OperationType.SCALE_DOWN) is None:
+        yield SCALE_DOWN
+    existing = {shard.name for shard in observed.shards} | {pod.name.rpartition("-")[0] for pod in observed.pods}
+    new_shards = existing and observed.move is None and not existing.issuperset(observed.stateful_sets)
+    if new_shards or any((s.resumed_replicas or s.desired) < observed.spec.replicas for s in observed.active_shards):
+        yield Operation(OperationType.SCALE_UP, "the start of more replicas or shards")
+
+
+def _move(observed: Workload, plan: Plan) -> Iterator[Operation]:
+    requested = (move_operation(observed, pod) for pod, _ in replicas_to_move(observed))
+    operation = observed.gate.find(OperationType.VOLUME_MOVE) or next(requested, None)
+    if operation is not None:
+        failed = any(reason.code in (DATA_DOES_NOT_FIT, MOVE_FAILED) for reason in plan.reasons)
+        yield replace(operation, obstacle="the remedy that Reconciled names") if failed else operation

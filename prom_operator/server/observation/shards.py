@@ -72,6 +72,8 @@ class Shard(Struct, frozen=True, kw_only=True):
     retention_flags: tuple[str, ...] = ()
     """The arguments in its pod template that limit the age and the size of Prometheus's data."""
     template: Manifest = {}
+    revision: str = ""
+    """The name under which the StatefulSet controller knows that template."""
     missing_mounts: frozenset[tuple[str, str]] = frozenset()
     """The required ones of `mounts` that do not exist. Observed only while a pod is Pending."""
     unfinished: bool = False

@@ -227,7 +227,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     @cached_property
     def gate(self) -> Gate:
         """The operations that can make another one wait."""
-        serving = is_serving(self.shards, self.spec.replicas)
+        serving = is_serving(self.shards, self.spec.replicas) or any(pod.ready for pod in self.pods)
         found = (
             creation(self.shards, self.operations.hibernation) if self.new and not serving else None,
             *self.runs,

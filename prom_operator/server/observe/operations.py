@@ -15,9 +15,11 @@ from common.workload.pvc_expansion import allows_expansion
 from prom_operator.server.observation.operations import RESTARTING_EDIT
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.gate import observe_run_operations
-from prom_operator.server.observe.moves import observe_moves
+from prom_operator.server.observe.moves import observe_move, observe_moves
 from prom_operator.server.observe.shards import observe_shards
 from prom_operator.server.observe.workload import Observe
+
+_PVC_POLICY = "persistent_volume_claim_retention_policy"
 
 
 def with_routine_operations(observe: Observe) -> Observe:
@@ -26,7 +28,7 @@ def with_routine_operations(observe: Observe) -> Observe:
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
         operations = observe_operations(resource, world.owned(key, STATEFUL_SET), world)
         if resource.submitted is not None:
-            resource = _without_scale_down(key, resource, world)
+            resource = _with_retained_pvcs(key, _without_scale_down(key, resource, world), world)
         observed = observe_moves(await observe(key, resource, world), resource, world)
         classes = {pvc.storage_class for pvc in observed.claims if operations.max_size}
         fixed = frozenset([name for name in classes if await allows_expansion(name, world.lookup) is False])
@@ -62,7 +64,7 @@ def _with_immediate_fields(accepted: CustomResource, submitted: Workload) -> Cus
     fields = ["shard_retention_policy"]
     # Another PVC policy would end an adoption, which restarts the pods. The core sets Retain without that.
     if all(shard.adoption is None for shard in submitted.shards):
-        fields.append("persistent_volume_claim_retention_policy")
+        fields.append(_PVC_POLICY)
     policies = {name: getattr(submitted.spec, name) for name in fields if hasattr(accepted.spec, name)}
     scaled = _scaled(accepted, submitted.spec.replicas, submitted.shard_count)
     return replace(scaled, spec=replace(scaled.spec, **policies))
@@ -75,6 +77,14 @@ def _without_scale_down(key: Key, fallback: CustomResource, world: World) -> Cus
     replicas = max([fallback.spec.replicas, *(shard.resumed_replicas or shard.desired for shard in live)])
     shards = max([getattr(fallback.spec, "shards", 1), *(shard.number + 1 for shard in live if not retains)])
     return _scaled(fallback, replicas, shards)
+
+
+def _with_retained_pvcs(key: Key, fallback: CustomResource, world: World) -> CustomResource:
+    """After a rejection, only the StatefulSet shows the policy of an edit that waited, and a move deletes that."""
+    if not getattr(fallback.spec, _PVC_POLICY, None) or observe_move(key, world) is None:
+        return fallback
+    policy = {"whenScaled": "Retain", "whenDeleted": "Retain"}
+    return replace(fallback, spec=replace(fallback.spec, **{_PVC_POLICY: policy}))
 
 
 def _scaled(resource: CustomResource, replicas: int, shards: int) -> CustomResource:

@@ -85,6 +85,7 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
             resumed_replicas=item.resumed_replicas if HIBERNATED_REPLICAS in annotations_ else None,
             retention_flags=retention_flags(template),
             template=template,
+            revision=status.update_revision,
             missing_mounts=missing,
             unfinished=status.current_revision not in ("", status.update_revision),
         )

@@ -52,4 +52,5 @@ def with_hibernation_status(observed: Workload, plan: Plan) -> Plan:
     pods = {*(f"{s.name}-{pod.ordinal}" for s in observed.shards for pod in s.pods), *(p.name for p in observed.pods)}
     stopped = with_hibernation(plan, hibernation, sorted(pods))
     delays = (delay for delay in (plan.requeue_after, stopped.requeue_after) if delay is not None)
-    return replace(stopped, requeue_after=min(delays))
+    reasons = plan.reasons if plan.refused or observed.spec.paused else stopped.reasons
+    return replace(stopped, reasons=reasons, requeue_after=min(delays))

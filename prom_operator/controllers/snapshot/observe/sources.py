@@ -13,7 +13,7 @@ from common.control.condition import epoch
 from common.control.failures import FAILED
 from common.kube.errors import Forbidden
 from common.kube.json_types import JsonDict
-from common.sdk import POD, PVC, STATEFUL_SET, CustomResource, Key, Manifest, Pod, World
+from common.sdk import POD, PVC, CustomResource, Key, Manifest, Pod, World
 from common.snapshot.observe import job_image
 from common.workload.pod_template import find_container
 from prom_operator.api.v1 import PrometheusSpec
@@ -95,7 +95,7 @@ async def is_ready(source: SnapshotSource, shard: Shard | None, world: World) ->
         return False
     if shard.deleting or not shard.desired:
         return False
-    if pod.revision == world.store(STATEFUL_SET).get(namespace, shard.name).status.update_revision:
+    if pod.revision == shard.revision:
         return _has_admin_api(shard.template)
     controlled = any(own.uid == pod.metadata.uid for own in shard.pods)
     if world.lookup is None or not controlled or shard.partition_before_pause is not None:

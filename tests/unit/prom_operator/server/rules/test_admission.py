@@ -1,0 +1,162 @@
+"""Which operation of a server waits for which."""
+
+import msgspec
+import pytest
+
+from common.sdk import Delete
+from prom_operator.server.observation import calls
+from tests.support.prom.deployed import CLOSED, Deployed, actions, condition
+from tests.support.prom.operations import (
+    HIBERNATE,
+    accepted,
+    disrupted,
+    finish_jobs,
+    finish_rollout,
+    operations,
+    request_snapshot,
+    start_rollout,
+    start_snapshot,
+)
+from tests.support.prom.simulated import storage
+from tests.unit.prom_operator.cli.test_forecast import predict
+from tests.unit.prom_operator.server.rules.test_hibernation import hibernated
+from tests.unit.prom_operator.server.rules.test_moves import NEW, assert_settled, in_phase, moving
+from tests.unit.prom_operator.server.rules.test_rebalancing import MOVE, placed
+from tests.unit.prom_operator.server.rules.test_windows import RESTART
+
+REQUESTS = [
+    pytest.param("Hibernate", lambda world: world.annotate(HIBERNATE), id="hibernate"),
+    pytest.param("Restart", lambda world: world.edit(**RESTART), id="restart"),
+    pytest.param("Upgrade", lambda world: world.edit(version="v3.5.0"), id="upgrade"),
+    pytest.param("ScaleDown", lambda world: world.edit(replicas=1), id="replicas"),
+    pytest.param("ScaleDown", lambda world: world.edit(shards=1), id="shards"),
+]
+
+
+@pytest.mark.parametrize(("type_", "submit"), REQUESTS)
+def test_no_pod_stops_until_the_snapshot_has_ended(type_, submit):
+    world = accepted(shards=2)
+    request_snapshot(world)
+    assert disrupted(world, submit(world)) == []
+    jobs = start_snapshot(world)
+    plan = world.next_plan()
+    assert (len(jobs), disrupted(world, plan)) == (2, [])
+    assert operations(plan) == {("Snapshot", "Running"), (type_, "Snapshot")}
+    assert condition(plan, "Reconciled").status == "Unknown"
+    finish_jobs(world, jobs)
+    assert disrupted(world, world.next_plan())
+
+
+@pytest.mark.parametrize(("type_", "submit"), REQUESTS)
+def test_a_snapshot_that_starts_after_the_plan_stops_its_steps(type_, submit):
+    world = accepted(shards=2)
+    plan = submit(world)
+    unconfirmed = msgspec.structs.replace(plan, steps=[step for step in plan.steps if step.admission is None])
+    assert disrupted(world, unconfirmed) == []
+    (admission,) = {step.admission for step in plan.steps} - {None}
+    assert (admission.operation.type, world.operator.blocker(admission, world.world)) == (type_, None)
+    start_snapshot(world)
+    assert world.operator.blocker(admission, world.world).type == "Snapshot"
+
+
+def test_a_snapshot_does_not_hold_back_the_restart_that_it_needs():
+    world = Deployed()
+    world.accept()
+    world.edit(enableAdminAPI=True)
+    reason = request_snapshot(world).reasons[0].code
+    request_snapshot(world, {"phase": "Pending", "conditions": [{"type": "Succeeded", "reason": reason}]})
+    assert disrupted(world, world.next_plan()) == [world.name]
+
+
+def test_hibernation_waits_for_every_shard_of_an_upgrade():
+    world = accepted(shards=2, version="v3.5.0")
+    start_rollout(world, version="v3.14.0")
+    plan = world.annotate(HIBERNATE)
+    assert disrupted(world, plan) == []
+    assert ("Hibernate", "Upgrade") in operations(plan)
+    finish_rollout(world)
+    plan = world.next_plan()
+    assert disrupted(world, plan) == ["prometheus-x-shard-1"]
+    assert ("Hibernate", "Upgrade") in operations(plan)
+
+
+@pytest.mark.parametrize(
+    "strategy", [{"type": "OnDelete"}, {"type": "RollingUpdate", "rollingUpdate": {"partition": 1}}]
+)
+def test_hibernation_does_not_wait_for_pinned_pods(strategy):
+    world = accepted(version="v3.5.0", updateStrategy=strategy)
+    start_rollout(world, version="v3.14.0")
+    assert operations(world.annotate(HIBERNATE)) == {("Hibernate", "Running")}
+
+
+def test_scaling_does_not_start_the_rollout_of_the_next_shard_outside_the_window():
+    world = accepted(shards=2)
+    start_rollout(world, **RESTART)
+    assert operations(world.annotate(CLOSED)) == {("Restart", "Running")}
+    finish_rollout(world)
+    plan = world.edit(replicas=3)
+    assert disrupted(world, plan) == []
+    assert [call.replicas for call in actions(plan, calls.ScaleShard)] == [3]
+
+
+def test_pods_resume_with_an_edit_outside_the_window():
+    world = hibernated()
+    world.accept()
+    world.annotate(CLOSED)
+    plan = world.edit(**RESTART)
+    assert (plan.provisional, condition(plan, "MaintenancePending").status) == (False, "False")
+
+
+@pytest.mark.parametrize("phase", ["Copying", "Copied", "Restored"])
+def test_a_restart_waits_for_the_replica_that_moves(phase):
+    world = in_phase(phase)
+    assert operations(world.edit(**RESTART)) == {("VolumeMove", "Running"), ("Restart", "VolumeMove")}
+    world.run()
+    assert_settled(world, NEW)
+
+
+def test_the_remedy_of_a_failed_move_does_not_wait_for_that_move():
+    world = moving()
+    world.failures["restore"] = "VolumeError"
+    world.run()
+    world.failures.clear()
+    world.edit(**RESTART, storage=storage("2Gi", "other"))
+    world.run()
+    assert_settled(world, ("2Gi", "other"))
+
+
+@pytest.mark.parametrize(
+    "more",
+    [{}, RESTART, {"version": "latest"}, {"replicas": "many"}],
+    ids=["alone", "waiting", "rejected", "unreadable"],
+)
+@pytest.mark.parametrize("steps", [8, 14])
+def test_retain_reaches_the_stateful_set_that_a_move_recreates(steps, more):
+    policy = "persistentVolumeClaimRetentionPolicy"
+    retain = {"whenScaled": "Retain", "whenDeleted": "Retain"}
+    world = moving(**{policy: dict.fromkeys(retain, "Delete")})
+    for _ in range(steps):
+        world.step()
+        world.tick()
+    assert world.names("StatefulSet") == []
+    world.edit(**{policy: retain}, **more)
+    world.run(until=lambda: world.names("StatefulSet"))
+    assert world.objects["StatefulSet", world.name]["spec"][policy] == retain
+
+
+def test_rebalancing_waits_for_a_snapshot():
+    world = placed(enableAdminAPI=True)
+    world.annotate(dict(world.annotate(MOVE).annotations))
+    start_snapshot(world)
+    plan = world.next_plan()
+    assert actions(plan, Delete) == []
+    assert ("Rebalance", "Snapshot") in operations(plan)
+
+
+def test_plan_predicts_what_follows_a_snapshot():
+    def prepare(world):
+        world.accept()
+        start_snapshot(world)
+
+    assert len(predict(RESTART, prepare=prepare, enableAdminAPI=True).restarts) == 2
+    assert len(predict({}, annotate=HIBERNATE, prepare=prepare, enableAdminAPI=True).removed) == 2

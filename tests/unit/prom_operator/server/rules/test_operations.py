@@ -1,0 +1,78 @@
+"""A server reports its operations and volumes in every state."""
+
+import pytest
+
+from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
+from prom_operator.server.observation.writes import PodWrites, WriteCounters
+from tests.support.prom.deployed import SPECS, Deployed, condition
+from tests.support.prom.observations import find_applied
+from tests.support.prom.operations import HIBERNATE, accepted, disrupted, operations
+from tests.support.prom.simulated import storage
+from tests.unit.prom_operator.server.observation import test_silences
+from tests.unit.prom_operator.server.rules.test_hibernation import hibernated
+from tests.unit.prom_operator.server.rules.test_windows import RESTART
+
+STATES = [pytest.param({"paused": True}, id="paused"), pytest.param({"version": "latest"}, id="refused")]
+
+
+@pytest.mark.parametrize("kind", SPECS)
+def test_a_settled_server_has_no_operations(kind):
+    assert "OperationsInProgress" not in [item.type for item in Deployed(kind).next_plan().conditions]
+
+
+@pytest.mark.parametrize("state", STATES)
+def test_a_hibernated_server_stays_hibernated(state):
+    plan = hibernated().edit(**state)
+    assert (condition(plan, "Hibernated").status, plan.metrics) == ("True", {"cluster_hibernated": 1})
+
+
+@pytest.mark.parametrize("state", STATES)
+def test_hibernation_says_why_it_does_not_start(state):
+    world = Deployed()
+    world.edit(**state)
+    plan = world.annotate(HIBERNATE)
+    assert plan.steps == ()
+    assert condition(plan, "Hibernated").message.startswith("Waiting to hibernate")
+
+
+@pytest.mark.parametrize("state", STATES)
+def test_a_volume_that_cannot_grow_is_reported(state):
+    world = Deployed()
+    world.annotate({"triad.dev/storage-max-size": "1Gi"})
+    world.edit(**state)
+    plan = world.plan_with(writes=(PodWrites("prometheus-x-0").answered(WriteCounters(0, 1, 900 << 20)),))
+    assert condition(plan, "VolumesHaveRoom").status == "False"
+    assert plan.metrics["volume_usage_ratio"] > 0.8
+
+
+def test_a_paused_server_lists_what_waits():
+    plan = accepted().edit(paused=True, replicas=3, storage=storage("2Gi", None), **RESTART)
+    assert plan.steps == ()
+    assert operations(plan) == {("Restart", "Pause"), ("ScaleUp", "Pause"), ("VolumeGrowth", "Pause")}
+
+
+def test_a_budget_protects_a_terminating_pvc_under_a_refused_spec():
+    world = Deployed()
+    world.put(find_applied(world.annotate({BUDGET_ANNOTATION: "true"}), "PodDisruptionBudget", world.name))
+    world.delete_pvc()
+    assert find_applied(world.edit(version="latest"), "PodDisruptionBudget", world.name)["spec"]["maxUnavailable"] == 0
+
+
+@pytest.mark.parametrize(
+    ("readings", "obstacle"), [(test_silences.FULL, "room on the volume"), (((1, 90),), "two successful saves")]
+)
+def test_an_alertmanager_says_that_it_waits_for_its_silences(readings, obstacle):
+    world = Deployed("Alertmanager")
+    writes = test_silences.writes_after(f"{world.name}-0", readings)
+    world.annotate(HIBERNATE)
+    plan = world.plan_with(writes=writes)
+    assert disrupted(world, plan) == []
+    assert obstacle in condition(plan, "Hibernated").message
+    world.annotate(dict.fromkeys(HIBERNATE))
+    world.edit(**RESTART)
+    plan = world.plan_with(writes=writes)
+    assert obstacle in plan.operations[0].message
+    paused = find_applied(plan, "StatefulSet", world.name)
+    annotations = paused["metadata"]["annotations"]
+    world.change_stateful_set(annotations=annotations, spec=paused["spec"], status={"updateRevision": "new"})
+    assert obstacle in world.plan_with(writes=writes).operations[0].message

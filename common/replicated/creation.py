@@ -5,6 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
+from common.control.condition import epoch
 from common.control.operation_status import is_reported_running
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names, proceed, wait
 from common.control.plan import (
@@ -29,6 +30,9 @@ from common.replicated.observation import (
 )
 from common.snapshot.jobs import build_job, job_name
 from common.workload.manifests import has_previous_owner
+
+SLOW_START_SECONDS = 300.0
+"""After this long, the PVCs that a recreated resource found are suspected to be empty."""
 
 
 def prepare(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
@@ -141,6 +145,9 @@ def remedy(observed: ClusterObservation) -> str:
         return f"If you have corrected spec.storage, delete the empty PVC {pvcs[0].name}"
     is_creating = core_operation(observed, OperationType.CREATE) is not None
     if not is_creating or observed.state.get(BOOTSTRAP) != "" or RESTORED in observed.state:
+        return ""
+    age = observed.now - epoch(observed.resource.metadata.creation_timestamp)
+    if age < SLOW_START_SECONDS and observed.spec.restore_from is None:
         return ""
     ignored = ", and spec.restoreFrom is ignored" if observed.spec.restore_from else ""
     return (

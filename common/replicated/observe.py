@@ -127,7 +127,7 @@ async def observe(
     app: ReplicatedApplication, key: Key, resource: CustomResource[ClusterSpec], world: World
 ) -> ClusterObservation:
     """Observe a cluster."""
-    observed = await _with_uncached_pvcs(app, observe_objects(app, key, resource, world), world)
+    observed = await _with_live_pvcs(app, observe_objects(app, key, resource, world), world)
     try:
         async with connections(app, key, resource.spec, world) as reachable:
             members = await asyncio.gather(*(_probe(app, member, reachable) for member in observed.members))
@@ -147,21 +147,25 @@ async def observe(
     return with_problems(app, observed)
 
 
-async def _with_uncached_pvcs(
-    app: ReplicatedApplication, observed: ClusterObservation, world: World
-) -> ClusterObservation:
-    """A StatefulSet mounts any PVC of the right name, but the cache has only those with the operator's labels."""
+async def _with_live_pvcs(app: ReplicatedApplication, observed: ClusterObservation, world: World) -> ClusterObservation:
+    """Read the PVCs that the cache may be wrong about.
+
+    A StatefulSet mounts any PVC of the right name, but the cache has only those with the operator's labels. A move
+    would drop its record of a PVC whose deletion is not cached yet.
+    """
     if world.lookup is None:
         return observed
     key = observed.key
     members = []
     unmanaged = []
+    replacement = volume_record.recorded(observed).replacement
     for ordinal in range(max(len(observed.members), volume_record.desired_size(observed))):
         member = observed.member(f"{key.name}-{ordinal}")
         live = None
-        if member.pvc is None:
+        if member.pvc is None or (replacement is not None and replacement.pvc == member.pvc.uid):
             with suppress(Forbidden):  # `triad plan` has only the user's rights
                 live = await world.lookup.live(PVC, key.namespace, f"data-{member.name}", PersistentVolumeClaim)
+                member = replace(member, pvc=None)
         if live is not None and objects.labels(app, key).items() <= live.metadata.labels.items():
             member = replace(member, pvc=observe_pvc(live))
         elif live is not None:

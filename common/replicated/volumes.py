@@ -52,10 +52,15 @@ def grow(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | Non
 def growth_operation(app: ReplicatedApplication, observed: ClusterObservation) -> Operation | None:
     """Return the expansion that is due or under way."""
     plan = grow(app, observed)
-    if plan is None:
-        return None
     obstacle = ""
-    if any(reason.code == "VolumesCannotGrow" for reason in plan.reasons):
+    if plan is None:
+        size = to_bytes(observed.spec.storage.size)
+        pvcs = (member.pvc for member in observed.members if member.pvc and member.losing_volume)
+        small = next((pvc for pvc in pvcs if pvc.capacity < size), None)
+        if small is None:
+            return None
+        obstacle = f"PVC {small.name}, which is being deleted"
+    elif any(reason.code == "VolumesCannotGrow" for reason in plan.reasons):
         obstacle = "a StorageClass that allows it"
     elif observed.operations.hibernation.stopped:
         obstacle = "the pods to start"

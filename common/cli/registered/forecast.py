@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart, unknown_effect
 from common.control.admission import OperationType
 from common.control.executor import needed_steps
@@ -29,6 +30,9 @@ from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, core_operation
 from common.replicated.observe import observe
 from common.replicated.operations import derive_gate, is_stopping
+
+_REISSUE = "it gets a certificate from the new CA"
+_REMOVAL = "the previous CA is removed, a day after the rotation or on request"
 
 
 class Forecaster:
@@ -133,11 +137,18 @@ def _certificate_changes(observed: ClusterObservation) -> Iterator[str]:
     leaf = observed.certificates.leaves.get("member")
     if ca is None or leaf is None:
         return
-    is_due = core_operation(observed, OperationType.CA_ROTATION) is not None
-    if is_due or leaf.trust != str(ca.trust):
+    rotating = observed.certificates.rotating
+    if leaf.trust != str(ca.trust):
         yield "the trusted CAs change"
-    if (is_due and not observed.certificates.rotating) or leaf.issuer != ca.key_id:
-        yield "it gets a certificate from the new CA"
+    if leaf.issuer != ca.key_id:
+        yield _REISSUE
+    is_requested = observed.resource.metadata.annotations.get(ROTATE_CA, "") not in ("", ca.rotation)
+    is_due = core_operation(observed, OperationType.CA_ROTATION) is not None
+    is_removal_requested = observed.resource.metadata.annotations.get(REMOVE_PREVIOUS_CA) == ca.rotation
+    if rotating and (is_due or is_requested or is_removal_requested):
+        yield _REMOVAL
+    if is_requested or (is_due and not rotating):
+        yield from ("it must trust the new CA", _REISSUE, _REMOVAL)
 
 
 def _expansion_problem(observed: ClusterObservation) -> Reason | None:

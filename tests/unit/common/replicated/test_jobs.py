@@ -6,7 +6,9 @@ from itertools import count
 
 import pytest
 
-from common.replicated import jobs
+from common.replicated import job_context, jobs
+from common.resources.decode import decode
+from common.sdk import Backups, Credential, Failure
 from common.snapshot.backends import open_storage
 from common.snapshot.storage import BucketConfig
 from tests.support.sample_application import CACHE
@@ -78,3 +80,30 @@ def test_an_empty_or_deeper_snapshot_is_never_the_newest(run, tmp_path, key, dat
     _, result = run("snapshot", "--host=db", "--schedule=often", "--keep=1")
     assert result["newest"] == [result["taken"]]
     assert run("restore")[1]["taken"] == result["taken"]
+
+
+@pytest.fixture
+def job_environment(tmp_path, monkeypatch):
+    """Set the variables and mount the Secrets, as the kubelet would."""
+    monkeypatch.setattr(job_context, "SECRETS_DIRECTORY", tmp_path)
+    spec = {"version": "1.5", "podTemplate": {"metadata": {"annotations": {"token": "private"}}}, "note": "$(HOME)"}
+    resource = decode(CACHE.kind, json.dumps({"metadata": {"name": "db"}, "spec": spec}).encode())
+    credentials = {"password": Credential("login", "secret")}
+    for variable in job_context.variables(resource, credentials):
+        assert "private" not in variable["value"] and "$" not in variable["value"]
+        monkeypatch.setenv(variable["name"], variable["value"])
+    (directory,) = job_context.mounts(credentials)
+    (tmp_path / directory).mkdir()
+    (tmp_path / directory / "secret").write_text("hunter2")
+
+
+@pytest.mark.parametrize("error", [RuntimeError, lambda text: Failure("LoadFailed", text)])
+def test_backups_get_the_spec_and_the_credentials(run, job_environment, error):
+    def take(connection):
+        yield f"{connection.spec.version} {connection.credentials['password']}".encode()
+
+    def load(chunks, directory, context):
+        raise error(f"{next(chunks).decode()} for {context.spec.version} {context.credentials['password']}")
+
+    run("snapshot", "--host=db", backups=Backups(take, load))
+    assert run("restore", backups=Backups(take, load))[1]["message"].endswith("1.5 *** for 1.5 ***")

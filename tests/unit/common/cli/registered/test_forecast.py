@@ -1,7 +1,10 @@
 from dataclasses import replace
 
+from msgspec import structs
+
+from common.certificates.secret_annotations import ROTATE_CA
 from common.cli.registered.forecast import predict
-from common.sdk import ClusterSpec, Storage, observe_example, wait
+from common.sdk import ClusterSpec, Condition, Operation, OperationType, Plan, Storage, observe_example, wait
 from postgres_operator.api import Facts, PostgresSpec
 from postgres_operator.application import POSTGRES
 from tests.support.sample_application import CACHE
@@ -45,3 +48,34 @@ def test_a_switchover_restarts_the_primary():
     spec = PostgresSpec(version="17.10", size=2, primary=1)
     observed = observe_example(POSTGRES, spec, [Facts(in_recovery=False), Facts(in_recovery=True)], {"PRIMARY": "db-0"})
     assert waves(predict(POSTGRES, observed)) == [("db-0", 1)]
+
+
+def test_a_move_adds_and_removes_an_extra_member():
+    moving = forecast(replace(CACHE, leader=None), storage=Storage(size="512Mi"))
+    assert (moving.added, moving.removed, moving.blocked) == (("db-3",), ("db-3",), None)
+    assert {loss.name for loss in moving.data_loss} == {f"data-db-{ordinal}" for ordinal in range(4)}
+
+
+def test_a_move_whose_data_does_not_fit_deletes_nothing():
+    moving = forecast(replace(CACHE, used_bytes=lambda _: 600 << 20), storage=Storage(size="512Mi"))
+    assert (moving.blocked.code, moving.data_loss, moving.restarts) == ("DataDoesNotFit", (), ())
+
+
+def test_a_rule_that_only_reports_has_no_unknown_effect():
+    assert not forecast(
+        replace(CACHE, rules=(lambda _: Plan(conditions=(Condition("Lag", "False", "None"),)),))
+    ).unknown
+
+
+def test_an_application_declares_its_losses_and_obstacles():
+    switchover = Operation(OperationType.SWITCHOVER, "a switchover", obstacle="db-2 to catch up")
+    predicted = forecast(replace(CACHE, data_loss=lambda _: "the last writes", operations=lambda _: [switchover]))
+    assert [(loss.why, loss.replicated) for loss in predicted.data_loss] == [("the last writes", False)]
+    assert predicted.blocked.message == "A switchover waits for db-2 to catch up"
+
+
+def test_a_ca_rotation_restarts_each_member_three_times():
+    observed = observe_example(CACHE, ClusterSpec(version="1", size=2), [0, 0])
+    metadata = structs.replace(observed.resource.metadata, annotations={ROTATE_CA: "1"})
+    rotating = structs.replace(observed, resource=structs.replace(observed.resource, metadata=metadata))
+    assert [pod for pod, _ in waves(predict(CACHE, rotating))] == ["db-1", "db-0"] * 3

@@ -138,8 +138,8 @@ def remedy(observed: ClusterObservation) -> str:
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     if not pvcs or any(member.ready or member.facts is not None for member in observed.members):
         return ""
-    if pvcs[0].waits and observed.is_class_missing:
-        name = observed.spec.storage.storage_class_name
+    name = observed.spec.storage.storage_class_name
+    if pvcs[0].waits and name in observed.missing_classes:
         return f"StorageClass {name} does not exist. Create it, or correct spec.storage.storageClassName"
     if pvcs[0].waits and observed.restore is not None and observed.restore.start_error:
         return f"If you have corrected spec.storage, delete the empty PVC {pvcs[0].name}"

@@ -36,7 +36,7 @@ def problem(app: ReplicatedApplication, observed: ClusterObservation) -> Reason 
     move = volume_record.planned(observed).move
     if move is None or not move.pvcs:
         return None
-    if observed.is_class_missing:
+    if move.target.storage_class in observed.missing_classes:
         field = "spec.storage.storageClassName"
         message = (
             f"Not moving to StorageClass {move.target.storage_class}: it does not exist. Create it, or correct {field}"

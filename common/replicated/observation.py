@@ -98,8 +98,8 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     restore: ObservedJob[JobResult] | None = None
     fixed_classes: frozenset[str] = frozenset()
     """The StorageClasses of its PVCs that are known not to allow expansion."""
-    is_class_missing: bool = False
-    """Whether the StorageClass of the spec is known not to exist."""
+    missing_classes: frozenset[str] = frozenset()
+    """The StorageClasses of its spec and its unbound PVCs that are known not to exist."""
     unmanaged_pvcs: tuple[str, ...] = ()
     """The PVCs without the cluster's labels that its current or next members would mount."""
     state_metadata: ObjectMeta | None = None

@@ -69,7 +69,9 @@ def observe_objects(
     config_maps = (found for found in world.owned(key, CONFIG_MAP) if not found.metadata.deletion_timestamp)
     state = next((found for found in config_maps if found.metadata.name == f"{key.name}-state"), None)
     workload = None
-    count = max(resource.spec.size, max(members, default=0) + 1)
+    count = max(members, default=0) + 1
+    if not (members and resource.spec.hibernated):  # a hibernated member without a PVC is reported as lost
+        count = max(count, resource.spec.size)
     if live is not None:
         is_observed = live.status.observed_generation >= live.metadata.generation
         workload = Workload(metadata=live.metadata, replicas=live.resumed_replicas, is_observed=is_observed)
@@ -142,7 +144,7 @@ async def observe(
         members=tuple(members),
         fixed_classes=frozenset(fixed),
         snapshots=stored,
-        is_class_missing=await _is_class_missing(observed, world),
+        missing_classes=await _missing_classes(observed, world),
     )
     return with_problems(app, observed)
 
@@ -175,16 +177,16 @@ async def _with_live_pvcs(app: ReplicatedApplication, observed: ClusterObservati
     return replace(observed, members=tuple(members[: len(observed.members)]), unmanaged_pvcs=tuple(unmanaged))
 
 
-async def _is_class_missing(observed: ClusterObservation, world: World) -> bool:
+async def _missing_classes(observed: ClusterObservation, world: World) -> frozenset[str]:
     """A class of static PersistentVolumes needs no object, so a bound PVC is proof enough."""
-    name = observed.spec.storage.storage_class_name
-    bound = {member.pvc.storage_class for member in observed.members if member.pvc and member.pvc.capacity}
-    if not name or name in bound or world.lookup is None:
-        return False
-    try:
-        return await world.lookup.get(STORAGE_CLASS, None, name, StorageClass) is None
-    except LookupForbidden:
-        return False
+    pvcs = [member.pvc for member in observed.members if member.pvc is not None]
+    names = {observed.spec.storage.storage_class_name, *(pvc.storage_class for pvc in pvcs)}
+    missing = set()
+    for name in names - {pvc.storage_class for pvc in pvcs if pvc.capacity}:
+        with suppress(LookupForbidden):
+            if name and world.lookup and await world.lookup.get(STORAGE_CLASS, None, name, StorageClass) is None:
+                missing.add(name)
+    return frozenset(missing)
 
 
 def with_problems(app: ReplicatedApplication, observed: ClusterObservation[SpecT]) -> ClusterObservation[SpecT]:

@@ -109,7 +109,9 @@ def _with_hibernation(observed: ClusterObservation, plan: Plan) -> Plan:
     if not state.stopped and not operations.is_stopping(observed):
         blocker = hibernation.hibernation_blocker(observed.gate)
         return plan if blocker is None else hibernation.with_stop_blocker(plan, blocker)
-    stopped = hibernation.with_hibernation(plan, state, [member.name for member in observed.members if member.pod])
+    pods = [member.name for member in observed.members if member.pod]
+    lost = (m for m in observed.members if m.losing_volume or not (m.pvc or m.has_unmanaged_pvc))
+    stopped = hibernation.with_hibernation(plan, state, pods, missing_pvcs=[f"data-{m.name}" for m in lost])
     if not observed.spec.paused:
         return stopped
     paused = Condition("Progressing", "False", "Paused")

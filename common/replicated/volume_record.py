@@ -16,6 +16,7 @@ from common.replicated.observation import (
     RecordState,
 )
 from common.workload.manifests import decode_or
+from common.workload.pvc import ObservedPVC
 
 KEY = "TRIAD_VOLUMES"
 
@@ -57,13 +58,17 @@ def planned(observed: ClusterObservation) -> VolumeRecord:
     template = objects.template_volume(observed)
     desired = objects.desired_volume(observed)
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
-    unbound = tuple(
-        pvc.uid
-        for pvc in pvcs
-        if pvc.waits and (pvc.storage_class, pvc.requested) != (desired.storage_class, desired.size)
-        if template != desired or pvc.uid in before.unbound
-    )
+    stranded = {pvc.uid for pvc in pvcs if template != desired and _predates_spec(observed, pvc)}
+    unbound = tuple(pvc.uid for pvc in pvcs if pvc.waits and pvc.uid in stranded.union(before.unbound))
     return replace(before, move=next_move(before.move, template, desired, pvcs), unbound=unbound)
+
+
+def _predates_spec(observed: ClusterObservation, pvc: ObservedPVC) -> bool:
+    """Without a StatefulSet, an unbound PVC may be one that a user has prepared for an existing volume."""
+    desired = objects.desired_volume(observed)
+    if observed.workload is None:
+        return pvc.storage_class != desired.storage_class and pvc.storage_class in observed.missing_classes
+    return (pvc.storage_class, pvc.requested) != (desired.storage_class, desired.size)
 
 
 def desired_size(observed: ClusterObservation) -> int:

@@ -147,3 +147,15 @@ def test_a_pod_whose_pvc_lost_its_labels_keeps_running():
         assert scenario.adapter.uids() == before
         label_as_advised(scenario.adapter, "data-db-0")
         scenario.finish()
+
+
+def test_a_hibernated_cluster_reports_a_deleted_pvc_but_not_one_that_it_never_had():
+    with running_cluster() as scenario:
+        for action in ("hibernate", "scale-up", "recreate"):
+            scenario.request(action)
+            scenario.hold()
+        assert scenario.adapter.condition("Ready")["status"] == "True"
+        scenario.adapter.api.delete(PVC, "data-db-1")
+        scenario.hold()
+        assert scenario.adapter.condition("Ready")["reason"] == "VolumesMissing"
+        scenario.finish()

@@ -4,6 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.certificates.secret_annotations import ROTATE_CA
+from common.replicated import volume_record
 from common.replicated.observation import BOOTSTRAP
 from common.sdk import Storage, plan_example
 from common.snapshot.observation import ObservedRun, ObservedSnapshots
@@ -91,7 +92,7 @@ def test_a_move_deletes_nothing_while_the_extra_member_cannot_be_added():
 
 
 def test_a_move_checks_the_class_and_the_fit_before_each_volume():
-    assert steps(replace(MOVING, is_class_missing=True)) == []
+    assert steps(replace(MOVING, missing_classes=frozenset({"fast"}))) == []
     assert steps(with_member(MOVING, "db-0", facts=2 << 30)) == []
 
 
@@ -119,6 +120,8 @@ def test_a_pvc_that_got_a_volume_after_all_is_not_deleted_as_unbound():
     observed = replace(after_recording(unbound), workload=cluster([None], storage=bound.spec.storage).workload)
     assert steps(observed) == ["delete data-db-0", "delete db-0"]
     assert plan_example(CACHE, observed).steps[0].action.resource_version == "7"
+    assert steps(losing_volume(observed, "db-0")) == []
+    assert steps(replace(unbound, workload=None)) == []
     assert "delete data-db-0" not in steps(replace(observed, members=bound.members))
 
 
@@ -135,3 +138,20 @@ def test_a_ca_rotation_waits_for_the_window():
 
     assert len(steps(rotating(cluster()))) == 1
     assert steps(rotating(cluster(maintenance_windows=CLOSED))) == []
+
+
+def test_a_recorded_move_has_not_started_before_its_pvc_is_deleted():
+    interrupted = after_recording(MOVING)
+    assert not volume_record.is_given_up(interrupted, interrupted.member("db-2"))
+    assert [one.state for one in plan_example(CACHE, replace(interrupted, snapshots=SNAPSHOT)).operations] == [
+        "Running",
+        "Waiting",
+    ]
+
+
+def test_a_repair_leaves_a_half_moved_member_to_the_move():
+    observed = CONTINUATIONS["moved pod"]
+    outdated = replace(observed.member("db-2").pod, annotations={})
+    assert steps(with_member(observed, "db-2", pod=outdated, ready=False, facts=None, problem="is down")) == [
+        "delete db-2"
+    ]

@@ -105,7 +105,15 @@ from common.snapshot.failure import Failure as Failure
 
 # isort: split
 # Tests
+from common.testing.conformance.adapter import ConformanceAdapter as ConformanceAdapter
+from common.testing.conformance.replicated import ReplicatedAdapter as ReplicatedAdapter
+from common.testing.conformance.suite import check_pair as check_pair
+from common.testing.conformance.suite import conformance_pairs as conformance_pairs
+from common.testing.conformance.user import User as User
+from common.testing.conformance.user import UserAction as UserAction
 from common.testing.crashes import killed_after_each_write as killed_after_each_write
+from common.testing.kubernetes.pods import FakePod as FakePod
+from common.testing.kubernetes.pods import ProcessExit as ProcessExit
 from common.testing.offline import observe_example as observe_example
 from common.testing.offline import plan_example as plan_example
 from common.testing.offline import plan_manifests as plan_manifests
@@ -115,6 +123,8 @@ from common.testing.offline import plan_manifests as plan_manifests
 from common.certificates.observation import ObservedCA as ObservedCA
 from common.certificates.observation import ObservedCertificate as ObservedCertificate
 from common.certificates.observation import ObservedCertificates as ObservedCertificates
+from common.cli.applications import Application as Application
+from common.cli.applications import ClusterKind as ClusterKind
 from common.control.admission import Admission as Admission
 from common.control.job_commands import JobCommand as JobCommand
 from common.control.metrics import Instrumentation as Instrumentation
@@ -186,4 +196,12 @@ from common.snapshot.observation import ObservedSnapshots as ObservedSnapshots
 from common.snapshot.observation import SnapshotEntry as SnapshotEntry
 from common.snapshot.observation import SnapshotOutcome as SnapshotOutcome
 from common.snapshot.result import BaseResult as BaseResult
+from common.testing.conformance.scenario import AdapterFactory as AdapterFactory
+from common.testing.conformance.user import ManifestPath as ManifestPath
+from common.testing.conformance.user import Session as Session
+from common.testing.conformance.violations import Check as Check
+from common.testing.kubernetes.cluster import FakeKubernetes as FakeKubernetes
+from common.testing.kubernetes.pods import Processes as Processes
+from common.testing.kubernetes.pods import Program as Program
+from common.testing.kubernetes.volumes import Volume as Volume
 from common.workload.pvc import ObservedPVC as ObservedPVC

@@ -68,3 +68,8 @@ def test_a_lost_state_is_rebuilt_from_the_members():
 def test_a_primary_beyond_the_size_is_refused():
     with pytest.raises(Refused, match=r"spec\.primary must be below spec\.size, such as 1"):
         plan([PRIMARY, REPLICA], {"PRIMARY": "db-0"}, primary=2)
+
+
+def test_the_pods_of_the_released_example_are_up_to_date():
+    (member,) = observe_example(POSTGRES, PostgresSpec(version="17.10"), [PRIMARY]).members
+    assert member.pod.annotations["triad.dev/template-digest"] == "c6b3169327c15027"

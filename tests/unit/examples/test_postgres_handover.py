@@ -1,10 +1,13 @@
 """Stalled replay, aborted switchovers and failovers."""
 
+import asyncio
+
 import pytest
 from msgspec.structs import replace
 
 from common.cli.registered.forecast import predict
-from common.sdk import MaintenanceWindow, observe_example, plan_example
+from common.sdk import Conflict, MaintenanceWindow, observe_example, plan_example
+from postgres_operator import client
 from postgres_operator.api import Facts, PostgresSpec
 from postgres_operator.application import POSTGRES
 from postgres_operator.rules import Promote
@@ -138,3 +141,20 @@ def test_only_a_failover_is_predicted_to_lose_data():
     assert not loss.replicated
     assert not failover.restarts
     assert not predict(POSTGRES, cluster([PRIMARY, REPLICA], SETTLED, primary=1)).data_loss
+
+
+@pytest.mark.parametrize(
+    ("members", "message"),
+    [
+        ({"db-0": PRIMARY, "db-1": REPLICA}, "db-0 still accepts writes"),
+        ({"db-0": REPLICA, "db-1": PAUSED}, "db-1 does not replay"),
+        ({"db-1": REPLICA}, "db-0 does not answer"),
+    ],
+)
+def test_the_members_are_probed_again_before_a_promotion(members, message, monkeypatch):
+    async def fake_probe(facts):
+        return facts
+
+    monkeypatch.setattr(client, "probe", fake_probe)
+    with pytest.raises(Conflict, match=message):
+        asyncio.run(client.act(Promote("db-1", after=("db-0",)), members))

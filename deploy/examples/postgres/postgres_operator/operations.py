@@ -34,10 +34,10 @@ def operations(observed: Observation) -> list[Operation]:
 
 
 def restarts(observed: Observation) -> dict[str, str]:
-    """Tell `triad plan` that a switchover restarts the primary."""
-    current = writer(observed).name
+    """Tell `triad plan` that a switchover restarts the primary. In a new cluster, that is the first member."""
+    current = writer(observed).name or observed.members[0].name
     desired = desired_primary(observed)
-    if current in ("", desired) or is_writer_lost(observed):
+    if current == desired or is_writer_lost(observed):
         return {}
     return {current: f"it hands over to {desired}"}
 

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from common.testing.conformance.replicated import ReplicatedAdapter
+from common.sdk import ReplicatedAdapter
 from tests.support.sample_application import CACHE
 
 

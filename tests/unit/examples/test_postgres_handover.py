@@ -97,6 +97,11 @@ def test_a_silent_primary_is_not_replaced_but_the_remedy_is_named():
     assert "If db-0 is lost for good, delete its PVC and its pod" in waiting.reasons[0].message
 
 
+@pytest.mark.parametrize("replica", [None, PAUSED])
+def test_deleting_the_primary_is_not_suggested_without_a_successor(replica):
+    assert "delete" not in plan([None, replica], SETTLED, primary=1).reasons[0].message
+
+
 @pytest.mark.parametrize("state", [{"PRIMARY": "db-0"}, LOST])
 def test_the_volume_of_a_running_primary_is_recorded(state):
     assert actions([PRIMARY, REPLICA], state) == [{"PVCS": "db-0 db-1"}]

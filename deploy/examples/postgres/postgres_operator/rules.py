@@ -68,7 +68,8 @@ def start_switchover(observed: Observation) -> Plan | None:
     desired = desired_primary(observed)
     plan = hand_over(observed, "SwitchingOver", f"Switching over to {desired}")
     if observed.blocker:
-        plan = wait("SwitchingOver", f"Waiting to switch over to {desired}: {observed.blocker}{_remedy(observed)}", 2)
+        message = f"Waiting to switch over to {desired}: {observed.blocker}{failover_hint(observed)}"
+        plan = wait("SwitchingOver", message, 2)
     return when_admitted(observed, operation, plan)
 
 
@@ -98,9 +99,11 @@ def fail_over(observed: Observation) -> Plan | None:
     return wait("PrimaryLost", f"The primary {lost} has lost its volume. {remedy}")
 
 
-def _remedy(observed: Observation) -> str:
+def failover_hint(observed: Observation) -> str:
+    """Say how to give up a primary that does not answer, but only while a replica could replace it."""
     member = writer(observed)
-    if member.facts or is_writer_lost(observed):
+    has_successor = any(other.facts and not other.facts.replay_paused for other in observed.members)
+    if member.facts or is_writer_lost(observed) or not has_successor:
         return ""
     return f". If {member.name} is lost for good, delete its PVC and its pod to fail over, which can lose commits"
 
@@ -123,7 +126,7 @@ def promote(observed: Observation) -> Plan | None:
         return None  # it is down, and there is no automatic failover
     answers = witnesses(observed, primary.name)
     if blocker := promotion_blocker(primary.name, answers):
-        return wait("SwitchingOver", f"Waiting to promote {primary.name}: {blocker}{_remedy(observed)}", 1)
+        return wait("SwitchingOver", f"Waiting to promote {primary.name}: {blocker}{failover_hint(observed)}", 1)
     message = f"Promoting {primary.name}"
     if writer(observed).name != primary.name:
         # A promotion can take effect long after its request has failed, so this record rules out an abort.

@@ -77,7 +77,8 @@ def operation(app: ReplicatedApplication, observed: ClusterObservation) -> Opera
 def update_record(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
     """Record the PVCs that an edit replaces while the claim template still shows the edit, and drop what is done."""
     before = volume_record.recorded(observed)
-    after = before if problem(app, observed) else volume_record.planned(observed)
+    keeps_template = observed.workload is not None and problem(app, observed) is not None
+    after = before if keeps_template else volume_record.planned(observed)
     if volume_record.rebuilding_member(observed) is None:
         kept = observed.members[: observed.spec.size]
         is_needed = any(member in kept for member in movable_members(app, observed))

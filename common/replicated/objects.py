@@ -11,6 +11,7 @@ from common.control.key import Key
 from common.control.plan import Manifest
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.kube.json_types import JsonDict
+from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
 from common.operations.moves import VolumeSpec
@@ -74,6 +75,8 @@ def state_config_map(app: ReplicatedApplication, observed: ClusterObservation) -
     manifest = owned(app, observed.resource, CONFIG_MAP, "-state")
     del manifest["metadata"]["ownerReferences"]
     manifest["metadata"]["annotations"] = {RESOURCE_UID: observed.resource.metadata.uid}
+    if (volume := last_volume(observed)) is not None:
+        manifest["metadata"]["annotations"] |= _volume_annotations(volume)
     return manifest
 
 
@@ -129,10 +132,25 @@ def desired_volume(observed: ClusterObservation) -> VolumeSpec:
 
 
 def template_volume(observed: ClusterObservation) -> VolumeSpec | None:
-    """Return what the StatefulSet was created for. One without a recorded size counts as having that of the spec."""
-    if observed.workload is None:
-        return None
-    annotations = observed.workload.metadata.annotations
+    """Return what the StatefulSet was created for."""
+    return None if observed.workload is None else _annotated_volume(observed, observed.workload.metadata)
+
+
+def last_volume(observed: ClusterObservation) -> VolumeSpec | None:
+    """Return what the last StatefulSet was created for, so that a resource that is recreated can count as edited."""
+    state = observed.state_metadata
+    if observed.workload is None and state is not None and STORAGE_CLASS in state.annotations:
+        return _annotated_volume(observed, state)
+    return template_volume(observed)
+
+
+def _volume_annotations(volume: VolumeSpec) -> dict[str, str]:
+    return {STORAGE_CLASS: volume.storage_class, STORAGE_SIZE: str(volume.size)}
+
+
+def _annotated_volume(observed: ClusterObservation, metadata: ObjectMeta) -> VolumeSpec:
+    """An earlier release recorded no size, and ignored a lower one. Upgrading the operator must move nothing."""
+    annotations = metadata.annotations
     size = annotations.get(STORAGE_SIZE, "")
     return VolumeSpec(
         annotations.get(STORAGE_CLASS, ""), int(size) if size.isdecimal() else desired_volume(observed).size
@@ -180,11 +198,7 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
     spec["template"] = merge_pod_template(template, observed.spec.pod_template)
     manifest = owned(app, observed.resource, STATEFUL_SET, "", spec=spec)
     volume = template_volume(observed) or desired_volume(observed)  # the claim template is immutable
-    manifest["metadata"]["annotations"] = {
-        DIGEST: annotations[DIGEST],
-        STORAGE_CLASS: volume.storage_class,
-        STORAGE_SIZE: str(volume.size),
-    }
+    manifest["metadata"]["annotations"] = {DIGEST: annotations[DIGEST], **_volume_annotations(volume)}
     return manifest
 
 

@@ -60,7 +60,8 @@ def planned(observed: ClusterObservation) -> VolumeRecord:
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     stranded = {pvc.uid for pvc in pvcs if template != desired and _predates_spec(observed, pvc)}
     unbound = tuple(pvc.uid for pvc in pvcs if pvc.waits and pvc.uid in stranded.union(before.unbound))
-    return replace(before, move=next_move(before.move, template, desired, pvcs), unbound=unbound)
+    previous = template if before.move or not pvcs else objects.last_volume(observed)
+    return replace(before, move=next_move(before.move, previous, desired, pvcs), unbound=unbound)
 
 
 def _predates_spec(observed: ClusterObservation, pvc: ObservedPVC) -> bool:

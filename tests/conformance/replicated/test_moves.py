@@ -2,8 +2,9 @@ import pytest
 
 from common.kube.resource import PVC, STATEFUL_SET
 from common.replicated.objects import STORAGE_SIZE
+from common.testing.conformance.suite import check_pair
 from common.testing.kubernetes.documents import is_terminating, merged
-from tests.conformance.replicated.adapter import empty_namespace, running_cluster
+from tests.conformance.replicated.adapter import Cache, empty_namespace, running_cluster
 
 
 def with_another_class(manifest):
@@ -111,3 +112,8 @@ def test_a_move_can_be_reverted_right_after_it_has_deleted_a_pvc():
         scenario.user.set("storage-class", "standard")
         scenario.finish()
         assert {name for name, _ in deleted} == {"data-db-2", "data-db-3"}
+
+
+@pytest.mark.parametrize("pair", ["recreate.with.move", "move.with.recreate"])
+def test_a_resource_that_is_recreated_with_another_class_moves(pair):
+    check_pair(Cache, pair)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
+from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA, ROTATION, TRUSTED_KEY_IDS
 from common.control.admission import OperationType as Type
 from common.control.condition import timestamp
 from common.kube.quantity import to_bytes
@@ -40,7 +40,6 @@ SCHEDULE_SECONDS = 600.0
 STALE_CACHE_SECONDS = 15.0
 RECREATE_SECONDS = 4.0
 _DISTANT_WINDOW = {"schedule": "0 0 15 * *", "duration": "1h"}
-_ROTATION = "rotation"
 
 
 def members_of(user: User) -> list[FakePod]:
@@ -93,13 +92,16 @@ def _grow(user: User) -> None:
 
 
 def _rotate_ca(user: User) -> None:
-    user.annotate(ROTATE_CA, user.unique(_ROTATION))
+    user.annotate(ROTATE_CA, user.unique("rotation"))
+
+
+def _ca_annotation(user: User, name: str) -> str:
+    secrets = (one for one in user.kubernetes.api.all(SECRET) if at(one, "metadata", "labels", INSTANCE) == user.name)
+    return next(filter(None, (at(secret, *ANNOTATIONS, name) for secret in secrets)), "")
 
 
 def _last_rotation(user: User) -> str:
-    """The CA's Secret records the request that it has carried out."""
-    values = (value for one in user.kubernetes.api.all(SECRET) for value in (at(one, *ANNOTATIONS) or {}).values())
-    return next((value for value in values if value.startswith(f"{_ROTATION}-")), "")
+    return _ca_annotation(user, ROTATION)
 
 
 def _remove_previous_ca(user: User) -> None:
@@ -110,6 +112,9 @@ def _remove_previous_ca(user: User) -> None:
         user.annotate(REMOVE_PREVIOUS_CA, _last_rotation(user))
         user.session.expect(lambda: "" if _last_rotation(user) == requested else "the CA is not rotated again")
     user.annotate(REMOVE_PREVIOUS_CA, requested)
+    user.session.expect(
+        lambda: "the previous CA is still trusted" if "," in _ca_annotation(user, TRUSTED_KEY_IDS) else ""
+    )
 
 
 def _hibernate(user: User) -> None:

@@ -187,4 +187,5 @@ nav:
       - Architecture: development/architecture.md
       - Design decisions: development/decisions.md
       - Test and release: development/testing.md
+      - Random histories: development/histories.md
       - The local cluster: repository/deploy/local/README.md

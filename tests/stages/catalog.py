@@ -166,6 +166,12 @@ RELEASE = (
     _simulations("etcd-simulations", 5000, "etcd"),
     _simulations("etcd-migration-simulations", 500, "etcd-import", "etcd-tls"),
     _simulations("es-simulations", 5000, "es"),
+    Stage(
+        "conformance",
+        "TRIAD_TIMINGS=during,with,after .venv/bin/python -m pytest tests/conformance -n auto --dist worksteal",
+        output=(r"\d+ passed in",),
+    ),
+    Stage("histories", "make histories", output=("^histories: 24 passed, 0 failed",)),
     *(Stage(f"storm-{number}", "make storms RUNS=1", output=('after each fault": "held"',)) for number in (1, 2, 3)),
 )
 

@@ -108,7 +108,9 @@ from common.snapshot.failure import Failure as Failure
 from common.testing.conformance.adapter import ConformanceAdapter as ConformanceAdapter
 from common.testing.conformance.replicated import ReplicatedAdapter as ReplicatedAdapter
 from common.testing.conformance.suite import check_pair as check_pair
+from common.testing.conformance.suite import check_sequence as check_sequence
 from common.testing.conformance.suite import conformance_pairs as conformance_pairs
+from common.testing.conformance.suite import random_sequences as random_sequences
 from common.testing.conformance.user import User as User
 from common.testing.conformance.user import UserAction as UserAction
 from common.testing.crashes import killed_after_each_write as killed_after_each_write

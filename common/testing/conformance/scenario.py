@@ -52,13 +52,18 @@ class Scenario:
         self.reports = Reports(self.user, self.manager, self.oracle, self.actions.values())
         self._writes = 0
         self._is_writable = False
-        self._lifted = 0
 
     def request(self, name: str) -> None:
         """Request an action."""
         self.kubernetes.log(f"=== {name}")
         self.user.requests.append(Request(name, self.actions[name], self.kubernetes.now))
         self.actions[name].request(self.user)
+
+    def lift(self, name: str) -> None:
+        """End the lasting state of an action, if it has one."""
+        if (lift := self.actions[name].lift) is not None:
+            self.kubernetes.log(f"=== end of {name}")
+            lift(self.user)
 
     def await_under_way(self, name: str) -> None:
         """Wait until the action that was just requested has begun to take effect, if it can."""
@@ -77,13 +82,11 @@ class Scenario:
 
     def finish(self) -> None:
         """Lift the lasting states, and require that the cluster converges with all its data."""
-        requested = {request.name: request.action for request in self.user.requests[self._lifted :]}
-        self._lifted = len(self.user.requests)
+        requested = {request.name: request.action for request in self.user.requests}
         for name, action in sorted(requested.items(), key=lambda entry: entry[1].lift_order):
             if action.lift is not None:
                 self.hold()
-                self.kubernetes.log(f"=== end of {name}")
-                action.lift(self.user)
+                self.lift(name)
         self.settle()
         if not self.wait(MAX_HOLD_SECONDS, lambda: not self.reports.listed()):
             self.oracle.fail(Check.STILL_REPORTED, self.reports.listed())

@@ -1,18 +1,18 @@
-"""Enumerates and runs the ordered pairs of an application's actions."""
+"""Enumerates and runs the ordered pairs and longer sequences of an application's actions."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import closing
 from itertools import product
 
 from common.testing.conformance.actions import REQUIRED
 from common.testing.conformance.scenario import AdapterFactory, Scenario, open_scenario
+from common.testing.conformance.sequences import ENDINGS, draw_sequence, parse_sequence
 from common.testing.conformance.user import UserAction
 from common.testing.kubernetes.cluster import FakeKubernetes
 
-TIMINGS = ("during", "with", "after")
 TIMINGS_VARIABLE = "TRIAD_TIMINGS"
 _RUNS = frozenset({"snapshot", "restore"})
 _STOPS_PODS = frozenset({"hibernate", "restart", "scale-down", "move"})
@@ -48,34 +48,56 @@ def _default_timings(pair: set[str]) -> tuple[str, ...]:
     return ("during", "with") if compete else ("during",)
 
 
+def random_sequences(adapter: AdapterFactory, seeds: Iterable[int]) -> list[str]:
+    """Name a sequence of four to eight actions with mixed timings for each seed."""
+    actions = declared_actions(adapter)
+    return [draw_sequence(actions, seed) for seed in seeds]
+
+
 def check_pair(adapter: AdapterFactory, pair: str) -> None:
     """Run one of `conformance_pairs`. Raises an AssertionError with the violated invariant and a trace."""
-    second, _, rest = pair.partition(".")
-    timing, _, first = rest.partition(".")
+    check_sequence(adapter, pair)
+
+
+def check_sequence(adapter: AdapterFactory, sequence: str) -> None:
+    """Like `check_pair`, for any number of actions, such as `scale-down.with.hibernate.during.upgrade`."""
     with open_scenario(adapter) as scenario:
-        if timing not in TIMINGS or not {first, second} <= scenario.actions.keys():
-            raise ValueError(f"{pair} is not a pair of the adapter's actions, such as hibernate.during.upgrade")
-        scenario.kubernetes.log(f"=== pair {pair}")
-        _prepare(scenario, first, second)
-        scenario.request(first)
-        if timing == "during":
-            scenario.await_under_way(first)
-        elif timing == "after":
-            scenario.hold()
-        scenario.request(second)
+        steps = parse_sequence(sequence, scenario.actions)
+        names = [step.name for step in steps if step.name not in ENDINGS]
+        scenario.kubernetes.log(f"=== sequence {sequence}")
+        _prepare(scenario, names)
+        previous = ""
+        for step in steps:
+            _await_turn(scenario, step.timing, previous)
+            if step.name in ENDINGS:
+                scenario.lift(ENDINGS[step.name])
+            else:
+                scenario.request(step.name)
+            previous = step.name
         scenario.finish()
-        if first == second:
-            scenario.reports.check_exercised(scenario.actions[first])
+        if len(names) == 2 and names[0] == names[1]:
+            scenario.reports.check_exercised(scenario.actions[names[0]])
             scenario.raise_violation()
 
 
-def _prepare(scenario: Scenario, first: str, second: str) -> None:
-    if scenario.actions[first].creates or scenario.actions[second].creates:
+def _await_turn(scenario: Scenario, timing: str, previous: str) -> None:
+    if timing == "during":
+        scenario.await_under_way(ENDINGS.get(previous, previous))
+    elif timing == "after":
+        scenario.hold()
+    elif timing != "with":
+        scenario.wait(float(timing.removesuffix("s")))
+
+
+def _prepare(scenario: Scenario, names: Sequence[str]) -> None:
+    if any(scenario.actions[name].creates for name in names):
         return
     scenario.user.submit()
     scenario.settle()
-    names = [first] if first == second or (first, second) == ("hibernate", "resume") else [first, second]
-    for name in sorted(names, key=lambda name: name == "resume"):  # the others need a running cluster
+    prepared = [name for name in dict.fromkeys(names) if name != "resume"]
+    if "resume" in names and "hibernate" not in names[: names.index("resume")]:
+        prepared.append("resume")  # last, because the others need a running cluster
+    for name in prepared:
         if (prepare := scenario.actions[name].prepare) is not None:
             prepare(scenario.user)
     scenario.forecasts.clear()

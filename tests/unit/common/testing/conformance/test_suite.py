@@ -5,7 +5,14 @@ import re
 import pytest
 
 from common.testing.conformance.actions import REQUIRED
-from common.testing.conformance.suite import TIMINGS_VARIABLE, check_pair, conformance_pairs
+from common.testing.conformance.sequences import parse_sequence
+from common.testing.conformance.suite import (
+    TIMINGS_VARIABLE,
+    check_pair,
+    check_sequence,
+    conformance_pairs,
+    random_sequences,
+)
 from tests.conformance.minimal import Peers
 
 
@@ -52,5 +59,27 @@ def test_a_failure_names_the_pair_and_the_invariant_and_repeats_exactly():
             check_pair(Forgetful, "upgrade.during.snapshot")
         return raised.value.__notes__[0]
 
-    assert re.search("pair upgrade.during.snapshot.*sets version to 1.1.*operator deletes Pod db-2", trace(), re.DOTALL)
+    assert re.search("upgrade.during.snapshot.*sets version to 1.1.*operator deletes Pod db-2", trace(), re.DOTALL)
     assert trace() == trace()
+
+
+def test_a_sequence_runs_from_right_to_left_with_its_timings():
+    adapters = []
+
+    def adapter(kubernetes):
+        adapters.append(Peers(kubernetes))
+        return adapters[-1]
+
+    check_sequence(adapter, "growth.after.unpause.2s.restart.30s.upgrade.with.pause")
+    requests = adapters[0].user.requests
+    delays = [(request.name, round(request.time - requests[0].time)) for request in requests]
+    assert delays[:3] == [("pause", 0), ("upgrade", 0), ("restart", 30)]
+    assert re.search("end of pause.*deletes Pod db-0.*=== growth", " ".join(adapters[0].kubernetes.trace))
+
+
+def test_seeds_give_repeatable_sequences_that_use_every_action():
+    names = random_sequences(Peers, range(100))
+    assert names == random_sequences(Peers, range(100))
+    sequences = [parse_sequence(name, REQUIRED) for name in names]
+    assert set(map(len, sequences)) == {4, 5, 6, 7, 8}
+    assert {step.name for steps in sequences for step in steps} >= {*REQUIRED, "unpause", "open-window"}

@@ -9,6 +9,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates import rules, secret_annotations
+from common.certificates.calls import DropAuthority
 from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
 from common.certificates.observation import RotationContext
 from common.certificates.spec import BACKDATE_SECONDS
@@ -44,7 +45,10 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
             leaf, issuer=issuer, subject=subject, not_before=observed.now, not_after=observed.now + needed.life
         )
         tls = replace(tls, leaves={**tls.leaves, TRANSPORT: current})
-    return (*rules.certificate_steps(needed, tls, _rotation_state(observed)), *_copy_steps(observed))
+    steps = rules.certificate_steps(needed, tls, _rotation_state(observed))
+    if observed.taking_over and not can_remove_previous_ca(observed):  # the nodes still need the source's CA
+        steps = tuple(step for step in steps if not isinstance(step.action, DropAuthority))
+    return (*steps, *_copy_steps(observed))
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:

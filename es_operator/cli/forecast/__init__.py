@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
+from common.operations.window import Window
 from common.sdk import Reason, Refused
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from es_operator.api import v1_config, v1_restore
@@ -62,7 +63,8 @@ async def _restarts_for_destination(edit: Edit) -> tuple[Restart, ...]:
     start = await observe_edit(edit)
     changed = changed_access(start.templates.desired, desired_templates(start.observed))
     pods = {pod.name for pod in start.observed.pods if pod.group in changed}
-    return tuple(restart for restart in predict(start).restarts if restart.pod in pods)
+    in_window = replace(start.observed, operations=replace(start.observed.operations, window=Window()))
+    return tuple(restart for restart in predict(replace(start, observed=in_window)).restarts if restart.pod in pods)
 
 
 def predict(start: Start) -> Forecast:

@@ -45,7 +45,8 @@ def without_transients(observed: Observation) -> Observation:
     """Return the cluster once what ends by itself has ended: pods in transit, recoveries, snapshots, restores."""
     going = () if stuck_terminating_reason(observed) else [pod.name for pod in observed.pods if pod.leaving]
     observed = replace(without_pods(observed, going), tls=replace(observed.tls, untrusting_pods=(), stale=()))
-    observed = replace(observed, backup_operations=(), is_restoring=False)
+    snapshots = replace(observed.snapshots, runs=tuple(run for run in observed.snapshots.runs if not run.running))
+    observed = replace(observed, snapshots=snapshots, backup_operations=(), is_restoring=False)
     if observed.environment.previous_objects:
         environment = replace(observed.environment, previous_objects=())
         retained = tuple(pvc for pvc in observed.claims if not pvc.terminating)
@@ -68,6 +69,14 @@ def without_transients(observed: Observation) -> Observation:
         pods=tuple(replace(pod, ready_since=0.0) if pod.ready else pod for pod in observed.pods),
         claims=tuple(replace(c, capacity=c.requested) if c.growing and not c.complaint else c for c in observed.claims),
     )
+
+
+def after_takeover(observed: Observation) -> Observation:
+    """Return the cluster once its takeover is committed, so that the edits which wait for that are predicted too."""
+    record = observed.record
+    if record is None or record.takeover is None:
+        return observed
+    return replace(observed, record=replace(record, takeover=replace(record.takeover, committed=True)))
 
 
 def without_obstacles(observed: Observation) -> Observation:

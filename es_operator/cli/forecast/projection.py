@@ -47,7 +47,7 @@ class Projection:
 
     def __init__(self, start: Start) -> None:
         self._start = start
-        self._observed = model.with_pods(model.without_transients(start.observed))
+        self._observed = model.with_pods(model.without_transients(model.after_takeover(start.observed)))
         self._applied: dict[str, Template] = {}
         """The templates that differ from those before the edit, by workload."""
         self._effects = Effects(start, self._observed)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
 
 import msgspec
@@ -26,6 +27,7 @@ from es_operator.observation.state import KeystoreState, SecureSettingsState
 from es_operator.observe.cluster import observe_security, with_cluster_state, with_imbalance, with_volume_expansion
 from es_operator.observe.repositories import with_repositories
 from es_operator.rules.keystore import s3_plugin_is_bundled
+from es_operator.rules.move_progress import is_stable
 from es_operator.rules.move_records import has_moves
 
 
@@ -131,6 +133,8 @@ def _unknown(before: Observation | None, after: Observation, *, queried: bool) -
         yield f"Whether {format_names(orphans)} restart: their StatefulSet does not exist at the moment."
     if not after.workloads:
         return
+    if _may_rebalance_later(after):
+        yield "Whether a master restarts to leave a crowded Kubernetes node: the cluster is not stable yet."
     if not queried and has_moves(after):
         yield "Whether the data fits on the new volumes: the nodes could not be asked."
     if before is None:
@@ -139,3 +143,11 @@ def _unknown(before: Observation | None, after: Observation, *, queried: bool) -
     new_destinations = s3_destinations(after) and s3_destinations(after) != s3_destinations(before)
     if new_destinations and not queried and after.hub.image and not s3_plugin_is_bundled(after):
         yield "Whether the nodes restart to install repository-s3: they could not be asked for their plugins."
+
+
+def _may_rebalance_later(observed: Observation) -> bool:
+    masters = observed.layout.masters
+    if not observed.operations.rebalances or len(masters) < 3 or (is_stable(observed) and not observed.move.group):
+        return False
+    counts = Counter(pod.machine for pod in observed.pods if pod.name in masters and pod.machine)
+    return any(count * 2 >= len(masters) for count in counts.values())

@@ -10,7 +10,7 @@ from common.control.admission import OperationType
 from common.control.outcome import with_reason
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps
 from common.operations.gate import Gate
-from common.operations.hibernation import hibernation_blocker, with_hibernation, with_stop_blocker
+from common.operations.hibernation import hibernation_blocker, with_stop_blocker
 from common.operations.report import with_gate
 from common.operations.settings import with_operations
 from common.sdk import Apply, Plan, Refused, Step, apply_all
@@ -270,4 +270,4 @@ def _with_hibernation(observed: Observation, gate: Gate, plan: Plan) -> Plan:
         return hibernation.with_stopped_state(observed, plan)
     if (blocker := hibernation_blocker(gate)) is not None:
         return with_stop_blocker(plan, blocker)
-    return with_hibernation(plan, state, [pod.name for pod in observed.pods]) if _hibernates(observed, gate) else plan
+    return hibernation.with_state(observed, plan, state) if _hibernates(observed, gate) else plan

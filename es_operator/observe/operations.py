@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from common.control.admission import Operation, OperationType
 from common.control.failures import FAILED
-from common.sdk import JOB, CustomResource, Key, World
+from common.sdk import JOB, CustomResource, Job, Key, World
 from common.snapshot.jobs import on_demand_job_name
+from common.snapshot.observe import job_start_error, jobs_with_pods
 from common.snapshot.on_demand import FINAL_PHASES
 from common.snapshot.operations import reported_obstacle, run_operation, snapshot_operations
 from es_operator.api import v1_restore, v1_snapshot
-from es_operator.objects.backup import VERIFICATION_LABEL
+from es_operator.objects.backup import RESTORE_APPLICATION, VERIFICATION_LABEL
 from es_operator.objects.restore import RESTORE_JOB_SUFFIX, RESTORE_LABEL
 from es_operator.observation.backup import BackupObservation
 
@@ -33,7 +36,17 @@ def _restores(key: Key, world: World) -> Iterator[Operation]:
         if job is None:
             yield run_operation(OperationType.RESTORE, restore.metadata, obstacle=_obstacle(restore, world.now))
         elif job.end is None:
-            yield run_operation(OperationType.RESTORE, restore.metadata, started=True)
+            yield _started_restore(key, restore, job, world)
+
+
+def _started_restore(key: Key, restore: CustomResource, job: Job, world: World) -> Operation:
+    """A pod that cannot start may do so at any moment, so its restore keeps its turn."""
+    operation = run_operation(OperationType.RESTORE, restore.metadata, started=True)
+    pods = next((pods for found, pods in jobs_with_pods(key, world, RESTORE_APPLICATION) if found is job), [])
+    if not job_start_error(job, pods):
+        return operation
+    remedy = "its pod cannot start; fix what its status names, or delete the ElasticsearchRestore"
+    return replace(operation, description=f"{operation.description} ({remedy})")
 
 
 def _obstacle(restore: CustomResource, now: float) -> str:

@@ -5,7 +5,7 @@ Nothing here depends on a rule. `operations.py` adds what is only reported.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -17,8 +17,8 @@ from common.sdk import Plan, Reason, format_names
 from es_operator.api.versions import Version
 from es_operator.observation.cluster import Observation
 
-RESUME_TIMEOUT_SECONDS = 1800.0
-"""How long shards may be missing after a resume. Then a snapshot of the others, or a restore, no longer waits."""
+START_TIMEOUT_SECONDS = 1800.0
+"""How long snapshots wait once a pod is ready. A shard may never start, or only the operator may be locked out."""
 
 
 def base_gate(observed: Observation) -> Gate:
@@ -52,26 +52,32 @@ def with_admission(observed: Observation, plan: Plan, operation: Operation) -> P
 
 
 def _creation(observed: Observation) -> Operation | None:
-    if observed.cluster_uuid or observed.taking_over:
+    if observed.cluster_uuid or observed.taking_over or _is_overdue(observed):
         return None
     return Operation(OperationType.CREATE, "the first master election", started=True)
 
 
 def _stop_or_start(observed: Observation) -> Operation | None:
+    """A resource that is recreated for retained volumes starts its nodes as a hibernated one does."""
     state = observed.operations.hibernation
-    if not (state.stopped or state.resuming):
-        return None
-    return hibernation_operation(state, (), persistent=True, serving=_has_resumed(observed))
+    if state.stopped:
+        return hibernation_operation(state, (), persistent=True, serving=False)
+    recreated = bool(observed.cluster_uuid) and not observed.reported_uuid
+    if (state.resuming or recreated) and not _has_resumed(observed):
+        return Operation(OperationType.RESUME, "the start of the nodes", started=True)
+    return None
 
 
 def _has_resumed(observed: Observation) -> bool:
     """Whether every shard has started, or no more will."""
     health = observed.health
-    if health is None:
-        return False
-    if health.status != "red" or not (observed.missing or health.busy):
+    if health is not None and (health.status != "red" or not (observed.missing or health.busy)):
         return True
-    return any(observed.now - pod.created > RESUME_TIMEOUT_SECONDS for pod in observed.pods)
+    return _is_overdue(observed)
+
+
+def _is_overdue(observed: Observation) -> bool:
+    return any(pod.ready and observed.now - pod.ready_since > START_TIMEOUT_SECONDS for pod in observed.pods)
 
 
 def _snapshots_and_restores(observed: Observation) -> Iterator[Operation]:
@@ -95,6 +101,12 @@ def move_operation(pvcs: list[str]) -> Operation:
     return Operation(OperationType.VOLUME_MOVE, f"the replacement of PVC {format_names(pvcs)}")
 
 
+def scale_up_operation(nodes: Sequence[str]) -> Operation:
+    """Return the operation that adds these nodes."""
+    description = f"the addition of {format_names(nodes)}"
+    return Operation(OperationType.SCALE_UP, description, exemptions=(Exemption.ONLINE_RESTORE,))
+
+
 def removal_operation(observed: Observation) -> Operation:
     """Return the operation that removes the leaving nodes: a scale-down, or the last step of a volume move."""
     names = format_names(observed.leaving)
@@ -103,6 +115,13 @@ def removal_operation(observed: Observation) -> Operation:
         return Operation(OperationType.VOLUME_MOVE, f"the drain of the extra node {names}", True, identity="extra")
     started = not _nodes_handing_over(observed).isdisjoint(observed.leaving)
     return Operation(OperationType.SCALE_DOWN, f"the drain of {names}", started)
+
+
+def cleanup_operation(observed: Observation) -> Operation:
+    """Return the last step of a scale-down or a volume move. The record of a move may be gone by then."""
+    moves = observed.move.finishing or OperationType.VOLUME_MOVE in observed.reported_operations
+    type_ = OperationType.VOLUME_MOVE if moves else OperationType.SCALE_DOWN
+    return Operation(type_, "the deletion of the drained PVCs", started=True, identity="cleanup")
 
 
 def _nodes_handing_over(observed: Observation) -> set[str]:

@@ -25,23 +25,36 @@ from es_operator.rules.validation import has_data_role
 def hibernation_gate(observed: Observation) -> Gate:
     """Return the base gate with a requested hibernation. Once that has begun, only a PVC can keep a pod running."""
     state = observed.operations.hibernation
+    gate = base_gate(observed)
     if not state.requested:
-        return base_gate(observed)
+        return gate
     stateful = (g for g in observed.layout.groups if g.count and (g.node_set.master or g.node_set.data))
     operation = hibernation_operation(
         state,
         pvcs_lost_by_stopping(observed),
         persistent=state.stopped or all(_keeps_data(observed, group) for group in stateful),
         serving=False,
-        obstacle="" if state.stopped else _needed_for_resume(observed),
+        obstacle="" if state.stopped else _needed_for_resume(observed) or _verification(observed, gate),
     )
-    return base_gate(observed).including(operation)
+    return gate.including(operation)
 
 
 def pvcs_lost_by_stopping(observed: Observation) -> list[Pvc]:
     """Return the terminating PVCs whose pods have not been told to stop."""
     running = {pod.name for pod in observed.pods if not pod.leaving}
     return [pvc for pvc in observed.terminating_pvcs if pvc.node in running]
+
+
+def missing_pvcs(observed: Observation) -> list[str]:
+    """Return the PVCs that the master and data nodes of the StatefulSets lack. Hibernated ones had them before."""
+    present = {pvc.node for pvc in observed.claims if not pvc.terminating}
+    names = []
+    for group in observed.layout.groups:
+        workload = observed.workload_for(group)
+        if workload is not None and (group.node_set.master or group.node_set.data):
+            nodes = (workload.node(ordinal) for ordinal in range(workload.replicas))
+            names += [f"{observed.layout.claim_of(group)}-{node}" for node in nodes if node not in present]
+    return names
 
 
 def _keeps_data(observed: Observation, group: NodeGroup) -> bool:
@@ -53,10 +66,21 @@ def _keeps_data(observed: Observation, group: NodeGroup) -> bool:
 
 
 def _needed_for_resume(observed: Observation) -> str:
-    """Name an edit that goes first even if it has not begun, because the nodes could not all start with it."""
+    """Name what goes first even if it is not under way, because the nodes could not all start without it."""
+    if not observed.cluster_uuid:
+        return "the first master election"
     if drained := observed.draining or [w.name for w in observed.workloads if _needs_drain(observed, w)]:
         return f"the drain of {format_names(drained)}"
+    if observed.move.group and (awaited := missing_pvcs(observed)):
+        return f"the creation of PVC {format_names(awaited)}"
     return "the upgrade to finish" if versions_in_use(observed) - {target_release(observed).version} else ""
+
+
+def _verification(observed: Observation, gate: Gate) -> str:
+    """Name a Job that verifies a repository. It would fail, and the schedule would be reported as broken."""
+    snapshots = {operation.identity for operation in gate.operations}
+    jobs = (run.name for run in observed.snapshots.runs if run.running and not run.complaint)
+    return next((f"Job {name}" for name in jobs if name not in snapshots), "")
 
 
 def _needs_drain(observed: Observation, workload: Workload) -> bool:
@@ -99,11 +123,17 @@ def _preparation_steps(observed: Observation) -> tuple[Step, ...]:
     return tuple(Step(call, "Preparing the nodes to hibernate", alone=True) for call in (*calls, ConfirmStop()))
 
 
+def with_state(observed: Observation, plan: Plan, state: Hibernation) -> Plan:
+    """Report a cluster that is stopping, stopped or about to resume."""
+    missing = missing_pvcs(observed) if state.requested and state.stopped else []
+    return with_hibernation(plan, state, [pod.name for pod in observed.pods], missing)
+
+
 def with_stopped_state(observed: Observation, plan: Plan) -> Plan:
     """Report a paused or refused cluster as hibernated, and not as down, for as long as its pods are stopped."""
     if not observed.operations.hibernation.stopped:
         return plan
-    stopped = with_hibernation(plan, Hibernation(requested=True, stopped=True), [pod.name for pod in observed.pods])
+    stopped = with_state(observed, plan, Hibernation(requested=True, stopped=True))
     kept = {condition.type: condition for condition in plan.conditions if condition.type == "Progressing"}
     conditions = tuple(kept.get(condition.type, condition) for condition in stopped.conditions)
     return replace(plan, conditions=conditions, metrics=stopped.metrics)

@@ -9,9 +9,16 @@ from msgspec.structs import replace
 from common.certificates.secret_annotations import ROTATE_CA
 from common.control.admission import Exemption, Operation, OperationType
 from common.operations.gate import Gate
-from common.sdk import format_names
+from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation.cluster import Observation
-from es_operator.rules.admission import move_operation, removal_operation, versions_in_use
+from es_operator.rules.admission import (
+    cleanup_operation,
+    move_operation,
+    removal_operation,
+    scale_up_operation,
+    versions_in_use,
+)
+from es_operator.rules.bootstrap import FIRST_POD_DELAY_SECONDS
 from es_operator.rules.drain import drain_blocker, drain_needs_restart
 from es_operator.rules.hibernation import hibernation_gate
 from es_operator.rules.move_progress import move_problems
@@ -19,7 +26,7 @@ from es_operator.rules.move_records import desired_moves
 from es_operator.rules.rebalancing import rebalance_operation
 from es_operator.rules.remediation import replace_broken_pods, replace_rejected_nodes
 from es_operator.rules.rollout_predicates import rollout_operation
-from es_operator.rules.storage import expand_full_volumes, expand_volumes, unexpandable_pvc
+from es_operator.rules.storage import deletable_pvc, expand_full_volumes, expand_volumes, unexpandable_pvc
 from es_operator.rules.takeover import jobs_blocker
 from es_operator.rules.upgrade import requested_upgrade, target_release
 
@@ -42,6 +49,7 @@ def cluster_gate(observed: Observation) -> Gate:
         _repair(observed),
         _growth(observed),
         _scale_up(observed),
+        cleanup_operation(observed) if deletable_pvc(observed) is not None else None,
         _removal(observed),
         rollout_operation(observed) if observed.outdated else None,
         _next_upgrade(observed),
@@ -68,20 +76,34 @@ def _growth(observed: Observation) -> Operation | None:
     growth = Operation(OperationType.GROWTH, "the expansion of the PVCs")
     if expand_volumes(observed) is not None or expand_full_volumes(observed) is not None:
         return replace(growth, obstacle="the cluster to resume") if observed.operations.hibernation.stopped else growth
+    for group in observed.layout.groups:
+        for deleted in (pvc for pvc in group_pvcs(observed, group) if pvc in observed.terminating_pvcs):
+            if deleted.requested < volume_bytes(group):
+                return replace(growth, obstacle=f"PVC {deleted.name}, which is being deleted")
     pvc = unexpandable_pvc(observed)
     return None if pvc is None else replace(growth, obstacle=f"StorageClass {pvc.storage_class} to allow it")
 
 
 def _scale_up(observed: Observation) -> Operation | None:
-    if not observed.cluster_uuid or observed.source.stateful_sets:
+    if not observed.cluster_uuid or not observed.workloads or observed.source.stateful_sets:
         return None
     names = []
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
         added = group.nodes[existing.replicas if existing else 0 : group.spec_count]
         names += [name for name in added if observed.pod(name) is None]
-    description = f"the addition of {format_names(names)}"
-    return Operation(OperationType.SCALE_UP, description, exemptions=(Exemption.ONLINE_RESTORE,)) if names else None
+        if observed.health is not None and not group.ephemeral and group.name != observed.move.group:
+            names += [name for name in observed.missing if name in group.nodes and _is_new(observed, name)]
+    return scale_up_operation(names) if names else None
+
+
+def _is_new(observed: Observation, node: str) -> bool:
+    """Whether a node has yet to start on its volume for the first time."""
+    pod = observed.pod(node)
+    pvc = next((pvc for pvc in observed.claims if pvc.node == node), None)
+    if pod is None or pvc is None:
+        return pod is None and pvc is None
+    return not pod.started and pod.created - pvc.created <= FIRST_POD_DELAY_SECONDS
 
 
 def _removal(observed: Observation) -> Operation | None:
@@ -124,7 +146,9 @@ def _ca_rotation(observed: Observation) -> Operation | None:
     tls = observed.tls
     if tls.authority is None:
         return None
-    if tls.rotating:
+    if tls.rotating and observed.taking_over:
+        obstacle = "the takeover to be committed"
+    elif tls.rotating:
         obstacle = "" if tls.untrusting_pods or tls.stale else "the clients to load the new CA"
     elif observed.meta.annotations.get(ROTATE_CA, "") not in ("", tls.authority.rotation):
         obstacle = "every node to be in service"
@@ -136,7 +160,8 @@ def _ca_rotation(observed: Observation) -> Operation | None:
 
 def _last_steps(observed: Observation, gate: Gate) -> Iterator[Operation]:
     """Yield the operations with no step left, until their pods have started or gone. Only the status knows them."""
-    if not observed.missing and all(pod.ready and not pod.leaving for pod in observed.pods):
+    complete = not observed.missing and len(observed.pods) == observed.layout.size
+    if complete and all(pod.ready and not pod.leaving for pod in observed.pods):
         return
     for type_, description in _LAST_STEPS.items():
         if type_ in observed.reported_operations and gate.find(type_) is None:

@@ -82,7 +82,9 @@ def awaited_restart(observed: Observation, destination: Destination, *, starting
 def awaited_pods(observed: Observation) -> Reason | None:
     """Return the pods that stop or start now. A shard without a replica fails a snapshot until its node is back."""
     stopping = [pod.name for pod in observed.pods if pod.leaving and observed.now <= pod.ends]
-    starting = [pod.name for pod in observed.pods if _is_starting(observed, pod) and not pod.trouble]
+    new = (pod for pod in observed.pods if observed.now - pod.created < STARTUP_SECONDS and not pod.trouble)
+    joining = observed.reported_nodes < observed.ready  # the port opens before the node joins
+    starting = [pod.name for pod in new if joining or not pod.ready]
     if stopping:
         return Reason(OPERATION_WAITS, f"Waiting for {format_names(stopping)} to terminate")
     return Reason(OPERATION_WAITS, f"Waiting for {format_names(starting)} to start") if starting else None

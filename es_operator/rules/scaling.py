@@ -11,7 +11,9 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.settings import MINIMUM_MASTERS_SETTING
 from es_operator.observation.upgrade import Release
+from es_operator.rules.admission import scale_up_operation
 from es_operator.rules.bootstrap import initial_masters
+from es_operator.rules.hibernation import hibernation_gate
 
 
 def desired_workloads(observed: Observation, release: Release) -> Iterator[Manifest]:
@@ -29,14 +31,19 @@ def next_replicas(observed: Observation, group: NodeGroup) -> int:
     """
     existing = observed.workload_for(group)
     if existing is None:
-        return max(group.count, _orphaned_replicas(observed, group))
+        return max(group.count if _may_add(observed, group) else 0, _orphaned_replicas(observed, group))
     if group.count <= existing.replicas:
         return existing.replicas if group.workload == "StatefulSet" else group.count
-    if group.node_set.master and initial_masters(observed):
+    if not _may_add(observed, group) or (group.node_set.master and initial_masters(observed)):
         return existing.replicas
     if group.node_set.master and not minimum_masters_covers(observed, len(observed.layout.masters)):
         return existing.replicas + _can_add_master(observed, group)
     return group.count
+
+
+def _may_add(observed: Observation, group: NodeGroup) -> bool:
+    """A hibernated StatefulSet records only the nodes that have a volume, so that the loss of one is noticed."""
+    return hibernation_gate(observed).admits(scale_up_operation(group.nodes))
 
 
 def observed_replicas(observed: Observation, workload: Manifest) -> int | None:

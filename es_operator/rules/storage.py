@@ -7,6 +7,7 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
+from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.control.storage import GrowClaim, await_expansion
 from common.kube.quantity import to_bytes
 from common.operations.growth import VolumeUsage, grow_volumes, usage_metrics
@@ -17,6 +18,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.workloads import Pod, Pvc, Workload
+from es_operator.rules.admission import base_gate, cleanup_operation
 from es_operator.rules.move_records import desired_move
 from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
@@ -207,12 +209,24 @@ def delete_drained_pvcs(observed: Observation) -> Plan | None:
         elif _is_retained(observed, pvc):
             why = f"Keeping PVC {pvc.name}: storage.whenScaledDown is now Retain"
             steps.append(Step(calls.KeepClaim(pvc.name, pvc.uid), why))
-        elif pvc.node in observed.leaving or observed.pod(pvc.node) or terminating_pvc_blocker(observed):
-            continue
-        elif observed.cluster is not None and observed.cluster.is_complete_without(pvc.node):
-            why = f"Deleting PVC {pvc.name}: its node was drained and removed"
-            steps.append(Step(calls.DeleteDrainedClaim(pvc.name, pvc.uid, pvc.node), why))
+    if (unused := deletable_pvc(observed)) is not None and base_gate(observed).admits(cleanup_operation(observed)):
+        # One in each plan, because the executor would stop at a PVC that has gone since the observation.
+        why = f"Deleting PVC {unused.name}: its node was drained and removed"
+        steps.append(Step(calls.DeleteDrainedClaim(unused.name, unused.uid, unused.node), why))
+        return Plan(tuple(steps), requeue_after=REQUEUE_SOON_SECONDS)
     return Plan(tuple(steps)) if steps else None
+
+
+def deletable_pvc(observed: Observation) -> Pvc | None:
+    """Return a drained PVC whose node has gone, and that neither the spec nor the cluster needs."""
+    for pvc in observed.claims:
+        if not pvc.drained or pvc.terminating or pvc.node in observed.layout.nodes or _is_retained(observed, pvc):
+            continue
+        if pvc.node in observed.leaving or observed.pod(pvc.node) or terminating_pvc_blocker(observed):
+            continue
+        if observed.cluster is not None and observed.cluster.is_complete_without(pvc.node):
+            return pvc
+    return None
 
 
 def _is_retained(observed: Observation, pvc: Pvc) -> bool:

@@ -144,12 +144,8 @@ def prepare_upgrade(observed: Observation) -> Plan | None:
     plan = step(release.prerequisite, why=release.blocker.message, requeue_after=UPGRADE_POLL_SECONDS)
     if not isinstance(release.prerequisite, Apply):
         return plan
-    return with_admission(observed, plan, _PRE_UPGRADE_SNAPSHOT) if _may_take_snapshot(observed) else None
-
-
-def _may_take_snapshot(observed: Observation) -> bool:
-    """The executor sees only the caches, in which a resume lasts until the status has reported its end."""
-    return base_gate(replace(observed, cluster=None)).admits(_PRE_UPGRADE_SNAPSHOT)
+    admitted = base_gate(observed).admits(_PRE_UPGRADE_SNAPSHOT)
+    return with_admission(observed, plan, _PRE_UPGRADE_SNAPSHOT) if admitted else None
 
 
 def _upgrade_started(observed: Observation, desired: Version) -> bool:

@@ -80,7 +80,8 @@ class Clusters:
     def mark_formed(self, name: str) -> None:
         """Record a UUID, as the operator does after the first election, for which there are no nodes here."""
         eventually(lambda: self.condition(name, "Available"))
-        self.core.patch_namespaced_config_map(f"{name}-es-config", self.namespace, {"data": {"cluster-uuid": "formed"}})
+        patch = {"status": {"clusterUUID": "formed"}}
+        self._custom.patch_namespaced_custom_object_status(HUB, "v1", self.namespace, PLURAL, name, patch)
 
     def delete(self, name: str, group: str = HUB) -> None:
         self._custom.delete_namespaced_custom_object(group, "v1", self.namespace, PLURAL, name)

@@ -61,6 +61,17 @@ async def test_job_that_was_planned_at_the_same_moment_as_another_waits_for_it(c
     assert await caches.job_args(key)
 
 
+async def test_restore_whose_pod_is_rejected_keeps_its_turn_and_names_the_remedy(caches):
+    (step,) = (await caches.plan(request(caches, RESTORE, "one"))).steps
+    job = {"metadata": dict(step.action.object["metadata"]), "status": {"startTime": timestamp(caches.world.now)}}
+    caches.world.store(JOB).put(msgspec.convert(job, Job))
+    snapshot = request(caches, SNAPSHOT, "two")
+    assert "delete the ElasticsearchRestore" in await awaited(caches, snapshot)
+    caches.world.custom[RESTORE.key].discard("ns", "one")
+    caches.world.store(JOB).discard("ns", job["metadata"]["name"])
+    assert await caches.job_args(snapshot)
+
+
 async def test_two_restores_whose_jobs_were_not_admitted_do_not_wait_for_each_other(caches):
     first = request(caches, RESTORE, "one", phase="Restoring")
     second = request(caches, RESTORE, "two", phase="Restoring")

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from common.control.admission import Operation, OperationType
 from common.control.plan import Apply
 from common.operations.balance import ANNOTATION
-from common.snapshot.observation import ObservedCronJob, ObservedSnapshots
+from common.snapshot.observation import ObservedCronJob, ObservedRun, ObservedSnapshots
 from es_operator.analyze import analyze
 from es_operator.observation import calls
 from tests.support.es.observations import (
@@ -111,6 +111,17 @@ def test_master_gets_no_removal_record_before_its_turn():
     assert next_calls(during(observed, SNAPSHOT)) == []
 
 
+def test_hibernation_waits_for_the_verification_of_a_repository():
+    verifying = ObservedSnapshots(runs=(ObservedRun(name="c-repository-1", schedule="daily", started=NOW),))
+    assert replicas(running(spec_of(hibernated=True), snapshots=verifying)) == [3]
+
+
+def test_drained_pvcs_are_deleted_one_at_a_time_and_not_during_a_restore():
+    claims = tuple(replace(move.pvc(f"c-es-all-{ordinal}"), drained=True) for ordinal in (3, 4))
+    assert [call.node for call in next_calls(running(claims=claims))] == ["c-es-all-3"]
+    assert next_calls(during(running(claims=claims), RESTORE, started=True)) == []
+
+
 def test_nodes_are_added_during_a_restore():
     assert replicas(during(asks_for(running(), spec_of(node_set(count=4))), RESTORE, started=True)) == [4]
 
@@ -156,12 +167,18 @@ def test_schedules_are_suspended_during_creation_a_restore_and_a_snapshot_that_a
 def test_schedules_resume_once_the_shards_have_started_or_no_more_will():
     observed = running(SCHEDULED)
     operations = replace(observed.operations, hibernation=replace(observed.operations.hibernation, resuming=True))
-    pods = tuple(replace(pod, created=NOW - 600) for pod in observed.pods)
-    observed = replaced(observed, operations=operations, pods=pods)
+    observed = replaced(observed, operations=operations)
     recovering = with_cluster(observed, health=health("red", initializing_shards=1))
     assert suspended(replaced(observed, cluster=None)) == suspended(recovering) == [True]
     assert suspended(observed) == suspended(with_cluster(observed, health=health("red"))) == [False]
     assert suspended(replaced(recovering, now=NOW + 1800)) == [False]
+
+
+@pytest.mark.parametrize("record", [None, running().record], ids=["new", "recreated"])
+def test_schedules_start_although_the_operator_never_reaches_the_nodes(record):
+    observed = replaced(running(SCHEDULED), cluster=None, record=record)
+    assert suspended(observed) == [True]
+    assert suspended(replaced(observed, now=NOW + 1800)) == [False]
 
 
 def test_schedule_keeps_its_destination_until_the_nodes_can_reach_the_new_one():

@@ -46,6 +46,7 @@ def stopped(observed):
         observed,
         operations=replace(observed.operations, hibernation=hibernation),
         workloads=tuple(replace(workload, stopped=True) for workload in observed.workloads),
+        claims=tuple(Pvc(name=f"data-{p.name}", uid=p.name, group=p.group, node=p.name) for p in observed.pods),
         pods=(),
         cluster=None,
     )
@@ -81,6 +82,21 @@ def test_nodes_that_were_removed_from_the_spec_meanwhile_resume_to_be_drained():
     observed = stopped(asks_for(running(), spec_of(node_set(count=2), hibernated=True)))
     assert applied(observed, "StatefulSet")[0]["metadata"]["annotations"][HIBERNATED_REPLICAS] == "3"
     assert replicas(stopped(asks_for(running(), spec_of(node_set(count=2))))) == [3]
+
+
+def test_pvc_that_is_deleted_meanwhile_is_reported():
+    observed = stopped(running(spec_of(hibernated=True)))
+    degraded = condition(replaced(observed, claims=observed.claims[1:]), "Degraded")
+    assert (degraded.status, degraded.reason) == ("True", "VolumesMissing")
+    assert "data-c-es-all-0" in degraded.message
+
+
+def test_nodes_that_are_added_meanwhile_count_from_the_resume():
+    node_sets = (node_set(count=4), node_set("new", 2))
+    observed = stopped(asks_for(running(), spec_of(*node_sets, hibernated=True)))
+    recorded = [found["metadata"]["annotations"][HIBERNATED_REPLICAS] for found in applied(observed, "StatefulSet")]
+    assert recorded == ["3", "0"]
+    assert replicas(stopped(asks_for(running(), spec_of(*node_sets)))) == [4, 2]
 
 
 def test_node_set_cannot_be_removed_while_it_is_stopped():

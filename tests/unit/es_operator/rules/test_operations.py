@@ -62,7 +62,7 @@ def test_failed_backup_is_reported_in_every_state(state):
 
 def test_hibernated_cluster_reports_a_volume_that_cannot_grow():
     edit = spec_of(node_set(storage={"size": "20Gi"}), hibernated=True)
-    observed = stopped(asks_for(running(claims=(move.pvc(move.FIRST),)), edit))
+    observed = replaced(stopped(asks_for(running(), edit)), claims=tuple(map(move.pvc, running().layout.nodes)))
     environment = replace(observed.environment, unexpandable_classes=frozenset({"slow"}))
     assert condition(replaced(observed, environment=environment), "VolumesAsAsked").reason == "VolumesCannotGrow"
 

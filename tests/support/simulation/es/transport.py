@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+import random
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager
 from typing import Any
 from unittest.mock import patch
 
@@ -61,32 +62,36 @@ class Network:
             raise elastic_transport.ConnectionTimeout("the request timed out") from None
         return response
 
-    @contextmanager
-    def connected(self) -> Iterator[None]:
-        """Connect every transport that is created in this block to the simulated nodes."""
-        network = self
+    def connected(self) -> AbstractContextManager[None]:
+        """Connect the operator to the simulated nodes."""
+        return routed_to(self.send, self._es.rng)
 
-        class Connection(BaseAsyncNode):
-            """A connection to one address."""
 
-            async def perform_request(
-                self,
-                method: str,
-                target: str,
-                body: bytes | None = None,
-                headers: Any = None,
-                request_timeout: Any = None,
-            ) -> NodeApiResponse:
-                status, payload = network.send(self.host, method, target, body)
-                meta = ApiResponseMeta(status, "1.1", JSON, 0.0, self.config)
-                return NodeApiResponse(meta, msgspec.json.encode(payload))
+@contextmanager
+def routed_to(send: Callable[[str, str, str, bytes | None], Response], rng: random.Random) -> Iterator[None]:
+    """Pass the requests of every transport that is created in this block to `send`."""
 
-            async def close(self) -> None:
-                """Do nothing, because there is no socket."""
+    class Connection(BaseAsyncNode):
+        """A connection to one address."""
 
-        def transport(nodes: Sequence[NodeConfig], **more: Any) -> AsyncTransport:
-            shuffled = network._es.rng.sample(nodes, len(nodes))  # the transport's own shuffle, but seeded
-            return AsyncTransport(shuffled, **{**more, "node_class": Connection, "randomize_nodes_in_pool": False})
+        async def perform_request(
+            self,
+            method: str,
+            target: str,
+            body: bytes | None = None,
+            headers: Any = None,
+            request_timeout: Any = None,
+        ) -> NodeApiResponse:
+            status, payload = send(self.host, method, target, body)
+            meta = ApiResponseMeta(status, "1.1", JSON, 0.0, self.config)
+            return NodeApiResponse(meta, msgspec.json.encode(payload))
 
-        with patch.object(elastic_transport, "AsyncTransport", transport):
-            yield
+        async def close(self) -> None:
+            """Do nothing, because there is no socket."""
+
+    def transport(nodes: Sequence[NodeConfig], **more: Any) -> AsyncTransport:
+        shuffled = rng.sample(nodes, len(nodes))  # the transport's own shuffle, but seeded
+        return AsyncTransport(shuffled, **{**more, "node_class": Connection, "randomize_nodes_in_pool": False})
+
+    with patch.object(elastic_transport, "AsyncTransport", transport):
+        yield

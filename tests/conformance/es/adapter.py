@@ -1,0 +1,124 @@
+"""Connects the conformance suite to the Elasticsearch operator and to fake nodes."""
+
+from dataclasses import replace
+
+from common.kube.resource import JOB, PVC
+from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.violations import Check
+from common.testing.kubernetes.documents import condition_of, name_of
+from common.testing.kubernetes.jobs import outcome_of
+from es_operator.cli import APPLICATION
+from es_operator.objects.backup import VERIFICATION_LABEL
+from es_operator.objects.restore import RESTORE_LABEL
+from tests.conformance.es import jobs
+from tests.conformance.es.actions import KEYS, own_actions
+from tests.conformance.es.nodes import Nodes
+from tests.support.es.sources import secret
+
+NODE_SET = ("spec", "nodeSets", 0)
+REMEDY_SECONDS = 10.0
+
+
+class ElasticsearchAdapter(ConformanceAdapter):
+    """Three nodes with all roles and TLS. The first upgrade is a minor one, which takes a snapshot first."""
+
+    application = APPLICATION
+    versions = ("8.18.0", "8.19.4", "8.19.9")
+    sizes = (2, 3, 4, 5)
+    fields = ConformanceAdapter.fields | {
+        "size": (*NODE_SET, "count"),
+        "restart": ("spec", "restartedAt"),
+        "storage-class": (*NODE_SET, "storage", "storageClassName"),
+        "storage-size": (*NODE_SET, "storage", "size"),
+        "pod-labels": (*NODE_SET, "podTemplate", "metadata", "labels"),
+    }
+
+    def __init__(self, kubernetes):
+        super().__init__(kubernetes)
+        self.nodes = Nodes(kubernetes)
+
+    def manifest(self):
+        self.api.create(secret("backups", {}, KEYS))
+        storage = {"size": "10Gi", "storageClassName": "standard", "whenDeleted": "Retain"}
+        destination = {"bucket": "backups", "secretName": "backups"}
+        return {
+            "apiVersion": "data.triad.dev/v1",
+            "kind": "ElasticsearchCluster",
+            "metadata": {"name": "db"},
+            "spec": {
+                "version": self.versions[0],
+                "nodeSets": [{"name": "all", "count": 3, "roles": ["master", "data", "ingest"], "storage": storage}],
+                "snapshots": [{"name": "regular", "schedule": self.schedule, "destination": destination}],
+            },
+        }
+
+    def actions(self):
+        actions = super().actions() | own_actions()
+        delete_pvc = actions["delete-pvc"].request
+
+        def delete_spare_pvc(user):
+            if len(self.nodes.es.votes) > 1:  # of two masters only one votes, and its volume is the cluster
+                delete_pvc(user)
+
+        actions["delete-pvc"] = replace(actions["delete-pvc"], request=delete_spare_pvc)
+        actions["scale-down"] = replace(actions["scale-down"], under_way=lambda _: any(self.nodes.es.excluded))
+        return actions
+
+    def remedy(self, user):
+        if condition_of(user.cluster, "Stalled").get("reason") == "NothingToFormFrom":
+            self.api.delete(user.resource, user.name)
+            for pvc in self.api.all(PVC):
+                self.api.delete(PVC, name_of(pvc))
+            user.session.wait(REMEDY_SECONDS)
+            user.submit()
+            return True
+        if self._has_lost_its_move():
+            desired = user.get("storage-class")
+            classes = {pvc["spec"]["storageClassName"] for pvc in self.api.all(PVC)}
+            user.set("storage-class", min(classes - {desired}))
+            user.session.wait(REMEDY_SECONDS)
+            user.set("storage-class", desired)
+            return True
+        return False
+
+    def tolerates(self, check, subject):
+        if check is Check.FALSE_READY and self._has_lost_its_move() and self.read() is not None:
+            return "A recreated resource has no record of its move, and StorageAsAsked says how to start it again"
+        return ""
+
+    def _has_lost_its_move(self):
+        reason = condition_of(self.user.cluster, "StorageAsAsked").get("reason")
+        return self.user.did("recreate") and reason == "StorageClassStays"
+
+    def connected(self):
+        return self.nodes.connected()
+
+    def start(self, pod):
+        self.nodes.start(pod)
+
+    def stop(self, pod):
+        self.nodes.stop(pod)
+
+    def tick(self):
+        self.nodes.tick()
+
+    def run_job(self, pod):
+        return jobs.run_job(self.nodes, pod)
+
+    def write(self, value):
+        if self.read() is None:
+            return False
+        self.nodes.es.write(self.nodes.es.shards[0])
+        self.nodes.documents.add(value)
+        return True
+
+    def read(self):
+        shards = self.nodes.es.shards
+        return self.nodes.documents if shards and shards[0].started and self.nodes.responds("db-es") else None
+
+    def is_snapshot(self, job):
+        return super().is_snapshot(job) and VERIFICATION_LABEL not in job["metadata"]["labels"]
+
+    def running_restores(self):
+        running = (job for job in self.api.all(JOB) if not outcome_of(job))
+        return [name_of(job) for job in running if RESTORE_LABEL in job["metadata"]["labels"]]

@@ -1,0 +1,72 @@
+"""Fakes of the Job programs. Each fails where the real one does: without a master, or if a shard's node stops."""
+
+import msgspec
+
+from common.control.condition import timestamp
+from common.testing.kubernetes.pods import ProcessExit
+from es_operator.jobs.repository import CONNECT_TIMEOUT_SECONDS
+from es_operator.observation.backup import SnapshotEntry, SnapshotResult
+from es_operator.observation.repositories import ACCESS_ANNOTATION
+from es_operator.observation.restore import RestoreResult
+
+TRANSFER_SECONDS = 30.0
+RETRY_SECONDS = 10.0
+PRIVATE = "private"
+"""The name of a bucket with its own CA, and of its Secret."""
+
+
+def run_job(nodes, pod):
+    program = pod.container["name"]
+    if program not in ("snapshot", "restore"):
+        return "{}"  # the search for the backups of an earlier cluster finds none
+    yield from _connect(nodes, pod)
+    if program == "restore":
+        return (yield from _restore(nodes, pod))
+    if "--only-repository" in pod.container["args"]:
+        return _encoded(SnapshotResult(bucket=pod.option("bucket")))
+    return (yield from _snapshot(nodes, pod))
+
+
+def _connect(nodes, pod):
+    deadline = nodes.kubernetes.now + CONNECT_TIMEOUT_SECONDS
+    while not nodes.responds(pod.option("host").partition(".")[0]):
+        if nodes.kubernetes.now >= deadline:
+            raise _failure("Unreachable", "No master responds", code=1)
+        yield RETRY_SECONDS
+    for node in nodes.es.running.values() if pod.option("bucket") == PRIVATE else ():
+        annotations = nodes.kubernetes.pods[node.name].manifest["metadata"].get("annotations", {})
+        if PRIVATE not in annotations.get(ACCESS_ANNOTATION, ""):
+            raise _failure("CertificateUntrusted", f"{node.name} does not trust the bucket")
+
+
+def _transfer(nodes, shards):
+    primaries = [nodes.es.members.get(shard.primary) for shard in shards]
+    with nodes.copying(shards):
+        yield TRANSFER_SECONDS
+    if any(node is None or node.ended for node in primaries):
+        raise _failure("ShardsFailed", "The node of a primary shard was down")
+
+
+def _snapshot(nodes, pod):
+    nodes.snapshots.add(pod.name)
+    try:
+        yield from _transfer(nodes, list(nodes.es.shards))
+    finally:
+        nodes.snapshots.discard(pod.name)
+    taken = SnapshotEntry(pod.name, timestamp(nodes.kubernetes.now), len(nodes.es.shards), 1, "")
+    return _encoded(SnapshotResult(bucket=pod.option("bucket"), taken=taken, newest=(taken,)))
+
+
+def _restore(nodes, pod):
+    shard = nodes.create_index(pod.name)
+    yield RETRY_SECONDS
+    yield from _transfer(nodes, [shard])
+    return _encoded(RestoreResult(key="archived", indices=1))
+
+
+def _failure(reason, message, code=2):
+    return ProcessExit(_encoded({"reason": reason, "message": message}), code)
+
+
+def _encoded(result):
+    return msgspec.json.encode(result).decode()

@@ -47,20 +47,17 @@ def is_interrupted(observed: ClusterObservation) -> bool:
 
 
 def cached_gate(observed: ClusterObservation) -> Gate:
-    """Return the gate without probes, which has all that orders the snapshots and the cluster's own steps.
-
-    For a snapshot, a start lasts until the status reports its end.
-    """
+    """Return the gate for snapshots, which needs no probe: a start lasts until the status reports its end."""
     return _base_gate(observed, serving=False)
 
 
 def cached_blocker(observed: ClusterObservation, operation: Operation) -> Operation | None:
-    """Return what an operation waits for. The cluster's own rules know from their probes that a start has ended."""
-    gate = cached_gate(observed)
-    blocker = gate.blocker(operation)
-    if blocker is not None and blocker.type is OperationType.CREATE and operation.type is not OperationType.SNAPSHOT:
-        return _base_gate(observed, serving=True).blocker(operation)
-    return blocker
+    """Return the started operation that another waits for. It must never block what the full gate admits.
+
+    Only the probes show that a start has just ended, or that a requested hibernation is itself waiting.
+    """
+    gate = _base_gate(observed, serving=operation.type is not OperationType.SNAPSHOT)
+    return Gate(tuple(one for one in gate.operations if one.started)).blocker(operation)
 
 
 def _base_gate(observed: ClusterObservation, *, serving: bool) -> Gate:

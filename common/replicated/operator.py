@@ -27,7 +27,7 @@ from common.replicated import extra_objects, objects, runs
 from common.replicated.analyze import analyze
 from common.replicated.application import ClusterContext, ReplicatedApplication
 from common.replicated.observation import AdoptState, AppSpecT, FactsT, RecordState
-from common.replicated.observe import connections, error_text, observe, observe_objects
+from common.replicated.observe import MAX_MEMBERS, connections, error_text, observe, observe_objects
 from common.replicated.operations import cached_blocker
 from common.resources.kind import CustomResource
 from common.snapshot.act import create_restored_cluster
@@ -113,6 +113,8 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
             patch = {"metadata": {"resourceVersion": call.resource_version}, "data": call.values}
             await _patch_state(patch, key, world, client)
         case AdoptState():
+            if call.obsolete_keys:
+                await _confirm_no_pvcs(key, client)
             annotations = {objects.RESOURCE_UID: call.resource_uid}
             metadata = {"resourceVersion": call.resource_version, "annotations": annotations, "ownerReferences": None}
             await _patch_state({"metadata": metadata, "data": dict.fromkeys(call.obsolete_keys)}, key, world, client)
@@ -127,6 +129,15 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
             await create_restored_cluster(call, app.kind.resource, client)
         case _:
             await _call_application(app, call, key, world)
+
+
+async def _confirm_no_pvcs(key: Key, client: Client) -> None:
+    """The state may be all that says which volume has the newest data."""
+    names = {f"data-{key.name}-{ordinal}" for ordinal in range(MAX_MEMBERS)}
+    pvcs, _ = await client.list_(kinds.PVC, key.namespace, Object, only_metadata=True)
+    if left := names.intersection(pvc.metadata.name for pvc in pvcs):
+        message = f"PVC {min(left)} still exists. Raise spec.size to use it, or delete it"
+        raise Conflict(409, "Changed", message)
 
 
 async def _patch_state(patch: JsonDict, key: Key, world: World, client: Client) -> None:

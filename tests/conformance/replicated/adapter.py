@@ -3,7 +3,7 @@
 from contextlib import contextmanager
 from dataclasses import replace
 
-from common.kube.resource import CONFIG_MAP, POD, PVC
+from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from common.testing.conformance.replicated import ReplicatedAdapter
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import condition_of, name_of
@@ -32,7 +32,7 @@ class Cache(ReplicatedAdapter):
         return condition_of(self.user.cluster, type_)
 
     def uids(self):
-        return {name_of(one): one["metadata"]["uid"] for kind in (POD, PVC) for one in self.api.all(kind)}
+        return {name_of(one): one["metadata"]["uid"] for kind in (POD, PVC, STATEFUL_SET) for one in self.api.all(kind)}
 
 
 @contextmanager

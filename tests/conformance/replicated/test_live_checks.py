@@ -3,6 +3,7 @@
 import pytest
 
 from common.kube.resource import CRON_JOB, JOB, PVC
+from common.replicated import volume_record
 from common.testing.kubernetes.documents import is_terminating, merged
 from tests.conformance.replicated.adapter import running_cluster
 
@@ -50,6 +51,29 @@ def test_a_move_remembers_a_deleted_pvc_that_the_cache_still_has():
         scenario.request("move")
         scenario.await_under_way("move")
         scenario.stall_watch(PVC, 60)
+        calls = []
+        scenario.manager.on_call.append(lambda key, call: calls.append(call))
         assert scenario.wait(50, lambda: is_terminating(api.require(PVC, "data-db-2")))
-        scenario.request("restart")
+        scenario.wait(12)
+        assert calls and all("replacement" in call.values[volume_record.KEY] for call in calls)
         scenario.finish()
+
+
+def test_the_state_is_kept_for_a_pvc_that_the_cache_lacks():
+    with running_cluster() as scenario:
+        api = scenario.adapter.api
+        scenario.adapter.lead("db-2")
+        api.delete(scenario.user.resource, "db")
+        labels = api.require(PVC, "data-db-2")["metadata"]["labels"]
+        api.patch(PVC, "data-db-2", {"metadata": {"labels": None}})
+        api.delete(PVC, "data-db-0")
+        api.delete(PVC, "data-db-1")
+        scenario.hold()
+        scenario.stall_watch(PVC, 60)
+        api.patch(PVC, "data-db-2", {"metadata": {"labels": labels}})
+        scenario.user.set("size", 2)
+        scenario.user.submit()
+        scenario.wait(90)
+        scenario.user.set("size", 3)
+        scenario.finish()
+        assert scenario.user.cluster["status"]["leader"] == "db-2"

@@ -81,11 +81,12 @@ def test_a_class_from_a_policy_moves_nothing_and_its_remedy_works():
         assert len(deleted) == 4  # once, although the policy changes the new PVCs too
 
 
-def test_a_size_that_an_earlier_release_ignored_moves_nothing():
+@pytest.mark.parametrize("size", ["512Mi", "2Gi"])
+def test_a_size_that_was_edited_under_an_earlier_release_replaces_nothing(size):
     with running_cluster() as scenario:
         before = scenario.adapter.uids()
         scenario.request("pause")
-        scenario.user.set("storage-size", "512Mi")
+        scenario.user.set("storage-size", size)
         scenario.hold()
         scenario.adapter.api.patch(STATEFUL_SET, "db", {"metadata": {"annotations": {STORAGE_SIZE: None}}})
         scenario.finish()
@@ -101,7 +102,7 @@ def test_a_move_whose_extra_member_does_not_start_can_be_reverted():
         assert "db-3 is not ready" in scenario.adapter.condition("Progressing")["message"]
         scenario.user.set("storage-class", None)
         scenario.finish()
-        assert scenario.adapter.uids() == before
+        assert {name for name, _ in scenario.adapter.uids().items() ^ before.items()} == {"db"}  # the StatefulSet
 
 
 def test_a_move_can_be_reverted_right_after_it_has_deleted_a_pvc():

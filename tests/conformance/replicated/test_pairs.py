@@ -1,5 +1,6 @@
 import pytest
 
+from common.sdk import check_sequence
 from common.testing.conformance.suite import check_pair, conformance_pairs
 from tests.conformance.replicated.adapter import Cache
 
@@ -7,3 +8,13 @@ from tests.conformance.replicated.adapter import Cache
 @pytest.mark.parametrize("pair", conformance_pairs(Cache))
 def test_pair(pair):
     check_pair(Cache, pair)
+
+
+SEQUENCES = [
+    "scale-down.with.hibernate.during.upgrade",
+]
+
+
+@pytest.mark.parametrize("sequence", SEQUENCES)
+def test_sequence(sequence):
+    check_sequence(Cache, sequence)

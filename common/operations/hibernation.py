@@ -39,13 +39,20 @@ class Hibernation(Struct, frozen=True, kw_only=True):
     """True from a resume until the status has reported that the cluster serves."""
 
 
+def resume_operation(hibernation: Hibernation, *, serving: bool) -> Operation | None:
+    """Return the start of the pods. It goes on while another hibernation waits for its turn."""
+    if hibernation.stopped and hibernation.requested:
+        return None
+    starting = hibernation.stopped or (hibernation.resuming and not serving)
+    return Operation(OperationType.RESUME, "the start after hibernation", started=True) if starting else None
+
+
 def hibernation_operation(
     hibernation: Hibernation, pvcs: Iterable[ObservedPVC], *, persistent: bool, serving: bool, obstacle: str = ""
 ) -> Operation | None:
     """Return the Hibernate or Resume operation. `pvcs` are those of the pods that it would stop."""
     if not hibernation.requested:
-        starting = hibernation.stopped or (hibernation.resuming and not serving)
-        return Operation(OperationType.RESUME, "the start after hibernation", started=True) if starting else None
+        return resume_operation(hibernation, serving=serving)
     obstacle = (_terminating(pvcs) or obstacle) if persistent else _NO_PVCS
     return Operation(OperationType.HIBERNATE, "hibernation", hibernation.stopped, obstacle)
 

@@ -64,7 +64,9 @@ def read_operations(
         window = Window(changes_at=open_until) if open_until > now else Window(is_closed=True)
     return Operations(
         window=Window() if ignore_windows else window,
-        hibernation=Hibernation(requested=hibernated, stopped=stopped, resuming=not hibernated and _was_down(resource)),
+        hibernation=Hibernation(
+            requested=hibernated, stopped=stopped, resuming=not (hibernated and stopped) and _was_down(resource)
+        ),
         rebalances=rebalancing == "Move",
         max_size=max_size,
         problems=tuple(reader.problems),

@@ -4,7 +4,7 @@ import msgspec
 
 from common.control.plan import Apply, Plan, apply_all
 from common.kube.objects import StatefulSet
-from common.operations.hibernation import Hibernation, stop_blocker, stopped_steps, with_hibernation
+from common.operations.hibernation import Hibernation, resume_operation, stop_blocker, stopped_steps, with_hibernation
 from common.workload.pvc import ObservedPVC
 from tests.support.readiness import cases
 
@@ -45,3 +45,10 @@ def test_a_hibernated_cluster_that_lost_a_pvc_is_not_ready():
 
     assert verdict() == "True Hibernated"
     assert verdict("data-db-0") == "False VolumesMissing Stalled"
+
+
+def test_a_resume_lasts_until_the_cluster_serves_or_is_stopped_again():
+    interrupted = Hibernation(requested=True, resuming=True)
+    assert resume_operation(interrupted, serving=False)
+    assert not resume_operation(interrupted, serving=True)
+    assert not resume_operation(Hibernation(requested=True, stopped=True), serving=False)

@@ -206,19 +206,29 @@ def unpredicted_effects(evidence: Evidence) -> Iterator[str]:
     for frame, pod in stopped_pods(evidence.frames):
         plans = [edit.prediction for edit in frame.edits if edit.prediction]
         key = (id(frame.edits[0]), pod.name)  # the first edit is replaced whenever the cluster has settled
+        if _is_unknown(frame):
+            continue
         stops[key] += 1
         predicted = sum(plan.stops.count(pod.name) for plan in plans)
-        if stops[key] > predicted and not any(plan.unknown for plan in plans):
+        if stops[key] > predicted:
             yield f"{frame.at:.0f} s: stop {stops[key]} of {pod.name}, with {predicted} predicted"
     for frame, volume in deleted_volumes(evidence.frames):
         plans = [edit.prediction for edit in frame.edits if edit.prediction]
-        if not any(plan.unknown or volume.name in plan.deleted_volumes for plan in plans):
+        if not _is_unknown(frame) and not any(volume.name in plan.deleted_volumes for plan in plans):
             yield f"{frame.at:.0f} s: the deletion of PVC {volume.name} was not predicted"
     for restore, at in evidence.rollbacks().items():
         frame = next(frame for frame in evidence.frames if frame.at >= at)
         plans = [edit.prediction for edit in frame.edits if edit.prediction]
         if not any(plan.unknown or plan.loses_data for plan in plans):
             yield f"{at:.0f} s: {restore} replaced the data, and no loss was predicted"
+
+
+def _is_unknown(frame: Frame) -> bool:
+    """An unknown effect permits any, until a later plan covers all pending work. Those of a restore or pause do not."""
+    for edit in reversed(frame.edits):
+        if edit.prediction and (edit.prediction.unknown or edit.action not in ("restore", "pause")):
+            return edit.prediction.unknown
+    return False
 
 
 def stopped_pods(frames: Sequence[Frame]) -> Iterator[tuple[Frame, Pod]]:

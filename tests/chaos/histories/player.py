@@ -23,6 +23,8 @@ REMEDIES = {
     MOVE_NEEDS_EDIT: ("restart",),
 }
 """What the status tells the user to do for these reasons."""
+START_EMPTY = "delete this resource and the PVCs to start empty"
+"""The remedy for a resource that was recreated before its members had first started."""
 MAX_REMEDIES = 2
 
 
@@ -132,7 +134,18 @@ class Player:
         restored = [r.name for r in frame.runs.values() if r.name in self._evidence.sources and r.phase == "Succeeded"]
         return self._read([] if self._application.restores_in_place else restored)
 
+    def _start_empty(self) -> bool:
+        """This is a remedy only if no member has ever served."""
+        has_served = any(pod.ready for frame in self._recorder.frames() for pod in frame.pods.values())
+        if has_served or self._remedies[START_EMPTY]:
+            return False
+        self._remedies[START_EMPTY] += 1
+        self._user.start_empty()
+        return True
+
     def _apply_remedy(self, frame: Frame) -> bool:
+        if START_EMPTY in frame.status.message:
+            return self._start_empty()
         reason = next((reason for reason in frame.status.reasons if reason in REMEDIES), None)
         if reason is None or self._remedies[reason] == MAX_REMEDIES:
             return False

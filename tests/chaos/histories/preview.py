@@ -17,7 +17,10 @@ from common.cli.main import main
 
 PRELOADED = [
     __name__,
+    "aetcd",
     "psycopg",
+    "cryptography.x509",
+    "common.cli.tunnel",
     "common.sdk",
     "common.cli.commands.plan",
     *(f"common.cli.preview.{module}" for module in ("files", "live", "render", "review")),

@@ -72,6 +72,14 @@ class User:
                 self._delete_resource(action)
             self._apply(action, self._application.manifests(desired))
 
+    def start_empty(self) -> None:
+        """Delete the resource and the members' PVCs, and apply it again."""
+        self._delete_resource("recreate")
+        for volume in self._recorder.frames()[-1].volumes.values():
+            if volume.member:
+                self._delete("v1", "PersistentVolumeClaim", volume.name)
+        self.create()
+
     def current_ca(self) -> str:
         return self._recorder.get("Secret", self._application.ca_secret).get("data", {}).get("tls.crt", "")
 
@@ -142,7 +150,11 @@ class User:
         orphan = action == "orphan"
         listed = self._members()
         self._note_deletion(action, listed, [] if orphan else listed["items"])
-        resource = (self._application.api_version, self._application.kind, self._namespace, NAME)
+        self._delete(self._application.api_version, self._application.kind, NAME, orphan=orphan)
+
+    def _delete(self, api_version: str, kind: str, name: str, *, orphan: bool = False) -> None:
+        """Wait until the object is gone, as kubectl does."""
+        resource = (api_version, kind, self._namespace, name)
         policy = {"propagationPolicy": "Orphan" if orphan else "Background"}
         self._cluster.request("DELETE", self._cluster.path(*resource), policy)
         eventually(

@@ -43,7 +43,8 @@ class Postgres(Application):
     def restore_spec(self, name: str, snapshot: str, desired: Desired) -> Json | None:
         if (status := self.succeeded(snapshot)) is None:
             return None
-        source = {"destination": self.destination.spec, "key": status["key"]}
+        destination = {**self.destination.spec, "prefix": f"{self.recorder.namespace}/{NAME}"}
+        source = {"destination": destination, "key": status["key"]}
         return {"clusterName": name, "source": source, "template": {"version": VERSIONS[-1], "resources": RESOURCES}}
 
     def client(self, writer: str, restore: str = "") -> Writer:

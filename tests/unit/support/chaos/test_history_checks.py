@@ -255,6 +255,15 @@ def test_a_later_plan_does_not_cover_an_earlier_restart(script):
     assert script.broken() == {6}
 
 
+def test_an_unknown_effect_permits_a_restart_until_the_next_plan(script):
+    script.edit("recreate", Prediction(unknown=True))
+    script.restart("db-0")
+    assert script.broken() == set()
+    script.edit("growth")
+    script.restart("db-1")
+    assert script.broken() == {6}
+
+
 def test_a_deleted_volume_must_be_predicted(script):
     script.edit("scale-down", ROLLOUT, members=ONLY_FIRST)
     script.remove("db-1")

@@ -10,7 +10,7 @@ from common.sdk import Conflict, MaintenanceWindow, observe_example, plan_exampl
 from postgres_operator import client
 from postgres_operator.api import Facts, PostgresSpec
 from postgres_operator.application import POSTGRES
-from postgres_operator.rules import Promote
+from postgres_operator.rules import Promote, start_switchover
 
 PRIMARY = Facts(in_recovery=False, position=100, replicas=frozenset({"db-1"}))
 REPLICA = Facts(in_recovery=True, position=100, replayed=100)
@@ -58,6 +58,10 @@ def test_receiving_all_wal_is_not_enough_for_a_promotion(target):
 def test_a_switchover_starts_only_in_a_window_but_ends_outside_it():
     assert actions([PRIMARY, REPLICA], SETTLED, primary=1, maintenance_windows=CLOSED) == []
     assert actions([REPLICA, REPLICA], SWITCHING, primary=1, maintenance_windows=CLOSED) == [NEW_WRITER]
+
+
+def test_a_switchover_waits_until_its_target_is_added():
+    assert start_switchover(cluster([PRIMARY, REPLICA], SETTLED, primary=2, size=3)) is None
 
 
 def test_a_waiting_switchover_lets_the_broken_member_be_removed():

@@ -24,6 +24,8 @@ def handover(observed: Observation) -> Operation | None:
     if primary == desired:
         return None
     obstacle = f"healthy members: {observed.blocker}" if observed.blocker else ""
+    if observed.spec.primary >= len(observed.members):
+        obstacle = f"{desired} to be added"
     return Operation(OperationType.SWITCHOVER, f"a switchover to {desired}", obstacle=obstacle)
 
 

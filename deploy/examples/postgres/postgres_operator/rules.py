@@ -63,8 +63,9 @@ def start_switchover(observed: Observation) -> Plan | None:
     operation = handover(observed)
     if operation is None:
         return None
-    if any(member.problem for member in observed.members[observed.spec.size :]):
-        return None  # the core removes that member, which a plan from this rule would postpone
+    surplus = observed.members[observed.spec.size :]
+    if observed.spec.primary >= len(observed.members) or any(member.problem for member in surplus):
+        return None  # the core must scale the cluster first, which a plan from this rule would postpone
     desired = desired_primary(observed)
     plan = hand_over(observed, "SwitchingOver", f"Switching over to {desired}")
     if observed.blocker:

@@ -24,7 +24,17 @@ def sync_jobs(api: Api) -> float:
     """Take the next step for each CronJob and Job, and return when the next schedule or deadline is due."""
     due = [_sync_cron_job(api, found) for found in api.all(CRON_JOB) if not is_terminating(found)]
     due += [_sync_job(api, job) for job in api.all(JOB) if not outcome_of(job) and not is_terminating(job)]
+    due += [_expire(api, job) for job in api.all(JOB) if outcome_of(job) and not is_terminating(job)]
     return min(due, default=math.inf)
+
+
+def _expire(api: Api, job: JsonDict) -> float:
+    finished = epoch(at(job, "status", "conditions", 0, "lastTransitionTime"))
+    expires: float = finished + job["spec"].get("ttlSecondsAfterFinished", math.inf)
+    if api.now() < expires:
+        return expires
+    api.delete(JOB, name_of(job))
+    return math.inf
 
 
 def _sync_job(api: Api, job: JsonDict) -> float:

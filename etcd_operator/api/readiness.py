@@ -21,7 +21,6 @@ CLUSTER_READINESS = Readiness(
             "UpgradeRefused",
             "UpgradeStalled",
             "VolumesCannotGrow",
-            "VolumesMissing",
         }
     ),
     routine=frozenset({"Authenticating", "Defragmenting", "Rebalancing", "RotatingAuthority", "TidyingUp"}),

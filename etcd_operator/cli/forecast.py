@@ -60,7 +60,7 @@ async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
         return _paused(observed.spec, None if before is None else before.spec)
     if (interruption := _interruption(observed, report)) is not None:
         return interruption
-    if not (observed.operations.hibernation.requested and observed.bootstrapped):
+    if not observed.operations.hibernation.requested or observed.is_new:
         return await _effects(edit, resource, observed, before)
     known = reported.with_reported_members(observed, report) if reported.is_out_of_reach(observed, report) else observed
     blocker = hibernation_blocker(base_gate(known))
@@ -257,6 +257,10 @@ def _unknown(observed: Observation, live: CustomResource | None, report: reporte
         yield "The live spec is paused or rejected, and the one in effect was not recorded. More pods may restart."
     if not observed.has_quorum and not report.conditions and any(pod.ready for pod in observed.pods):
         yield "The members could not be queried, and the status does not describe them."
+    placed = len(observed.voters) == observed.spec.size and all(pod.ready for pod in observed.pods)
+    rebalanced = live is not None and getattr(live.spec, "rebalancing", "") == observed.spec.rebalancing
+    if observed.operations.rebalances and not (placed or rebalanced):
+        yield "Not all members are ready, so it is not known yet whether one restarts to leave a crowded node."
     if observed.tls.pending and observed.tls.config.stage != "Issuing":
         yield f"cert-manager issues {', '.join(observed.tls.pending)} again. Every member restarts if the CA changes."
 

@@ -18,8 +18,6 @@
       [Authentication](../etcd/authentication.md).
     CertManagerMissing: The TLS mode is `CertManager`, but cert-manager is not installed. | Install cert-manager, or use
       the mode `Own`.
-    VolumesMissing: The PVC of a member was deleted while the cluster is hibernated. | Recreate the PVC if its volume
-      was retained. Otherwise resume the cluster, and [restore it](../etcd/restore.md) if it reports `QuorumLost`.
     VolumesWithTLS: Retained volumes belong to an earlier cluster with peer TLS, but the spec has none. | Set
       `spec.tls.mode` to its previous value, or delete the PVCs to start empty.
     RunByAnotherOperator: The cluster was created by coreos/etcd-operator and may still be running. | Migrate it with

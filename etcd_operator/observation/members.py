@@ -146,6 +146,8 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """True if its label lets the client Service select it while there is a learner."""
     unready_seconds: float = 0.0
     """How long Kubernetes has reported it as not ready."""
+    ignores_client_certificates: bool = False
+    """True if its member takes no user name from a certificate. Observed only before authentication is enabled."""
 
     @property
     def volume_is_full(self) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.kube.quantity import QuantityError
-from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves
+from common.operations.moves import Move, VolumeSpec, needs_new_volumes, next_move, recorded_moves
 from etcd_operator.api import v1
 from etcd_operator.api.versions import LEARNERS_SINCE
 from etcd_operator.observation.cluster import Observation
@@ -61,6 +61,18 @@ def pvcs_to_replace(observed: Observation) -> list[ObservedPvc]:
     """Return the PVCs that the move replaces, including those that a scale-down deletes anyway."""
     move = desired_move(observed)
     return [] if move is None else [pvc for pvc in observed.claims if move.replaces(pvc)]
+
+
+def unmoved_volume(observed: Observation) -> VolumeSpec | None:
+    """Return what the volumes are if the spec needs others, but no edit has started a move."""
+    if desired_move(observed) is not None:
+        return None
+    try:
+        desired = VolumeSpec.of(v1.pvc_spec(observed.spec.storage))
+    except QuantityError:
+        return None
+    present = deployed_volume(observed, desired)
+    return present if present is not None and needs_new_volumes(present, desired) else None
 
 
 def _recorded_move(observed: Observation) -> Move | None:

@@ -54,6 +54,7 @@ from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT, observe_backup_search
+from etcd_operator.observe.client_certificates import with_certificate_checks
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source, with_status
 from etcd_operator.observe.requests import legacy_backup_operations, snapshot_requests
@@ -238,7 +239,8 @@ async def _build_observation(
     observed = replace(observed, members=to_members(report))
     observed = await with_source(observed, report, running, to_members, world, lookup)
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
-    return replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login))
+    observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login))
+    return await with_certificate_checks(observed, lookup)
 
 
 async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: World, lookup: Lookup | None) -> bool:

@@ -66,7 +66,8 @@ def await_quorum(observed: Observation) -> Plan | None:
         return wait(
             "WaitingForMembers",
             "Found PVCs of an earlier cluster with this name, and its members are not responding yet. If the "
-            "data is not needed, delete this resource and the PVCs to start empty",
+            "data is not needed, delete this resource and the PVCs to start empty. If most of them have no data, "
+            "restore a snapshot with an EtcdRestore",
         )
     if observed.foreign:
         return wait(

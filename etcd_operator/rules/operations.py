@@ -11,16 +11,17 @@ from common.control.outcome import join_names
 from common.operations.gate import Gate
 from common.operations.table import STATES
 from common.sdk import Plan
+from etcd_operator.observation.calls import RestartMember
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.volume_move import pvcs_to_replace
+from etcd_operator.observation.volume_move import can_move, pvcs_to_replace, unmoved_volume
 from etcd_operator.rules.membership.remediation import corrupt_members, is_lost
-from etcd_operator.rules.rollout.rebalancing import rebalance_operation
+from etcd_operator.rules.rollout.rebalancing import MIN_VOTERS, rebalance_operation
 from etcd_operator.rules.rollout.restarts import restart_operation
 from etcd_operator.rules.rollout.upgrade import pending_upgrade
 from etcd_operator.rules.security.tls import ca_operation
 from etcd_operator.rules.security.tls_switch import switch_operation
 from etcd_operator.rules.state import member_changes
-from etcd_operator.rules.state.gate import RESUMED, base_gate
+from etcd_operator.rules.state.gate import RESUME, RESUMED, base_gate
 from etcd_operator.rules.state.move_checks import desired_size, warn_data_does_not_fit
 from etcd_operator.rules.storage.growth import grow_full_volume
 from etcd_operator.rules.storage.maintenance import defragment_operation, reclaim_operation
@@ -37,9 +38,16 @@ def full_gate(observed: Observation, outcome: Plan | None = None) -> Gate:
     gate = base_gate(observed)
     started = {operation.type for operation in gate.operations if operation.started}
     requested = (one for one in _requested(observed) if one is not None and (one.started or one.type not in started))
-    admissions = (step.admission for step in (outcome.steps if outcome else ()))
-    acting = (admission.operation for admission in admissions if admission is not None)
-    return gate.including(*requested, *(replace(one, started=True) for one in acting if one.type in _TAKING_TURNS))
+    return gate.including(*requested, *_starting(observed, outcome or Plan()))
+
+
+def _starting(observed: Observation, outcome: Plan) -> Iterator[Operation]:
+    """Yield what this reconcile starts. A restart that is an outage must not release a missed scheduled snapshot."""
+    for step in outcome.steps:
+        if step.admission is not None and step.admission.operation.type in _TAKING_TURNS:
+            yield replace(step.admission.operation, started=True)
+        if isinstance(step.action, RestartMember) and len(observed.voters) < MIN_VOTERS:
+            yield RESUME
 
 
 def halted_gate(observed: Observation, obstacle: str) -> Gate:
@@ -80,15 +88,19 @@ def _growth(observed: Observation) -> Operation | None:
         return None
     desired = requested_bytes(observed) or 0
     leaving = pvcs_to_replace(observed)
-    small = [pvc.name for pvc in observed.claims if pvc.growing or (pvc.may_grow(desired) and pvc not in leaving)]
+    small = [pvc for pvc in observed.claims if pvc.growing or (pvc.requested < desired and pvc not in leaving)]
     if not small and grow_full_volume(observed) is None:
         return None
-    description = f"expanding PVC {join_names(small)}" if small else "expanding the nearly full PVCs"
+    description = (
+        f"expanding PVC {join_names(pvc.name for pvc in small)}" if small else "expanding the nearly full PVCs"
+    )
     obstacle = ""
     if observed.expandable is False:
         obstacle = "a StorageClass that allows expansion"
     elif observed.operations.hibernation.stopped:
         obstacle = RESUMED  # a file system grows only while a pod mounts it
+    elif small and not any(pvc.growing or pvc.may_grow(desired) for pvc in small):
+        obstacle = "a PVC that is bound and is not being deleted"
     return Operation(OperationType.GROWTH, description, obstacle=obstacle)
 
 
@@ -114,6 +126,8 @@ def _scaling(observed: Observation) -> Iterator[Operation | None]:
 
 def _move(observed: Observation) -> Operation | None:
     move = member_changes.move_operation(observed)
+    if move is None and can_move(observed) and (present := unmoved_volume(observed)) is not None:
+        return Operation(OperationType.VOLUME_MOVE, f"replacing volumes of {present}", obstacle="any edit of the spec")
     if move is None or move.started:
         return move
     if warn_data_does_not_fit(observed) is not None:

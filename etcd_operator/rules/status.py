@@ -8,16 +8,15 @@ import msgspec
 
 from common.certificates.handshake_error import HANDSHAKE_FAILED
 from common.control.pvc_protection import terminating_pvcs_condition
-from common.kube.quantity import QuantityError
 from common.operations.growth import growth_condition
-from common.operations.moves import DATA_DOES_NOT_FIT, VolumeSpec, needs_new_volumes
+from common.operations.moves import DATA_DOES_NOT_FIT
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.snapshot.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
 from common.snapshot.search import SEARCH_FAILED
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT
-from etcd_operator.api.v1 import EtcdMember, pvc_spec
+from etcd_operator.api.v1 import EtcdMember
 from etcd_operator.api.versions import may_lose_data, parse_version, safe_release
 from etcd_operator.objects.flags import etcd_env, unsupported_settings
 from etcd_operator.objects.names import pod_selector
@@ -26,7 +25,7 @@ from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.members import Member, ObservedStatefulSet, VolumeState
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
-from etcd_operator.observation.volume_move import can_move, deployed_volume, desired_move
+from etcd_operator.observation.volume_move import can_move, unmoved_volume
 from etcd_operator.rules.backup.snapshots import volume_sharers
 from etcd_operator.rules.live_import.status import ignored_import_fields, import_status
 from etcd_operator.rules.restore.report import recovery_status
@@ -244,14 +243,7 @@ def _immutable_storage_changes(observed: Observation, deployed: ObservedStateful
     desired = observed.spec.storage
     if desired.ephemeral != (deployed.claim_spec is None):
         return ["spec.storage (cannot switch between emptyDir and persistent volumes)"]
-    if deployed.claim_spec is None or desired_move(observed) is not None:
-        return []
-    try:
-        volume = VolumeSpec.of(pvc_spec(desired))
-    except QuantityError:
-        return []
-    present = deployed_volume(observed, volume)
-    if present is None or not needs_new_volumes(present, volume):
+    if (present := unmoved_volume(observed)) is None:
         return []
     if can_move(observed):
         return [f"spec.storage (existing volumes are of {present}; any edit of the spec starts the move)"]

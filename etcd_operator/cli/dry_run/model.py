@@ -125,9 +125,11 @@ class Model:
         observed = self.observed
         members = observed.members or recorded_members(observed)
         self._starting |= {m.pod for m in members}
+        kept = {m.pod for m in observed.voters}  # a PVC of theirs that is being deleted is bound again, or replaced
         self._set(
             members=members,
             pods=tuple(replace(pod, overdue=False) for pod in observed.pods),
+            claims=tuple(replace(pvc, terminating=False) if pvc.pod in kept else pvc for pvc in observed.claims),
             alarms=(),
             denying=(),
             foreign=(),

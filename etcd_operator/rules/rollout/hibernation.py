@@ -7,10 +7,10 @@ from collections.abc import Iterable, Iterator
 from msgspec.structs import replace
 
 from common.control.admission import OperationType
-from common.control.outcome import join_names
 from common.operations.gate import Gate, admitted_steps
 from common.operations.hibernation import hibernation_blocker, stopped_steps, with_hibernation, with_stop_blocker
-from common.sdk import STATEFUL_SET, Apply, Condition, Plan, Step
+from common.sdk import STATEFUL_SET, Apply, Plan, Step
+from etcd_operator.objects.names import DATA_VOLUME
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules.security.tls import certificate_steps
 from etcd_operator.rules.state.gate import base_gate
@@ -44,21 +44,9 @@ def with_hibernation_status(observed: Observation, plan: Plan, gate: Gate, *, st
     resume = gate.find(OperationType.RESUME)
     if resume is not None and (resume.obstacle or gate.blocker(resume) is not None):
         hibernation = replace(hibernation, requested=True)
-    return _with_missing_volumes(observed, with_hibernation(plan, hibernation, [pod.name for pod in observed.pods]))
+    return with_hibernation(plan, hibernation, [pod.name for pod in observed.pods], _missing_pvcs(observed))
 
 
-def _with_missing_volumes(observed: Observation, plan: Plan) -> Plan:
-    """No pod keeps a deleted PVC of a stopped member, so it is gone at once."""
+def _missing_pvcs(observed: Observation) -> list[str]:
     voters = (pod for pod, entry in observed.recorded_volumes.items() if entry.voter and not entry.vote_uncertain)
-    missing = [pod for pod in voters if observed.pvc_of(pod) is None]
-    if not missing:
-        return plan
-    message = (
-        f"The PVC of {join_names(missing)} was deleted. If its volume was retained, recreate the PVC. Otherwise resume "
-        "the cluster, which replaces a minority of the members or reports that it needs a restore"
-    )
-    health = {
-        "Progressing": Condition("Progressing", "False", "VolumesMissing", message),
-        "Degraded": Condition("Degraded", "True", "VolumesMissing", message),
-    }
-    return replace(plan, conditions=tuple(health.get(condition.type, condition) for condition in plan.conditions))
+    return [f"{DATA_VOLUME}-{pod}" for pod in voters if observed.pvc_of(pod) is None]

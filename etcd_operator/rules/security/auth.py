@@ -95,6 +95,9 @@ def sync_auth(observed: Observation) -> Plan | None:
         return wait("Authenticating", f"Cannot read the users and roles to apply spec.auth: {current.error}")
     if observed.leader is None or current.live is None or auth_blocker(observed):
         return None
+    if stale := [pod.name for pod in observed.pods if pod.ignores_client_certificates]:
+        message = f"Waiting to apply spec.auth until {join_names(stale)} has restarted to verify client certificates"
+        return wait("Authenticating", message)
     if current.unusable:
         return Plan(reasons=(Reason("PasswordMissing", f"spec.auth: {current.unusable[0]}; add it"),))
     if auth is not None and (message := _role_problem(auth)):

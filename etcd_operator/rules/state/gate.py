@@ -69,7 +69,13 @@ def is_resuming(observed: Observation) -> bool:
 
 def _serves(observed: Observation) -> bool:
     """Whether a Job can reach a member through the client Service. A standby only needs its pods."""
-    return any((pod.ready or observed.is_standby) and not pod.terminating for pod in observed.pods)
+    pods = [pod for pod in observed.pods if not pod.terminating]
+    if observed.is_standby:
+        return bool(pods)
+    # A pod stays ready for some seconds after the others have stopped.
+    voters = sum(entry.voter for entry in observed.recorded_volumes.values())
+    may_have_quorum = observed.importing or sum(pod.ready or bool(pod.address) for pod in pods) > voters // 2
+    return may_have_quorum and any(pod.ready for pod in pods)
 
 
 def _start(observed: Observation) -> Operation | None:

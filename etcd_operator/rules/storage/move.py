@@ -21,7 +21,8 @@ from etcd_operator.rules.storage.pvcs import orphan_delete
 
 def await_move_record(observed: Observation) -> Plan | None:
     """Report a move that only starts with the next reconcile, so that the cluster is not Ready in between."""
-    if (move := desired_move(observed)) is None or active_move(observed) is not None:
+    move = desired_move(observed)
+    if move is None or (active_move(observed) is not None and observed.stateful_set is not None):
         return None
     return wait(MOVING_VOLUMES, f"Starting the move to volumes of {move.target}", REQUEUE_SOON_SECONDS)
 
@@ -84,6 +85,8 @@ def replacement_blocker(observed: Observation, leaving: Member) -> str:
         return "another member must join first"
     if unhealthy := [m.pod for m in observed.own_voters if not (m.alive and is_caught_up(observed, m))]:
         return f"{join_names(unhealthy)} must be healthy first{observed.pod_problems}"
+    if unready := [p.name for p in observed.pods if not p.ready and any(m.pod == p.name for m in others)]:
+        return f"{join_names(unready)} must be ready first{observed.pod_problems}"
     if terminating := [c.name for c in observed.claims if c.terminating and any(m.pod == c.pod for m in others)]:
         return f"PVC {join_names(terminating)} is being deleted"
     return f"alarm {observed.alarms[0].name} is active" if observed.alarms else ""

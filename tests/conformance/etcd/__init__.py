@@ -1,0 +1,1 @@
+"""The etcd operator under the conformance suite."""

@@ -1,0 +1,157 @@
+"""A fake etcd cluster with TLS, for the conformance suite."""
+
+from contextlib import contextmanager
+from dataclasses import replace
+from unittest.mock import patch
+
+import msgspec
+
+from common.control.admission import OperationType
+from common.kube.resource import CONFIG_MAP, NODE
+from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.violations import Check
+from common.testing.kubernetes.documents import condition_of, name_of
+from common.testing.kubernetes.pods import data_of
+from etcd_operator.api import v1_restore
+from etcd_operator.cli import APPLICATION
+from etcd_operator.observation.recovery import decode_recovery_state
+from etcd_operator.observation.restore import SKIP_SAFETY_SNAPSHOT
+from etcd_operator.observation.restore_result import Replay
+from etcd_operator.observation.standby import FOLLOWER_CONTAINER, FollowerReport
+from etcd_operator.observation.state import RECOVERY_KEY
+from tests.conformance.etcd.actions import OwnActions
+from tests.conformance.etcd.jobs import BUCKET, EARLIER_KEY, EARLIER_VALUES, Jobs, selection
+from tests.conformance.etcd.members import SOURCES, Members, values_of
+from tests.conformance.etcd.network import MemberNetwork
+from tests.support.simulation.etcd.raft import Entry
+
+NAME = "db"
+
+
+def follows(pod):
+    return pod.container["name"] == FOLLOWER_CONTAINER
+
+
+class Etcd(ConformanceAdapter):
+    application = APPLICATION
+    versions = ("3.6.16", "3.7.2", "3.7.3")
+
+    def __init__(self, kubernetes):
+        super().__init__(kubernetes)
+        self.etcd = Members(self.api, self._load_snapshot)
+        self.jobs = Jobs(kubernetes, self.etcd)
+        self._own_actions = OwnActions(self)
+
+    def manifest(self):
+        for node in self.api.all(NODE)[2:]:  # until `rebalance`, two members share a node
+            self.api.patch(NODE, name_of(node), {"spec": {"unschedulable": True}})
+        spec = {
+            "size": 3,
+            "version": self.versions[0],
+            "tls": {"mode": "Own"},
+            "storage": {"size": "8Gi"},
+            "recovery": {"quorumLoss": "Rebuild"},
+            "snapshots": [{"name": "often", "schedule": self.schedule, "destination": {"bucket": BUCKET}}],
+        }
+        return {"apiVersion": "data.triad.dev/v1", "kind": "EtcdCluster", "metadata": {"name": NAME}, "spec": spec}
+
+    def actions(self):
+        actions = super().actions() | self._own_actions.by_name()
+        rotation = actions["rotate-ca"]
+
+        def finish_rotation(user):
+            if user.manifest["spec"]["tls"]["mode"] == "Own":  # an imported cluster has no CA
+                rotation.lift(user)
+
+        return actions | {
+            "rotate-ca": replace(rotation, lift=finish_rotation, lift_order=3),
+            "recreate": replace(actions["recreate"], lift=self._restore_if_asked, lift_order=2),
+        }
+
+    @contextmanager
+    def connected(self):
+        with MemberNetwork(self.etcd).connected(), patch("etcd_operator.observe.standby.fetch_report", self._report):
+            yield
+
+    async def _report(self, address, port, *, fresh):
+        if self.kubernetes.pod_at(address) is None:
+            return None
+        replay = Replay(prefix="earlier", timeline="1-a", revision=3, cluster_id="a", settings_digest="d")
+        data = msgspec.structs.replace(selection(EARLIER_KEY, EARLIER_VALUES), replay=replay)
+        return FollowerReport(data=data, lag_seconds=0, fresh=fresh)
+
+    def _load_snapshot(self, key):
+        """The user gives up the current data for that of the snapshot."""
+        self.acknowledged = set(self.jobs.bucket[key])
+        return self.jobs.bucket[key]
+
+    def start(self, pod):
+        if not follows(pod):
+            self.etcd.start(pod)
+
+    def stop(self, pod):
+        self.etcd.stop(pod)
+
+    def is_ready(self, pod):
+        return follows(pod) or self.etcd.is_ready(pod)
+
+    def run_job(self, pod):
+        return self.jobs.run(pod)
+
+    def tick(self):
+        self.etcd.etcd.round()
+
+    def _leader(self):
+        """Clients use the client Service, and the source of an import."""
+        names = (*(pod.name for pod in self.kubernetes.endpoints(f"{NAME}-client")), *SOURCES)
+        return self.etcd.leader() if any(map(self.etcd.serves, names)) else None
+
+    def write(self, value):
+        leader = self._leader()
+        return leader is not None and self.etcd.ensemble.propose(leader, Entry(leader.data.term, write=value))
+
+    def read(self):
+        leader = self._leader()
+        return None if leader is None else values_of(leader.data)
+
+    def version_of(self, pod):
+        return pod.option("etcd-version") if follows(pod) else super().version_of(pod)
+
+    def is_snapshot(self, job):
+        return super().is_snapshot(job) or name_of(job).startswith((f"{NAME}-safety-", f"{NAME}-before-"))
+
+    def running_restores(self):
+        state = decode_recovery_state(data_of(self.api, CONFIG_MAP, f"{NAME}-members").get(RECOVERY_KEY, ""))
+        return [active.id for active in (state.restoring, state.rebuild) if active is not None]
+
+    def stop_cause(self, pod):
+        cause = super().stop_cause(pod)
+        if cause is OperationType.HIBERNATE:
+            return cause
+        if self.running_restores() and (follows(pod) or cause is OperationType.SCALE_DOWN):
+            return OperationType.RESTORE
+        return cause
+
+    def remedy(self, user):
+        if "any edit of the spec starts the move" in condition_of(user.cluster, "FieldsNotActedOn").get("message", ""):
+            user.edit({"spec": {"service": {"annotations": {"edit": user.unique("edit")}}}})
+            return True
+        return False
+
+    def _restore_if_asked(self, user):
+        """This is the remedy for members that keep exiting, with which the cluster never comes to a halt."""
+        # Only after these actions may the volumes lack data. Otherwise a restore would hide a loss.
+        lacks_data = user.did("create", "promote", "lose-quorum")
+        if lacks_data and "EtcdRestore" in condition_of(user.cluster, "Ready").get("message", ""):
+            self._own_actions.restore(user)
+            skip = {"metadata": {"annotations": {SKIP_SAFETY_SNAPSHOT: "true"}}}
+            for restore in self.api.all(v1_restore.KIND.resource):
+                self.api.patch(v1_restore.KIND.resource, name_of(restore), skip)
+
+    def tolerates(self, check, subject):
+        user = self.user
+        if check in (Check.SNAPSHOT_FAILED, Check.RUN_FAILED) and user.did("lose-quorum") and "restore" not in subject:
+            return "a snapshot needs a quorum (docs/etcd/backup.md)"
+        if check is Check.UNPREDICTED and user.did("rebalance") and user.did("defragment"):
+            return "a follower is moved, and defragmentation changes the leader (docs/etcd/maintenance.md)"
+        return ""

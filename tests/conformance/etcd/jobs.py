@@ -1,0 +1,90 @@
+"""Fakes of the programs in etcd's Jobs, and of their bucket."""
+
+import msgspec
+
+from common.control.condition import timestamp
+from common.snapshot.manifest import Manifest, Owner
+from common.testing.kubernetes.pods import ProcessExit
+from etcd_operator.objects.restore import RESTORE_PART_LABEL
+from etcd_operator.observation.backup_result import SnapshotResult, encode_snapshot_result, summarize_manifest
+from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
+from tests.conformance.etcd.listeners import read_file, secret_file
+from tests.conformance.etcd.members import SOURCES, values_of
+from tests.support.simulation.etcd.raft import Entry
+
+BUCKET = "backups"
+EARLIER_KEY = "earlier/snapshot.db"
+EARLIER_VALUES = (-3, -2, -1)
+"""The data that a restore or a promotion brings."""
+CONNECT_SECONDS = 10.0
+SNAPSHOT_SECONDS = 20.0
+SELECTION_SECONDS = 4.0
+
+
+def selection(key, values):
+    return SelectedSnapshot(bucket=BUCKET, key=key, size=1 << 20, sha256="f" * 64, revision=len(values))
+
+
+class Jobs:
+    def __init__(self, kubernetes, members):
+        self.bucket = {EARLIER_KEY: EARLIER_VALUES}
+        self._kubernetes = kubernetes
+        self._members = members
+
+    def run(self, pod):
+        part = pod.labels.get(RESTORE_PART_LABEL)
+        if pod.container["name"] == "snapshot":
+            return (yield from self._snapshot(pod))
+        if part == "choose":
+            yield SELECTION_SECONDS
+            key = pod.option("key")
+            return _encode(RestoreResult(chosen=selection(key, self.bucket[key])))
+        if part == "rebuild":
+            return _encode(RestoreResult(revision=_force_new_cluster(pod.volume.data)))
+        return "{}"  # the search for earlier backups, the cleanup and the notification of a primary
+
+    def _snapshot(self, pod):
+        """Read from one member, and fail if it stops meanwhile."""
+        if self._connect(pod) is None:
+            yield CONNECT_SECONDS
+        if (process := self._connect(pod)) is None:
+            raise ProcessExit(_encode(SnapshotResult(reason="EtcdUnreachable", message="No member responds")))
+        values = values_of(process.data)
+        yield SNAPSHOT_SECONDS
+        if process not in self._members.ensemble:
+            raise ProcessExit(_encode(SnapshotResult(reason="EtcdUnreachable", message=f"{process.pod} stopped")))
+        manifest = Manifest(
+            key=f"{pod.option('prefix')}/{pod.name}.db",
+            time=timestamp(self._kubernetes.now),
+            size=1 << 20,
+            sha256="f" * 64,
+            owner=Owner(uid=pod.option("owner-uid")),
+            revision=len(values),
+            version=str(process.version),
+        )
+        self.bucket[manifest.key] = values
+        result = SnapshotResult(bucket=BUCKET, taken=summarize_manifest(manifest))
+        return encode_snapshot_result(result, [manifest]).decode()
+
+    def _connect(self, pod):
+        host = pod.option("endpoint").partition("://")[2].partition(".")[0]
+        names = [host] if host in SOURCES else [member.name for member in self._kubernetes.endpoints(host)]
+        folder = pod.option("tls")
+        paths = [folder and f"{folder}/{file}" for file in ("ca.crt", "tls.crt")]
+        files = [read_file(self._kubernetes.api, secret_file(pod, path)) for path in paths]
+        members = self._members
+        usable = (name for name in names if members.serves(name) and members.ports[name].client.accepts(*files))
+        return members.ensemble.by_pod.get(max(usable, default=""))
+
+
+def _force_new_cluster(data):
+    """Drop the uncommitted entries and all other members, and return the revision."""
+    del data.log[data.commit :]
+    data.term += 1
+    data.log.append(Entry(data.term, config={data.member: data.config[data.member]}))
+    data.commit_to(len(data.log))
+    return data.writes
+
+
+def _encode(result):
+    return msgspec.json.encode(result).decode()

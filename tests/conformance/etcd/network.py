@@ -1,0 +1,60 @@
+"""Routes the operator's connections to the fake members."""
+
+from contextlib import asynccontextmanager, contextmanager
+from unittest.mock import patch
+
+from etcd_operator.api.ports import CLIENT_PORT
+from etcd_operator.client.cluster import EtcdError
+from tests.conformance.etcd.members import SOURCES
+from tests.support.simulation.etcd.import_world import SourceNetwork
+from tests.support.simulation.etcd_tls import TlsSession
+
+
+class Unhooked:
+    """Takes the place of the simulation's checker and fault injector. The suite has its own checks."""
+
+    def __getattr__(self, name):
+        return lambda *arguments: None
+
+
+class MemberNetwork(SourceNetwork):
+    """A member responds only if the TLS handshake succeeds."""
+
+    def __init__(self, members):
+        super().__init__(None, None, members.etcd, None, None)
+        self._members = members
+
+    def process(self, address):
+        return self._members.at(address)
+
+    def _responds(self, address, credentials):
+        process = self.process(address)
+        files = (credentials.authorities, credentials.certificate) if credentials else (b"", b"")
+        return process is not None and process.serves and self._members.ports[process.pod].client.accepts(*files)
+
+    async def fetch_statuses(self, addresses, port=0, credentials=None):
+        return await super().fetch_statuses(address for address in addresses if self._responds(address, credentials))
+
+    @asynccontextmanager
+    async def session(self, address, port=0, credentials=None):
+        if not self._responds(address, credentials):
+            raise EtcdError(f"{address}: UNAVAILABLE")
+        session = TlsSession(self._etcd, Unhooked(), Unhooked(), self.process(address), address)
+        session.world = self._members
+        yield session
+
+    async def resolve(self, name):
+        return [address for member, address in SOURCES.items() if name == f"{member}.src.default.svc"]
+
+    async def served_fingerprint(self, address, port):
+        process = self.process(address)
+        if process is None:
+            return None
+        ports = self._members.ports[process.pod]
+        listener = ports.client if port == CLIENT_PORT else ports.peer
+        return listener.certificate.fingerprint if "https" in listener.schemes else None
+
+    @contextmanager
+    def connected(self):
+        with super().connected(), patch("common.certificates.handshake.served_fingerprint", self.served_fingerprint):
+            yield

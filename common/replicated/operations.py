@@ -63,6 +63,7 @@ def cached_blocker(observed: ClusterObservation, operation: Operation) -> Operat
 def _base_gate(observed: ClusterObservation, *, serving: bool) -> Gate:
     found = (
         creation.operation(observed, serving=serving),
+        hibernation.resume_operation(observed.operations.hibernation, serving=serving),
         *snapshot_operations(observed.snapshots.runs, observed.snapshot_requests, observed.now),
         _hibernation(observed, serving=serving),
     )
@@ -71,7 +72,9 @@ def _base_gate(observed: ClusterObservation, *, serving: bool) -> Gate:
 
 def _hibernation(observed: ClusterObservation, *, serving: bool) -> Operation | None:
     state = observed.operations.hibernation
-    if state.requested and observed.state.get(BOOTSTRAP) == "" and not any(m.pod for m in observed.members):
+    if not state.requested:
+        return None
+    if observed.state.get(BOOTSTRAP) == "" and not any(m.pod for m in observed.members):
         state = replace(state, stopped=state.stopped or observed.workload is None)  # it was recreated while hibernated
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     is_unmanaged = any(member.has_unmanaged_pvc for member in observed.members)

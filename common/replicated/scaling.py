@@ -30,9 +30,11 @@ from common.replicated.observation import (
 ANOTHER_LEADER = "another member to become the leader"
 
 
-def leader_must_change(name: str) -> Reason:
+def leader_must_change(observed: ClusterObservation, name: str) -> Reason:
     """Return why a member keeps its volume."""
     message = f"{name} is the leader, so its volume cannot be deleted. Make another member the leader"
+    if len(observed.members) == 1:
+        message += ", after raising spec.size"
     return Reason("LeaderMustChange", message)
 
 

@@ -66,7 +66,7 @@ def _unfinished(app: ReplicatedApplication, observed: ClusterObservation) -> Ite
     gate = observed.gate
     for member in (scaling.leaving_member(observed), moves.remaining_leader(app, observed)):
         if member is not None and app.is_leader(observed, member) and not gate.find(OperationType.SWITCHOVER):
-            yield scaling.leader_must_change(member.name)
+            yield scaling.leader_must_change(observed, member.name)
     for member in observed.members:
         if member.problem:
             yield Reason("WaitingForMembers", f"{member.name} {member.problem}")

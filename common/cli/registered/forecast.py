@@ -82,7 +82,7 @@ def _running(app: ReplicatedApplication, observed: ClusterObservation) -> Foreca
     moving = [] if problem else volume_record.members_to_move(kept)
     # The application's rules run first. If they restart the leader, they are taken to choose another.
     leader = next((m for m in (*removed, *moving) if app.is_leader(observed, m) and m.name not in own), None)
-    stays = None if leader is None else scaling.leader_must_change(leader.name)
+    stays = None if leader is None else scaling.leader_must_change(observed, leader.name)
     moved = [member for member in moving if member is not leader]
     extra = [f"{observed.key.name}-{size}"] if moved else []
     rebuilt = [*moved, *(member for member in _being_replaced(app, kept) if member not in moved)]

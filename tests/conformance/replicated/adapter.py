@@ -21,6 +21,9 @@ class Cache(ReplicatedAdapter):
     def remedy(self, user):
         if self.condition("Progressing").get("reason") != "LeaderMustChange":
             return False
+        if "raising spec.size" in self.condition("Progressing")["message"]:
+            user.set("size", 2)
+            return True
         self.lead("db-1" if user.cluster["status"]["leader"] == "db-0" else "db-0")
         user.annotate("example.com/leader-change", user.unique("change"))  # runs `triad plan` again
         return True

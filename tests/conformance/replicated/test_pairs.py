@@ -12,6 +12,8 @@ def test_pair(pair):
 
 SEQUENCES = [
     "scale-down.with.hibernate.during.upgrade",
+    "scale-down.after.scale-down.after.move",
+    "hibernate.30s.snapshot.with.resume",
 ]
 
 

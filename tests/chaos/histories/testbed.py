@@ -19,7 +19,7 @@ from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import Installation, operators
 from tests.chaos.histories.actions import CLASSES
 from tests.chaos.histories.applications import APPLICATIONS
-from tests.chaos.histories.applications.application import PASSWORD, PASSWORD_SECRET, Application
+from tests.chaos.histories.applications.application import PASSWORD_MANIFEST, Application
 from tests.chaos.histories.applications.postgres import EXAMPLE
 from tests.chaos.histories.checks import Evidence, violations
 from tests.chaos.histories.destination import Destination
@@ -104,8 +104,7 @@ class Testbed:
         cleanup.callback(recorder.close)
         recorder.start([*WATCHED, *application.custom_kinds()], application.project)
         destination.create()
-        password = {PASSWORD_SECRET["key"]: PASSWORD}
-        cluster.apply(manifest("Secret", PASSWORD_SECRET["name"], stringData=password), namespace)
+        cluster.apply(PASSWORD_MANIFEST, namespace)
         return application
 
 

@@ -22,6 +22,7 @@ Json = dict[str, Any]
 NAME = "db"
 PASSWORD = "password-of-a-history"
 PASSWORD_SECRET = {"name": "password", "key": "password"}
+PASSWORD_MANIFEST = manifest("Secret", PASSWORD_SECRET["name"], stringData={PASSWORD_SECRET["key"]: PASSWORD})
 RESTART = "example.com/restart"
 SLOW_START_SECONDS = 8
 LEAP_DAY = "0 0 29 2 *"

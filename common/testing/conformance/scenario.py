@@ -108,7 +108,7 @@ class Scenario:
                 self.oracle.check_data()
                 self.raise_violation()
                 raise Violation(Check.STUCK, problem)
-            if self._is_idle(HALT_SECONDS) and self.adapter.remedy(self.user):
+            if self._has_halted() and self.adapter.remedy(self.user):
                 self.kubernetes.log("user has applied the remedy")
             self._tick(MAX_TICK_SECONDS)
 
@@ -156,6 +156,10 @@ class Scenario:
     def _is_idle(self, seconds: float) -> bool:
         is_quiet = self.kubernetes.now - self.manager.active_at >= seconds
         return is_quiet and self.kubernetes.kubelet.next_due == math.inf
+
+    def _has_halted(self) -> bool:
+        is_quiet = self.kubernetes.now - self.manager.active_at >= HALT_SECONDS
+        return is_quiet and not self.kubernetes.kubelet.is_progressing
 
     def _runs(self) -> Iterator[JsonDict]:
         return filter(None, (self.kubernetes.api.get(resource_of(run), name_of(run)) for run in self.user.runs))

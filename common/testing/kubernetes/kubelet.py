@@ -57,6 +57,11 @@ class Kubelet:
         now = self._api.now()
         return min((run.due for run in self._runs.values() if run.due > now), default=math.inf)
 
+    @property
+    def is_progressing(self) -> bool:
+        """Whether a process is starting, working or stopping. One in a crash loop is not."""
+        return any(run.due > self._api.now() and (run.stopping or not run.restarts) for run in self._runs.values())
+
     def sync(self) -> None:
         """Take the next step for each pod."""
         for manifest in self._api.all(POD):

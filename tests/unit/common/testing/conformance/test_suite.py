@@ -13,6 +13,7 @@ from common.testing.conformance.suite import (
     conformance_pairs,
     random_sequences,
 )
+from common.testing.kubernetes.pods import ProcessExit
 from tests.conformance.minimal import Peers
 
 
@@ -83,3 +84,22 @@ def test_seeds_give_repeatable_sequences_that_use_every_action():
     sequences = [parse_sequence(name, REQUIRED) for name in names]
     assert set(map(len, sequences)) == {4, 5, 6, 7, 8}
     assert {step.name for steps in sequences for step in steps} >= {*REQUIRED, "unpause", "open-window"}
+
+
+def test_a_remedy_is_applied_while_a_member_is_in_a_crash_loop():
+    reverted = []
+
+    class Crashing(Peers):
+        def start(self, pod):
+            if self.version_of(pod) != "1.0":
+                raise ProcessExit("unsupported data format")
+
+            super().start(pod)
+
+        def remedy(self, user):
+            reverted.append(user.get("version"))
+            user.set("version", "1.0")
+            return True
+
+    check_pair(Crashing, "growth.during.upgrade")
+    assert reverted == ["1.1"]

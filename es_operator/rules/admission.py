@@ -121,7 +121,7 @@ def cleanup_operation(observed: Observation) -> Operation:
     """Return the last step of a scale-down or a volume move. The record of a move may be gone by then."""
     moves = observed.move.finishing or OperationType.VOLUME_MOVE in observed.reported_operations
     type_ = OperationType.VOLUME_MOVE if moves else OperationType.SCALE_DOWN
-    return Operation(type_, "the deletion of the drained PVCs", started=True, identity="cleanup")
+    return Operation(type_, "the deletion of the drained nodes", started=True, identity="cleanup")
 
 
 def _nodes_handing_over(observed: Observation) -> set[str]:

@@ -24,8 +24,8 @@ from es_operator.rules.hibernation import hibernation_gate
 from es_operator.rules.move_progress import move_problems
 from es_operator.rules.move_records import desired_moves
 from es_operator.rules.rebalancing import rebalance_operation
-from es_operator.rules.remediation import replace_broken_pods, replace_rejected_nodes
-from es_operator.rules.rollout_predicates import rollout_operation
+from es_operator.rules.remediation import replace_broken_pods, replace_rejected_nodes, stuck_terminating_reason
+from es_operator.rules.rollout_predicates import is_scaled_away, rollout_operation
 from es_operator.rules.storage import deletable_pvc, expand_full_volumes, expand_volumes, unexpandable_pvc
 from es_operator.rules.takeover import jobs_blocker
 from es_operator.rules.upgrade import requested_upgrade, target_release
@@ -33,7 +33,6 @@ from es_operator.rules.upgrade import requested_upgrade, target_release
 _LAST_STEPS = {
     OperationType.REPAIR: "the start of the replaced pods",
     OperationType.SCALE_UP: "the start of the new nodes",
-    OperationType.SCALE_DOWN: "the shutdown of the drained nodes",
     OperationType.VOLUME_MOVE: "the end of the move to new volumes",
     OperationType.UPGRADE: "the start of the last upgraded node",
     OperationType.RESTART: "the start of the last restarted node",
@@ -49,7 +48,7 @@ def cluster_gate(observed: Observation) -> Gate:
         _repair(observed),
         _growth(observed),
         _scale_up(observed),
-        cleanup_operation(observed) if deletable_pvc(observed) is not None else None,
+        _cleanup(observed),
         _removal(observed),
         rollout_operation(observed) if observed.outdated else None,
         _next_upgrade(observed),
@@ -106,6 +105,12 @@ def _is_new(observed: Observation, node: str) -> bool:
     return not pod.started and pod.created - pvc.created <= FIRST_POD_DELAY_SECONDS
 
 
+def _cleanup(observed: Observation) -> Operation | None:
+    """A pod that is stuck in Terminating does not count, or it would keep the cluster from hibernating."""
+    stopping = any(is_scaled_away(observed, pod) for pod in observed.pods) and not stuck_terminating_reason(observed)
+    return cleanup_operation(observed) if stopping or deletable_pvc(observed) is not None else None
+
+
 def _removal(observed: Observation) -> Operation | None:
     if not observed.leaving:
         return None
@@ -159,9 +164,8 @@ def _ca_rotation(observed: Observation) -> Operation | None:
 
 
 def _last_steps(observed: Observation, gate: Gate) -> Iterator[Operation]:
-    """Yield the operations with no step left, until their pods have started or gone. Only the status knows them."""
-    complete = not observed.missing and len(observed.pods) == observed.layout.size
-    if complete and all(pod.ready and not pod.leaving for pod in observed.pods):
+    """Yield the operations with no step left, until their pods have started. Only the status knows them."""
+    if not observed.missing and all(pod.ready and not pod.leaving for pod in observed.pods):
         return
     for type_, description in _LAST_STEPS.items():
         if type_ in observed.reported_operations and gate.find(type_) is None:

@@ -93,13 +93,15 @@ def restart_in_progress(observed: Observation) -> Reason | None:
     Also wait while the master lists a pod's previous node next to its new one, because nodes are looked up by name.
     """
     listed = [node.name for node in observed.cluster.nodes] if observed.cluster else []
-    terminating = [p.name for p in observed.pods if p.leaving or _scaled_away(observed, p) or listed.count(p.name) > 1]
+    terminating = [
+        p.name for p in observed.pods if p.leaving or is_scaled_away(observed, p) or listed.count(p.name) > 1
+    ]
     return stuck_terminating_reason(observed) or (
         Reason("RestartUnderWay", f"Restarting {format_names(terminating)}") if terminating else None
     )
 
 
-def _scaled_away(observed: Observation, pod: Pod) -> bool:
+def is_scaled_away(observed: Observation, pod: Pod) -> bool:
     """Whether the StatefulSet controller is about to delete the pod."""
     workload = observed.workload(pod.group)
     return workload is not None and workload.kind == "StatefulSet" and pod.ordinal >= workload.replicas

@@ -2,10 +2,22 @@
 
 import pytest
 
-from common.testing.conformance.suite import check_pair, conformance_pairs
+from common.sdk import check_pair, check_sequence, conformance_pairs
 from tests.conformance.es.adapter import ElasticsearchAdapter
 
 
 @pytest.mark.parametrize("pair", conformance_pairs(ElasticsearchAdapter))
 def test_pair(pair):
     check_pair(ElasticsearchAdapter, pair)
+
+
+@pytest.mark.parametrize(
+    "sequence",
+    [
+        "delete-pvc.during.scale-down.with.resume.2s.unpause",
+        "scale-down.with.restore.during.hibernate.during.move",
+        "scale-down.with.hibernate.30s.upgrade",
+    ],
+)
+def test_sequence(sequence):
+    check_sequence(ElasticsearchAdapter, sequence)

@@ -15,8 +15,7 @@ from common.control.plan import Step
 from common.kube.errors import Conflict
 from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.resource import POD, PVC, STATEFUL_SET
-from es_operator.act import cluster, node_shutdown, rollout, scaling, storage, volume_move
-from es_operator.act.preconditions import read_pods_and_pvcs
+from es_operator.act import cluster, node_shutdown, preconditions, rollout, scaling, storage, volume_move
 from es_operator.observation import calls
 from es_operator.observation.elasticsearch import VotingConfiguration
 from es_operator.observation.node_shutdown import ShutdownRecord, shutdown_reason
@@ -132,6 +131,10 @@ CHANGES = {
     "restart while another node is down": (*RESTART, with_nodes(STALE, 0, 2)),
     "restart during a snapshot": (*RESTART, with_cluster(STALE, snapshots=("nightly",))),
     "restart without a shutdown record": (*RESTART, with_cluster(STALE, shutdowns=())),
+    "restart of a node with tasks": (
+        *RESTART,
+        with_cluster(STALE, shutdowns=(record(LAST, "RESTART", "IN_PROGRESS"),)),
+    ),
     "replacement of a node that has joined": (*REPLACE_NODE, HEALTHY),
     "replacement on a terminating PVC": (*REPLACE_NODE, with_pvc(ABSENT, LAST, terminating=True)),
     "bootstrap after an election": (*BOOTSTRAP, HEALTHY),
@@ -181,8 +184,9 @@ def cached_world():
     return caches.world
 
 
-async def test_pods_and_pvcs_come_from_the_api_server():
-    live = await read_pods_and_pvcs(FakeServers(HEALTHY), KEY, cached_world())
+async def test_pods_and_pvcs_come_from_the_api_server(monkeypatch):
+    monkeypatch.setattr(preconditions, "observe_elasticsearch", AsyncMock())
+    live = await preconditions.observe_live(None, FakeServers(HEALTHY), KEY, cached_world())
     assert [pod.uid for pod in live.pods] == [pod.uid for pod in HEALTHY.pods]
     assert [claim.uid for claim in live.claims] == [claim.uid for claim in HEALTHY.claims]
 

@@ -153,7 +153,15 @@ def _with_stopped_pods(observed: Observation) -> Observation:
 
 def _new_pvc(observed: Observation, workload: Workload, node: str) -> Pvc:
     name, size = f"{observed.layout.claim}-{node}", to_bytes(workload.storage_size or "0")
-    return Pvc(name=name, uid=name, requested=size, capacity=size, group=workload.name, node=node)
+    return Pvc(
+        name=name,
+        uid=name,
+        requested=size,
+        capacity=size,
+        storage_class=workload.storage_class or "",
+        group=workload.name,
+        node=node,
+    )
 
 
 def without_pods(observed: Observation, names: Collection[str], *, restarting: bool = False) -> Observation:

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from common.control.admission import Exemption, Operation, OperationType
 from common.operations.gate import Gate, admitted_steps, waiting_message
-from common.operations.hibernation import hibernation_operation
+from common.operations.hibernation import hibernation_operation, resume_operation
 from common.operations.report import OPERATION_WAITS
 from common.sdk import Plan, Reason, format_names
 from es_operator.api.versions import Version
@@ -60,12 +60,12 @@ def _creation(observed: Observation) -> Operation | None:
 def _stop_or_start(observed: Observation) -> Operation | None:
     """A resource that is recreated for retained volumes starts its nodes as a hibernated one does."""
     state = observed.operations.hibernation
-    if state.stopped:
+    if state.stopped and state.requested:
         return hibernation_operation(state, (), persistent=True, serving=False)
-    recreated = bool(observed.cluster_uuid) and not observed.reported_uuid
-    if (state.resuming or recreated) and not _has_resumed(observed):
-        return Operation(OperationType.RESUME, "the start of the nodes", started=True)
-    return None
+    if observed.cluster_uuid and not observed.reported_uuid:
+        state = replace(state, resuming=True)
+    resume = resume_operation(state, serving=_has_resumed(observed))
+    return None if resume is None else replace(resume, description="the start of the nodes")
 
 
 def _has_resumed(observed: Observation) -> bool:

@@ -17,6 +17,8 @@ def test_pair(pair):
         "delete-pvc.during.scale-down.with.resume.2s.unpause",
         "scale-down.with.restore.during.hibernate.during.move",
         "scale-down.with.hibernate.30s.upgrade",
+        "hibernate.30s.snapshot.with.resume",
+        "move.with.scale-up",
     ],
 )
 def test_sequence(sequence):

@@ -133,7 +133,7 @@ CHANGES = {
     "restart without a shutdown record": (*RESTART, with_cluster(STALE, shutdowns=())),
     "restart of a node with tasks": (
         *RESTART,
-        with_cluster(STALE, shutdowns=(record(LAST, "RESTART", "IN_PROGRESS"),)),
+        with_cluster(STALE, shutdowns=(record(LAST, "restart", "IN_PROGRESS"),)),
     ),
     "replacement of a node that has joined": (*REPLACE_NODE, HEALTHY),
     "replacement on a terminating PVC": (*REPLACE_NODE, with_pvc(ABSENT, LAST, terminating=True)),
@@ -145,7 +145,7 @@ CHANGES = {
     "removal while another PVC terminates": (*SCALE_DOWN, with_pvc(HEALTHY, FIRST, terminating=True)),
     "removal of a node with tasks": (
         *SCALE_DOWN,
-        with_cluster(HEALTHY, shutdowns=(record(LAST, "REMOVE", "IN_PROGRESS"),)),
+        with_cluster(HEALTHY, shutdowns=(record(LAST, "remove", "IN_PROGRESS"),)),
     ),
     "policy reset while the removed pod exists": (*RESET_POLICY, HEALTHY),
     "deletion of a PVC that lost its mark": (*DELETE_PVC, with_pvc(REMOVED, LAST, drained=False)),
@@ -171,7 +171,7 @@ async def test_live_read_prevents_the(name, writes):
 async def test_second_pod_of_a_batch_is_checked_too(writes):
     pods = ["c-es-d-2", "c-es-d-1"]
     spec = spec_of(node_set("m", roles=["master"]), node_set("d", roles=["data"]), maxUnavailable=2)
-    planned = with_cluster(outdated(running(spec), *pods), shutdowns=tuple(record(pod, "RESTART") for pod in pods))
+    planned = with_cluster(outdated(running(spec), *pods), shutdowns=tuple(record(pod, "restart") for pod in pods))
     call = calls.RestartNode(pods[0], f"uid-{pods[0]}", (pods[1],))
     assert await writes(rollout.restart_node, call, planned) == pods
     for change in ({"copies": copies("logs", *pods)}, {"shutdowns": planned.cluster.shutdowns[:1]}):
@@ -229,7 +229,7 @@ async def test_previous_ca_is_kept_unless_the_nodes_confirm_the_new_one():
 
 
 async def test_shutdown_record_that_someone_else_wrote_meanwhile_is_left_alone(monkeypatch):
-    foreign = ShutdownRecord("id", "RESTART", "kernel update")
+    foreign = ShutdownRecord("id", "restart", "kernel update")
     monkeypatch.setattr(node_shutdown, "shutdown_records", AsyncMock(return_value=(foreign,)))
     client = AsyncMock()
     await node_shutdown.delete_own_record(client, "id")

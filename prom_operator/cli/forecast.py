@@ -12,7 +12,7 @@ from common.cli.preview.forecast import Edit, Forecast
 from common.control import accepted_spec
 from common.control.admission import OperationType
 from common.control.storage import GrowClaim
-from common.control.verdict import MAINTENANCE_PENDING
+from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import NAMESPACE
 from common.operations.gate import CLOSED_WINDOW
@@ -27,7 +27,6 @@ from common.sdk import (
     CustomResource,
     Key,
     Operator,
-    Plan,
     Reason,
     Refused,
     World,
@@ -124,7 +123,7 @@ async def forecast(edit: Edit) -> Forecast:
         observed = observed.previous
     before, after = await _baseline(edit), build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
-    result = _predict_effects(running, before, after, edit.plan)
+    result = _predict_effects(running, before, after)
     messages, losses = [*result.messages, *storage_messages(before, after)], list(result.data_loss)
     messages += configuration_messages(before, after, restarts=bool(result.restarts))
     messages += (*growth_messages(before, after), *budget_messages(observed), *await _window_messages(edit, resource))
@@ -143,20 +142,22 @@ async def forecast(edit: Edit) -> Forecast:
     )
 
 
-def _predict_effects(running: Running, before: Desired | None, after: Desired, plan: Plan) -> Forecast:
+def _predict_effects(running: Running, before: Desired | None, after: Desired) -> Forecast:
     """Include the effects that follow a wait for another operation."""
     observed = after.observed
-    hibernation = observed.gate.find(OperationType.HIBERNATE)
-    stops = hibernation is not None and not hibernation.obstacle
-    if stops and observed.gate.find(OperationType.UPGRADE) is None:
+    if observed.hibernates:
         return predict_hibernation(running, after)
-    result = predict_pods(running, before, after)
-    if stops:
-        stopped = predict_hibernation(running, after)
-        losses = tuple(dict.fromkeys((*result.data_loss, *stopped.data_loss)))
-        return replace(stopped, restarts=result.restarts, data_loss=losses)
-    result = with_rebalancing_restart(with_moves(result, observed), plan, observed)
-    return result if hibernation is None else replace(result, blocked=observed.stop_blocker)
+    result = with_rebalancing_restart(with_moves(predict_pods(running, before, after), observed), observed)
+    hibernation = observed.gate.find(OperationType.HIBERNATE)
+    if hibernation is None or (blocker := observed.stop_blocker) is None:
+        return result
+    if blocker.code == HIBERNATION_REFUSED:
+        return replace(result, blocked=blocker)
+    stopped = predict_hibernation(running, after)
+    losses = tuple(dict.fromkeys((*result.data_loss, *stopped.data_loss)))
+    return replace(
+        stopped, restarts=result.restarts, data_loss=losses, blocked=blocker if hibernation.obstacle else None
+    )
 
 
 async def _window_messages(edit: Edit, resource: CustomResource) -> list[str]:

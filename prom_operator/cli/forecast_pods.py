@@ -15,9 +15,8 @@ from msgspec.structs import replace
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
 from common.kube.json_types import JsonDict, JsonMapping
-from common.operations import balance
 from common.operations.gate import CLOSED_WINDOW
-from common.sdk import POD, PVC, Manifest, PersistentVolumeClaim, Plan, Pod, Reason, StatefulSet
+from common.sdk import POD, PVC, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names
@@ -26,9 +25,10 @@ from prom_operator.server.observation.shards import Shard, is_on_delete
 from prom_operator.server.observation.workload import Workload, data_volume_name
 from prom_operator.server.rules.full_rollouts import full_stateful_sets, rollout_blocker
 from prom_operator.server.rules.moves import move_operation, replicas_to_move
+from prom_operator.server.rules.rebalancing import requested_rebalancing
 from prom_operator.server.rules.rollout import has_desired_volume, immutable_changes, rollout_order
 from prom_operator.server.rules.shard_retention import retention_seconds
-from prom_operator.server.rules.storage import PVC_TERMINATING
+from prom_operator.server.rules.storage import PVC_TERMINATING, desired_moves
 
 _CONTENTS = {
     names.SERVER.kind.key: "its samples",
@@ -98,16 +98,16 @@ def predict_hibernation(running: Running, after: Desired) -> Forecast:
 
 def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
     """Add the volume moves that may start. They follow any rollout."""
-    moved = [
-        (pod, pvc)
-        for pod, pvc in replicas_to_move(observed)
-        if not pvc.waits and observed.gate.blocker(move_operation(observed, pod)) != CLOSED_WINDOW
-    ]
+    pods = [pod for pod, pvc in replicas_to_move(observed) if not pvc.waits]
+    # The successor of a Terminating PVC still comes from the old template.
+    replicas = (f"{name}-{ordinal}" for name in desired_moves(observed) for ordinal in range(observed.spec.replicas))
+    pods += (pod for pod in replicas if observed.pvc_name(pod) in observed.terminating_claims)
+    moved = [pod for pod in pods if observed.gate.blocker(move_operation(observed, pod)) != CLOSED_WINDOW]
     if not moved:
         return forecast
     first = max((restart.wave for restart in forecast.restarts), default=0) + 1
-    restarts = (Restart(pod, "It stops while its volume is copied", first + n) for n, (pod, _) in enumerate(moved))
-    losses = (DataLoss(PVC.kind, pvc.name, "Replaced after its copy is verified", True) for _, pvc in moved)
+    restarts = (Restart(pod, "It stops while its volume is copied", first + n) for n, pod in enumerate(moved))
+    losses = (DataLoss(PVC.kind, observed.pvc_name(pod), "Replaced after its copy is verified", True) for pod in moved)
     message = f"A replica is moved only if a Job finds that its data takes at most {MAX_SHARE:.0%} of the new volume."
     return replace(
         forecast,
@@ -117,13 +117,16 @@ def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
     )
 
 
-def with_rebalancing_restart(forecast: Forecast, plan: Plan, observed: Workload) -> Forecast:
-    """Add the restart for which the first plan records an attempt."""
-    imbalance, attempt = observed.imbalance, plan.annotations.get(balance.ANNOTATION)
-    if imbalance is None or not attempt:
+def with_rebalancing_restart(forecast: Forecast, observed: Workload) -> Forecast:
+    """Add the restart that spreads the replicas. It follows all other work."""
+    request = requested_rebalancing(observed)
+    if request is None or observed.gate.blocker(request.operation) == CLOSED_WINDOW:
         return forecast
-    pods = (pod for pod in imbalance.movable if attempt in balance.attempt_annotation(imbalance, pod).values())
-    return replace(forecast, restarts=tuple(Restart(pod, f"It is moved off node {imbalance.node}", 1) for pod in pods))
+    if request.pod in (*forecast.removed, *(restart.pod for restart in forecast.restarts)):
+        return forecast
+    wave = max((restart.wave for restart in forecast.restarts), default=0) + 1
+    restart = Restart(request.pod, f"It is moved off node {request.imbalance.node}", wave)
+    return replace(forecast, restarts=(*forecast.restarts, restart))
 
 
 @dataclass

@@ -40,16 +40,16 @@ def started_rollouts(shards: Iterable[Shard]) -> Iterator[Operation]:
     for shard in running:
         upgrading = _replaces_version(shard)
         if upgrading or shard.rolling:
-            yield shard_rollout(shard, OperationType.UPGRADE if upgrading else OperationType.RESTART)
+            yield shard_rollout(shard.name, OperationType.UPGRADE if upgrading else OperationType.RESTART)
     versions = {shard.version for shard in running if shard.adoption is None}
     if len(versions) > 1 and not any(shard.pinned for shard in running):
         yield Operation(OperationType.UPGRADE, "the upgrade of the remaining shards", started=True)
 
 
-def shard_rollout(shard: Shard, type_: OperationType) -> Operation:
+def shard_rollout(name: str, type_: OperationType) -> Operation:
     """Return the rollout of a StatefulSet that has its new template."""
-    description = f"the rollout of {shard.name}"
-    return Operation(type_, description, started=True, exemptions=(Exemption.ROLLOUT_BEGUN,), identity=shard.name)
+    description = f"the rollout of {name}"
+    return Operation(type_, description, started=True, exemptions=(Exemption.ROLLOUT_BEGUN,), identity=name)
 
 
 def _replaces_version(shard: Shard) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.sdk import SECRET, STATEFUL_SET, Delete, Manifest, Plan, Step, apply_all
 from common.workload.volume_refresh import schedule_refreshes
 from prom_operator.server.objects.manifests import governing_service, requeue_for_ownership
@@ -109,4 +110,5 @@ def _refresh_pods(observed: Workload, digest: str) -> tuple[list[Step], float | 
     )
     why = "Refreshing the configuration that the pods mount"
     steps = [Step(RefreshPods(tuple(pods), refresh), why, quiet=True) for refresh, pods in due.items()]
-    return steps, min(later, default=None)
+    # Without a delay, the last refresh would be repeated until the watch reports it.
+    return steps, min((delay or REQUEUE_SOON_SECONDS for delay in later), default=None)

@@ -6,10 +6,12 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from common.control import inventory
 from common.control.admission import OperationType
 from common.operations.gate import admitted_steps
 from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
-from common.sdk import Plan, Step
+from common.sdk import PVC, Plan, Step
+from common.workload.manifests import decode_or_none
 from prom_operator.server.observation.calls import ScaleShard
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.storage import stateful_set_of
@@ -50,7 +52,17 @@ def with_hibernation_status(observed: Workload, plan: Plan) -> Plan:
     if observed.stop_blocker is not None:
         return with_stop_blocker(plan, observed.stop_blocker)
     pods = {*(f"{s.name}-{pod.ordinal}" for s in observed.shards for pod in s.pods), *(p.name for p in observed.pods)}
-    stopped = with_hibernation(plan, hibernation, sorted(pods))
+    stopped = with_hibernation(plan, hibernation, sorted(pods), _missing_pvcs(observed))
     delays = (delay for delay in (plan.requeue_after, stopped.requeue_after) if delay is not None)
     reasons = plan.reasons if plan.refused or observed.spec.paused else stopped.reasons
     return replace(stopped, reasons=reasons, requeue_after=min(delays))
+
+
+def _missing_pvcs(observed: Workload) -> list[str]:
+    """The inventory lists the PVCs with which the server was last available."""
+    recorded = decode_or_none(observed.meta.annotations.get(inventory.ANNOTATION, ""), inventory.Inventory)
+    if recorded is None:
+        return []
+    pods = (f"{name}-{ordinal}" for name in observed.stateful_sets for ordinal in range(observed.spec.replicas))
+    expected = set(map(observed.pvc_name, pods)).intersection(recorded.objects.get(PVC.kind, ()))
+    return sorted(expected - {pvc.name for pvc in (*observed.claims, *observed.owned_claims)})

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import NamedTuple
+
 from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
@@ -21,6 +23,24 @@ REQUEUE_CROWDED_SECONDS = 120.0
 """No watch reports a new or uncordoned node."""
 
 
+class Rebalancing(NamedTuple):
+    """The restart of one pod on a crowded node."""
+
+    imbalance: Imbalance
+    pod: str
+    operation: Operation
+
+
+def requested_rebalancing(observed: Workload) -> Rebalancing | None:
+    """Return the restart that is due once the server has nothing else to do."""
+    imbalance = observed.imbalance
+    if imbalance is None or not observed.operations.rebalances:
+        return None
+    if (pod := pod_to_move(imbalance, observed.meta.annotations, imbalance.pods[::-1])) is None:
+        return None
+    return Rebalancing(imbalance, pod, Operation(OperationType.REBALANCE, f"moving {pod} off node {imbalance.node}"))
+
+
 def with_rebalancing(observed: Workload, plan: Plan) -> Decision:
     """Add the Balanced condition, and the restart if the plan has nothing else to do."""
     ready = sum(pod.ready for pod in observed.pods) >= observed.spec.replicas * observed.shard_count
@@ -32,15 +52,11 @@ def with_rebalancing(observed: Workload, plan: Plan) -> Decision:
     plan = with_balance(plan, observed.imbalance, settled=settled, moves=moves, setting=setting)
     if observed.crowded:
         plan = combine_plans(plan, Plan(requeue_after=REQUEUE_CROWDED_SECONDS))
-    imbalance = observed.imbalance
-    if imbalance is None or not (moves and idle) or observed.pods_needing_room:
+    if not idle or observed.pods_needing_room or (request := requested_rebalancing(observed)) is None:
         return Decision(plan)
-    if (pod := pod_to_move(imbalance, observed.meta.annotations, imbalance.pods[::-1])) is None:
-        return Decision(plan)
-    operation = Operation(OperationType.REBALANCE, f"moving {pod} off node {imbalance.node}")
-    restart = _restart(observed, imbalance, pod, operation)
+    restart = _restart(observed, *request)
     annotations = {**plan.annotations, **restart.annotations}
-    return Decision(replace(combine_plans(plan, restart), annotations=annotations), (operation,))
+    return Decision(replace(combine_plans(plan, restart), annotations=annotations), (request.operation,))
 
 
 def _restart(observed: Workload, imbalance: Imbalance, pod: str, operation: Operation) -> Plan:

@@ -8,6 +8,7 @@ from common.sdk import Condition
 from prom_operator.server.observation.reloads import Outcome, PodReload
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.disks import disk_condition
+from prom_operator.server.rules.storage import pvcs_of_other_classes
 
 IGNORED = "FieldsNotActedOn"
 NOT_ACTED_ON = "NotActedOn"
@@ -47,6 +48,9 @@ def report_conditions(observed: Workload, *, refused: bool = False) -> Iterator[
 
 def _ignored_condition(observed: Workload) -> Condition | None:
     lists = [", ".join(observed.ignored_fields)] if observed.ignored_fields else []
+    if pvcs := pvcs_of_other_classes(observed):
+        remedy = "to move the data, remove the field, and set it again once that edit is accepted"
+        lists.append(f"the storageClassName of spec.storage, for the existing PVC {listed(pvcs, ', ')} ({remedy})")
     if selected := [item for item in observed.selected if item.ignored_fields]:
         lists += (f"in {item.ref}: {listed(item.ignored_fields, ', ')}" for item in selected[:MAX_LISTED])
         lists += [f"and fields of {len(selected) - MAX_LISTED} more resources"] if selected[MAX_LISTED:] else []

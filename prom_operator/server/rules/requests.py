@@ -10,13 +10,15 @@ from common.control.admission import Operation, OperationType
 from common.operations.gate import Gate
 from common.operations.moves import DATA_DOES_NOT_FIT
 from common.sdk import Plan, format_names
-from prom_operator.server.observation.operations import SCALE_DOWN, WAL_REPAIR, shard_rollout
+from prom_operator.server.observation.operations import SCALE_DOWN, WAL_REPAIR, shard_rollout, volume_move
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.admission import shrinking_shards
 from prom_operator.server.rules.moves import MOVE_FAILED, move_operation, replicas_to_move
 from prom_operator.server.rules.storage import replaced_pvcs
 from prom_operator.server.rules.stuck_pods import REPLACING_STUCK_POD
 from prom_operator.server.rules.wal_repair import repairable_pods, restart_blocker
+
+_TERMINATING_PVC = "a PVC that is being deleted; see the AtRisk condition"
 
 
 def reported_gate(observed: Workload, plan: Plan, decided: Sequence[Operation]) -> Gate:
@@ -30,6 +32,7 @@ def reported_gate(observed: Workload, plan: Plan, decided: Sequence[Operation]) 
         *_rollouts(observed, rollouts),
         *_scaling(observed),
         *_move(observed, plan),
+        *_recreations(observed),
     )
 
 
@@ -54,12 +57,21 @@ def _rollouts(observed: Workload, decided: Sequence[Operation]) -> Iterator[Oper
     """Add what keeps the pods from restarting. A paused StatefulSet may have the new template already."""
     obstacle = next(map(observed.room_obstacle, observed.pods_needing_room), "")
     if observed.blocked_stateful_sets:
-        obstacle = "a PVC that is being deleted; see the AtRisk condition"
+        obstacle = _TERMINATING_PVC
     for shard in observed.active_shards:
         if shard.partition_before_pause is not None and any(pod.outdated for pod in shard.pods):
-            begun = shard_rollout(shard, OperationType.RESTART)
+            begun = shard_rollout(shard.name, OperationType.RESTART)
             yield replace(begun, started=False, obstacle=obstacle or "the repaired pod to start")
     yield from (replace(operation, obstacle=obstacle) for operation in decided)
+
+
+def _recreations(observed: Workload) -> Iterator[Operation]:
+    """A new StatefulSet adopts the running pods, and replaces or removes those that do not match it."""
+    if observed.spec.paused or observed.move is not None:
+        return
+    orphaned = {pod.name.rpartition("-")[0] for pod in observed.pods} - {shard.name for shard in observed.shards}
+    for name in sorted(orphaned.intersection(observed.stateful_sets)):
+        yield shard_rollout(name, OperationType.RESTART)
 
 
 def _scaling(observed: Workload) -> Iterator[Operation]:
@@ -72,8 +84,15 @@ def _scaling(observed: Workload) -> Iterator[Operation]:
 
 
 def _move(observed: Workload, plan: Plan) -> Iterator[Operation]:
-    requested = (move_operation(observed, pod) for pod, _ in replicas_to_move(observed))
-    operation = observed.gate.find(OperationType.VOLUME_MOVE) or next(requested, None)
-    if operation is not None:
-        failed = any(reason.code in (DATA_DOES_NOT_FIT, MOVE_FAILED) for reason in plan.reasons)
-        yield replace(operation, obstacle="the remedy that Reconciled names") if failed else operation
+    requested = next((move_operation(observed, pod) for pod, _ in replicas_to_move(observed)), None)
+    move = observed.move
+    # A move ends with the deletion of its staging PVC, also if it is abandoned.
+    if move is not None and (requested is None or move.record.phase != "Checking"):
+        requested = volume_move(move.record.pod, started=True)
+    if requested is None:
+        return
+    if any(reason.code in (DATA_DOES_NOT_FIT, MOVE_FAILED) for reason in plan.reasons):
+        requested = replace(requested, obstacle="the remedy that Reconciled names")
+    elif move is not None and not requested.started and move.record.stateful_set in observed.blocked_stateful_sets:
+        requested = replace(requested, obstacle=_TERMINATING_PVC)
+    yield requested

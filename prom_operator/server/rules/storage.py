@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from common.control.storage import await_expansion, expansion_unsupported, start_expansion
 from common.operations.moves import Move, VolumeSpec, next_move, recorded_moves
 from common.sdk import POD, STATEFUL_SET, Apply, Delete, Manifest, Plan, Reason, Refused, Step
+from common.workload.manifests import json_digest
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout, ScaleShard
 from prom_operator.server.observation.shards import Shard, is_on_delete
@@ -87,9 +88,26 @@ def desired_moves(observed: Workload) -> dict[str, Move]:
     moves = {}
     for name in observed.stateful_sets:
         pvcs = (pvc for pvc in observed.owned_claims if pvc.name.rpartition("-")[0] == observed.pvc_name(name))
-        if (move := next_move(recorded.get(name), _volume(before), _volume(template), pvcs)) is not None:
+        # A StatefulSet that waits to be recreated still creates PVCs from its old template.
+        origin = (_outdated_template(observed, name) if name in recorded else None) or before
+        if (move := next_move(recorded.get(name), _volume(origin), _volume(template), pvcs)) is not None:
             moves[name] = move
     return moves
+
+
+def _outdated_template(observed: Workload, name: str) -> Manifest | None:
+    shard = _shard(observed, name)
+    if shard is None or shard.pvc_digest in ("", json_digest(observed.pvc_template)):
+        return None
+    return next(iter(shard.claim_templates), None)
+
+
+def pvcs_of_other_classes(observed: Workload) -> list[str]:
+    """Return the PVCs that lack the desired class and that no move replaces, as after a recreation in mid-move."""
+    desired = observed.pvc_template and _volume(observed.pvc_template).storage_class
+    others = [pvc for pvc in observed.claims if desired and pvc.storage_class not in ("", desired)]
+    replaced = replaced_pvcs(observed) if others else ()
+    return [pvc.name for pvc in others if pvc.uid not in replaced]
 
 
 def replaced_pvcs(observed: Workload) -> set[str]:

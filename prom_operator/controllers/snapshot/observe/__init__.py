@@ -90,7 +90,7 @@ def live_blocker(admission: Admission, world: World) -> Operation | None:
         if shard.number >= max(1, resource.spec.shards):
             interruptions.pop(f"{shard.name}-0", None)
         elif shard.deleting or not shard.generation_observed:
-            return shard_rollout(shard, OperationType.RESTART)
+            return shard_rollout(shard.name, OperationType.RESTART)
     return next(iter(interruptions.values()), None)
 
 

@@ -49,9 +49,12 @@ def observe_sources(
     replaced = world.assigns_uids and bool(spec.security_context)
     assigned = replaced or omits_ids(key, server, world)
     interruptions = source_interruptions(key, world)
+    expects_pods = spec.replicas > 0 and not (world.offline or server.condition(FAILED))
     for shard in range(shards):
         replica = Replica(key.name, spec, shard, assigned_uids=assigned)
         pvc = world.store(PVC).get(key.namespace, replica.pvc_name)
+        if expects_pods and world.store(POD).get(key.namespace, replica.pod) is None:
+            interruptions.setdefault(replica.pod, _start_of(replica.pod))
         yield SnapshotSource(
             meta=server.metadata,
             replica=replica,
@@ -71,13 +74,17 @@ def source_interruptions(key: Key, world: World) -> dict[str, Operation]:
         name = f"{shard.name}-0"
         first = next((pod for pod in shard.pods if pod.ordinal == 0), None)
         if shard.rolling and (first is None or first.outdated) and not _is_stalled(shard, pods_rejected=rejected):
-            found[name] = shard_rollout(shard, OperationType.RESTART)
+            found[name] = shard_rollout(shard.name, OperationType.RESTART)
         elif first is not None and (first.starting or first.stopping):
-            found[name] = Operation(OperationType.RESTART, f"the start of {name}", started=True)
+            found[name] = _start_of(name)
     move = observe_move(key, world)
     if move is not None and move.record.pod.endswith("-0") and (move.stops_pod or not move.pod_uid):
         found[move.record.pod] = volume_move(move.record.pod, started=True)
     return found
+
+
+def _start_of(pod: str) -> Operation:
+    return Operation(OperationType.RESTART, f"the start of {pod}", started=True)
 
 
 def _is_stalled(shard: Shard, *, pods_rejected: bool) -> bool:

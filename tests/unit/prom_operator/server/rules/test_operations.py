@@ -2,6 +2,7 @@
 
 import pytest
 
+from common.control import inventory
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.writes import PodWrites, WriteCounters
 from tests.support.prom.deployed import SPECS, Deployed, condition
@@ -76,3 +77,13 @@ def test_an_alertmanager_says_that_it_waits_for_its_silences(readings, obstacle)
     annotations = paused["metadata"]["annotations"]
     world.change_stateful_set(annotations=annotations, spec=paused["spec"], status={"updateRevision": "new"})
     assert obstacle in world.plan_with(writes=writes).operations[0].message
+
+
+def test_a_pvc_that_is_deleted_during_hibernation_is_reported():
+    world = hibernated()
+    recorded = inventory.encode(world.world.resource(world.key), world.operator.state(world.key, world.world))
+    world.annotate({inventory.ANNOTATION: recorded})
+    assert "Degraded" not in [item.type for item in world.edit(replicas=3).conditions]
+    pvc = world.delete_pvc()
+    world.remove_pvc(pvc)
+    assert pvc in condition(world.next_plan(), "Degraded").message

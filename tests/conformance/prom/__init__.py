@@ -1,0 +1,1 @@
+"""The Prometheus operator in the conformance suite."""

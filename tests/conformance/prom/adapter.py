@@ -1,0 +1,257 @@
+"""A fake Prometheus. Each ready replica scrapes every sample, and must keep all that it has scraped."""
+
+from collections import defaultdict
+from dataclasses import replace
+from unittest.mock import patch
+from urllib.parse import urlsplit
+
+from common.cli.applications import RESTARTED_AT
+from common.control.admission import OperationType as Type
+from common.kube.resource import NODE, POD, PVC, STATEFUL_SET
+from common.operations.api import HIBERNATED_ANNOTATION, REBALANCING_ANNOTATION, WINDOWS_ANNOTATION
+from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.user import ANNOTATIONS, UserAction
+from common.testing.conformance.violations import Check
+from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
+from common.workload.names import APPLICATION as APPLICATION_LABEL
+from common.workload.names import INSTANCE
+from prom_operator.cli import APPLICATION
+from prom_operator.operator import operator
+from prom_operator.server.names import SHARD, SNAPSHOT_APPLICATION
+from prom_operator.server.observation.moves import staging_name
+from tests.conformance.prom.jobs import FakeJobs
+
+CLAIM = ("spec", "storage", "volumeClaimTemplate", "spec")
+STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
+SNAPSHOT = {"prometheusName": "db", "destination": {"bucket": "backups"}}
+FULL_SECONDS = 50.0
+RELOADER_METRICS = b"""reloader_last_reload_successful 1
+reloader_reloads_failed_total 0
+reloader_config_apply_operations_total 1
+reloader_config_apply_operations_failed_total 0
+"""
+
+
+class Prometheus(ConformanceAdapter):
+    application = APPLICATION
+    versions = ("v3.5.0", "v3.6.0", "v3.7.0")
+    sizes = (1, 2, 3)
+    fields = {  # noqa: RUF012
+        "size": ("spec", "replicas"),
+        "shards": ("spec", "shards"),
+        "version": ("spec", "version"),
+        "restart": ("spec", "podMetadata", "annotations", RESTARTED_AT),
+        "storage-class": (*CLAIM, "storageClassName"),
+        "storage-size": (*CLAIM, "resources", "requests", "storage"),
+        "paused": ("spec", "paused"),
+        "hibernated": (*ANNOTATIONS, HIBERNATED_ANNOTATION),
+        "windows": (*ANNOTATIONS, WINDOWS_ANNOTATION),
+    }
+
+    def __init__(self, kubernetes):
+        super().__init__(kubernetes)
+        self.jobs = FakeJobs(kubernetes)
+        self.scraped = defaultdict(set)
+        self.full_since = {}
+        """When the writes of a pod began to fail, by its UID."""
+        self.restore_source = None
+        self.copies = []
+        self.api.listeners.append(self.forget_deleted_volume)
+        self.given_up = set()
+
+    def operator(self):
+        return operator()
+
+    def connected(self):
+        return patch("prom_operator.server.observe.reloader._get", self.metrics)
+
+    def manifest(self):
+        schedule = {"metadata": {"name": "db"}, "spec": {**SNAPSHOT, "schedule": self.schedule}}
+        self.api.create(schedule, APPLICATION.snapshot)
+        spec = {
+            "version": self.versions[0],
+            "replicas": 2,
+            "shards": 1,
+            "enableAdminAPI": True,
+            "serviceMonitorSelector": {},
+            "storage": STORAGE,
+        }
+        return {
+            "apiVersion": "monitoring.coreos.com/v1",
+            "kind": "Prometheus",
+            "metadata": {"name": "db"},
+            "spec": spec,
+        }
+
+    def actions(self):
+        standard = super().actions()
+        return standard | {
+            "move": replace(standard["move"], under_way=self.is_copying),
+            "rotate-ca": "The operator issues no certificates",
+            "restore": UserAction(self.restore, prepare=self.prepare_restore, unmet=self.missing_copy),
+            "add-shard": UserAction(self.add_shard, (Type.SCALE_UP,)),
+            "remove-shard": UserAction(self.remove_shard, (Type.SCALE_DOWN,), prepare=self.prepare_shards),
+            "fill-volume": UserAction(
+                self.fill_volume, (Type.REPAIR,), under_way=self.reports_full, unmet=self.damaged
+            ),
+            "rebalance": UserAction(self.rebalance, (Type.REBALANCE,), prepare=self.crowd),
+        }
+
+    def is_copying(self, user):
+        return any("-copy-" in name for name in self.kubernetes.pods)
+
+    def request_snapshot(self, user):
+        return user.run(APPLICATION.snapshot, SNAPSHOT)
+
+    def prepare_restore(self, user):
+        self.restore_source = self.request_snapshot(user)
+        user.session.settle()
+
+    def restore(self, user):
+        """A restore always creates another Prometheus, so it is no operation of this one."""
+        self.copies.append(user.unique("copy"))
+        source = {"snapshotName": self.restore_source or self.request_snapshot(user)}
+        taken = at(self.api.get(APPLICATION.snapshot, source["snapshotName"]), "status", "snapshots")
+        template = {"storage": STORAGE, "shards": len(taken) if taken else 1}
+        user.run(APPLICATION.restore, {"prometheusName": self.copies[-1], "source": source, "template": template})
+
+    def missing_copy(self, user):
+        for name in self.copies:
+            pod = self.kubernetes.pods.get(f"prometheus-{name}-0")
+            if pod is None or not pod.ready or pod.volume.data not in self.jobs.bucket.values():
+                return f"{name} does not serve the snapshot"
+        return ""
+
+    def add_shard(self, user):
+        user.set("shards", user.get("shards") + 1)
+
+    def remove_shard(self, user):
+        user.set("shards", max(1, user.get("shards") - 1))
+
+    def prepare_shards(self, user):
+        self.add_shard(user)
+        user.session.settle()
+
+    def fill_volume(self, user):
+        """Other files fill the volume of the last replica for a while, which damages its write-ahead log."""
+        for pod in [pod for pod in self.members() if pod.ready][-1:]:
+            self.full_since.setdefault(pod.uid, self.kubernetes.now)
+
+    def reports_full(self, user):
+        return condition_of(user.cluster, "DisksHaveRoom").get("status") == "False"
+
+    def damaged(self, user):
+        return next((f"{pod.name} has not restarted" for pod in self.members() if pod.uid in self.full_since), "")
+
+    def crowd(self, user):
+        """Drain all nodes but one."""
+        node = self.members()[0].manifest["spec"]["nodeName"]
+        others = [name_of(found) for found in self.api.all(NODE) if name_of(found) != node]
+        for name in others:
+            self.api.patch(NODE, name, {"spec": {"unschedulable": True}})
+        self.api.delete(POD, self.members()[1].name)
+        user.session.wait(60)
+        for name in others:
+            self.api.patch(NODE, name, {"spec": {"unschedulable": None}})
+        user.session.expect(lambda: "" if condition_of(user.cluster, "Balanced") else "the crowding is not reported")
+        user.session.settle()
+
+    def rebalance(self, user):
+        user.annotate(REBALANCING_ANNOTATION, "Move")
+
+    def forget_deleted_volume(self, change):
+        """Replicas do not copy from each other, so the user gives up the samples of a pod that they delete too."""
+        if change.actor != "user" or not change.begins_deletion:
+            return
+        for pod in self.members():
+            deleted = change.resource == self.user.resource or name_of(change.object) == pod.name
+            if deleted and any(map(is_terminating, self.pvcs_of(pod))):
+                self.given_up.add(pod.name)
+
+    def start(self, pod):
+        if pod.volume.data is None:
+            pod.volume.data = frozenset()
+            if pod.name in self.given_up:
+                self.scraped.pop(pod.name, None)
+
+    def start_seconds(self, pod):
+        return 2.0 if pod.labels[INSTANCE] in self.copies else super().start_seconds(pod)
+
+    def run_job(self, pod):
+        return self.jobs.run(pod)
+
+    async def metrics(self, url):
+        address = urlsplit(url)
+        if (pod := self.kubernetes.pod_at(address.hostname)) is None:
+            raise ConnectionRefusedError
+        if address.port == 8080:
+            return RELOADER_METRICS
+        now = self.kubernetes.now
+        failed = 1 + min(now - self.full_since[pod.uid], FULL_SECONDS) if pod.uid in self.full_since else 0
+        lines = (
+            f"prometheus_tsdb_wal_writes_failed_total {failed:.0f}\nprometheus_tsdb_wal_page_flushes_total {now:.0f}"
+        )
+        return lines.encode()
+
+    def write(self, value):
+        writing = [pod for pod in self.members() if pod.ready and pod.uid not in self.full_since]
+        for pod in writing:
+            pod.volume.data |= {value}
+            self.scraped[pod.name].add(value)
+        return bool(writing)
+
+    def read(self):
+        ready = [pod for pod in self.members() if pod.ready]
+        lost = (self.scraped[pod.name] - pod.volume.data for pod in ready)
+        return self.acknowledged.difference(*lost) if ready else None
+
+    def scaled_members(self):
+        return [pod for pod in self.members() if pod.labels[SHARD] == str(self.user.get("shards") - 1)]
+
+    def mismatches(self):
+        yield from super().mismatches()
+        if len(self.members()) != self.user.get("shards") * self.user.get("size"):
+            yield f"the shards have {len(self.members())} pods"
+
+    def claims_ready(self, cluster):
+        """These kinds have no Ready condition. As with prometheus-operator, the counts show a rollout."""
+        conditions = [condition_of(cluster, type_) for type_ in ("Available", "Reconciled")]
+        current = all(found.get("observedGeneration") == cluster["metadata"]["generation"] for found in conditions)
+        true = all(found.get("status") == "True" or found.get("reason") == "MaintenancePending" for found in conditions)
+        desired = cluster["spec"]["replicas"] * cluster["spec"]["shards"]
+        if condition_of(cluster, "FieldsNotActedOn"):
+            return False
+        return current and true and cluster["status"]["replicas"] == cluster["status"]["updatedReplicas"] == desired
+
+    def remedy(self, user):
+        if "storageClassName" not in condition_of(user.cluster, "FieldsNotActedOn").get("message", ""):
+            return False
+        storage_class = user.get("storage-class")
+        user.set("storage-class", None)
+        user.session.wait(20)
+        user.set("storage-class", storage_class)
+        return True
+
+    def retains(self, pvc):
+        return not self.user.requested(Type.VOLUME_MOVE)
+
+    def is_snapshot(self, job):
+        return job["metadata"]["labels"].get(APPLICATION_LABEL) == SNAPSHOT_APPLICATION
+
+    def stop_cause(self, pod):
+        orphaned = self.api.get(STATEFUL_SET, pod.name.rpartition("-")[0]) is None
+        if orphaned and self.api.get(PVC, staging_name(name_of(self.pvcs_of(pod)[0]))):
+            return Type.VOLUME_MOVE
+        cause = super().stop_cause(pod)
+        return Type.REPAIR if cause is Type.RESTART and pod.uid in self.full_since else cause
+
+    def tolerates(self, check, subject):
+        if check is Check.CLOSED_WINDOW:
+            requested = self.user.requested(Type.RESTART, Type.UPGRADE)
+            if any(time < self.user.since("windows") for time in requested):
+                return "The rollout of a shard is one step, which finishes when the window closes"
+        if check is Check.UNPREDICTED and subject.endswith(staging_name("")):
+            return "The staging PVC is a temporary copy, which a predicted move creates and deletes"
+        if check is Check.UNPREDICTED and subject in [pod.name for pod in self.members() if pod.uid in self.full_since]:
+            return "No edit causes the repair of a write-ahead log"
+        return ""

@@ -32,7 +32,7 @@ from common.sdk import (
     World,
 )
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
-from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired
+from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired, without_pending_templates
 from prom_operator.cli.forecast_messages import (
     budget_messages,
     configuration_messages,
@@ -46,6 +46,7 @@ from prom_operator.cli.forecast_pods import (
     predict_pods,
     with_moves,
     with_rebalancing_restart,
+    with_restarts_of_added_pods,
 )
 from prom_operator.cli.unselected import check_unselected as check_unselected
 from prom_operator.config.errors import ResourceRef
@@ -59,7 +60,7 @@ from prom_operator.server.observation import calls
 from prom_operator.server.observation.workload import ServerSpec, Workload
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
 from prom_operator.server.rules.admission import CONFIGURATION_WAITS
-from prom_operator.server.rules.windows import restarting_edit
+from prom_operator.server.rules.windows import RestartingEdit, restarting_edit
 
 KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
@@ -124,9 +125,12 @@ async def forecast(edit: Edit) -> Forecast:
     before, after = await _baseline(edit), build_desired(observed)
     running = Running(*(edit.before.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)))
     result = _predict_effects(running, before, after)
+    outside_window = await _edit_outside_window(edit, resource)
+    if any(found is not None and found.blocker is not None for found in (restarting, outside_window)):
+        result = with_restarts_of_added_pods(result)
     messages, losses = [*result.messages, *storage_messages(before, after)], list(result.data_loss)
     messages += configuration_messages(before, after, restarts=bool(result.restarts))
-    messages += (*growth_messages(before, after), *budget_messages(observed), *await _window_messages(edit, resource))
+    messages += (*growth_messages(before, after), *budget_messages(observed), *_window_messages(outside_window))
     if isinstance(observed, Observation) and data_origin(observed) == "optional":
         messages.append(OPTIONAL_RESTORE_NOTE)
     if before is not None and (running.pods or running.pvcs):
@@ -160,16 +164,18 @@ def _predict_effects(running: Running, before: Desired | None, after: Desired) -
     )
 
 
-async def _window_messages(edit: Edit, resource: CustomResource) -> list[str]:
-    """Say why an edit does not wait for the window, also in the forecast for the time when that is open."""
+async def _edit_outside_window(edit: Edit, resource: CustomResource) -> RestartingEdit | None:
+    """Judge the edit while the window is closed, also in the forecast for the time when it is open."""
     world = copy.copy(edit.after)
     world.ignores_windows = False
     if not observe_operations(resource, (), world).window.is_closed:
-        return []
-    restarting = restarting_edit(await _observe(edit.key, resource, world), BUILDERS[edit.key.kind].apply)
-    if restarting is None or restarting.blocker == CLOSED_WINDOW:
-        return []
-    return [f"The edit does not wait for the maintenance window: {restarting.need or 'a pod cannot start'}."]
+        return None
+    return restarting_edit(await _observe(edit.key, resource, world), BUILDERS[edit.key.kind].apply)
+
+
+def _window_messages(restarting: RestartingEdit | None) -> Iterator[str]:
+    if restarting is not None and restarting.blocker != CLOSED_WINDOW:
+        yield f"The edit does not wait for the maintenance window: {restarting.need or 'a pod cannot start'}."
 
 
 async def _observe(key: Key, resource: CustomResource, world: World) -> Workload:
@@ -194,9 +200,10 @@ async def _baseline(edit: Edit) -> Desired | None:
     if live.spec is None:
         return None
     try:
-        return build_desired(await _observe(edit.key, live, edit.before))
+        before = build_desired(await _observe(edit.key, live, edit.before))
     except Refused:
         return None
+    return without_pending_templates(before) if _is_waiting(live) and live.submitted is None else before
 
 
 def _is_waiting(live: CustomResource) -> bool:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
@@ -43,7 +43,7 @@ BUILDERS = {
 }
 
 
-@dataclass(frozen=True)
+@dataclasses.dataclass(frozen=True)
 class Desired:
     """What one spec asks for."""
 
@@ -62,6 +62,17 @@ def build_desired(observed: Workload) -> Desired:
     files = builder.files(observed)
     stateful_sets = {m["metadata"]["name"]: m for m in builder.stateful_sets(observed, files)}
     return Desired(observed, stateful_sets, files.digest, files.skipped, getattr(files, "findings", ()))
+
+
+def without_pending_templates(applied: Desired) -> Desired:
+    """Omit the StatefulSets that an accepted spec has not reached yet, so that the live ones are their baseline."""
+    live = {shard.name: shard.template_digest for shard in applied.observed.shards}
+    reached = {
+        name: manifest
+        for name, manifest in applied.stateful_sets.items()
+        if manifest["metadata"]["annotations"][names.TEMPLATE_ANNOTATION] == live.get(name)
+    }
+    return dataclasses.replace(applied, stateful_sets=reached)
 
 
 def keeps_adopted_pods(name: str, before: Desired | None, after: Desired) -> bool:

@@ -117,6 +117,15 @@ def with_moves(forecast: Forecast, observed: Workload) -> Forecast:
     )
 
 
+def with_restarts_of_added_pods(forecast: Forecast) -> Forecast:
+    """Scaling does not wait with the rest of an edit, so the new pods start with the previous template."""
+    if not forecast.restarts:
+        return forecast
+    added = enumerate(forecast.added, start=forecast.restarts[-1].wave + 1)
+    restarts = (Restart(pod, "It starts with the previous template", wave) for wave, pod in added)
+    return replace(forecast, restarts=(*forecast.restarts, *restarts))
+
+
 def with_rebalancing_restart(forecast: Forecast, observed: Workload) -> Forecast:
     """Add the restart that spreads the replicas. It follows all other work."""
     request = requested_rebalancing(observed)

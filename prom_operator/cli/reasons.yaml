@@ -49,6 +49,8 @@
     SpecRejected: The last edit is not applied. | See the `Accepted` condition.
     Recreating: A StatefulSet is being recreated because an immutable field changed.
     RollingShards: Further shards are updated when all pods of the current shard are ready.
+    StorageClassStays: PVCs have another StorageClass than the spec, and no move is in progress. | To start one, remove
+      `storageClassName`, and set it again once that edit is accepted.
     ConfigurationWaits: The configuration needs pods with a new template, and their rollout waits for a snapshot or
       another operation. The pods keep their configuration until then.
     ReplacingStuckPod: A pod with an outdated template is not ready and blocks the rollout, so it is deleted. | If it

@@ -14,7 +14,7 @@ from prom_operator.cli import APPLICATION
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
 
-ADVISORY_REASONS = frozenset({"NotActedOn"})
+ADVISORY_REASONS = frozenset({"NotActedOn", "StorageClassStays"})
 BACKUP_KINDS = frozenset({"Prometheus"})
 RUN_KINDS = (
     ClusterKind(APPLICATION.snapshot, ("promsnap", "prometheussnapshot", "snapshot")),

@@ -13,7 +13,7 @@ from common.control.admission import Operation, OperationType
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.balance import Imbalance
 from common.operations.gate import Gate
-from common.operations.hibernation import hibernation_blocker, hibernation_operation
+from common.operations.hibernation import hibernation_blocker, hibernation_operation, resume_operation
 from common.operations.settings import Operations
 from common.sdk import Condition, Key, Manifest, ObjectMeta, Reason, Version
 from common.workload.pvc import ObservedPVC
@@ -230,8 +230,9 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         serving = is_serving(self.shards, self.spec.replicas) or any(pod.ready for pod in self.pods)
         found = (
             creation(self.shards, self.operations.hibernation) if self.new and not serving else None,
+            resume_operation(self.operations.hibernation, serving=serving),
             *self.runs,
-            self._hibernation(serving=serving),
+            self._hibernation(serving=serving) if self.operations.hibernation.requested else None,
             self._started_move(),
             *started_rollouts(self.active_shards),
             started_scale_down(self.shards),

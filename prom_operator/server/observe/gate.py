@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from msgspec.structs import replace
+
 from common.control.admission import Operation, OperationType
 from common.control.operation_status import is_reported_running
 from common.operations.gate import Gate
-from common.operations.hibernation import hibernation_operation
+from common.operations.hibernation import hibernation_operation, resume_operation
 from common.operations.observe import observe_operations
 from common.operations.window import Window
 from common.sdk import JOB, STATEFUL_SET, CustomResource, Key, Kind, World
@@ -18,6 +20,7 @@ from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.server.names import SNAPSHOT_APPLICATION
 from prom_operator.server.observation.operations import creation, is_serving
 from prom_operator.server.observe.shards import observe_shards
+from prom_operator.server.observe.workload import running_pods
 
 _JOBS = SnapshotJobFormat(SNAPSHOT_APPLICATION, v1_snapshot.SnapshotInfo, lambda message, schedule: None)
 """The results do not matter here."""
@@ -35,7 +38,8 @@ def cached_gate(key: Key, world: World) -> Gate:
     new = is_reported_running(resource, OperationType.CREATE) and not serving
     lifecycle = (
         creation(shards, hibernation) if new else None,
-        hibernation_operation(hibernation, (), persistent=True, serving=serving),
+        resume_operation(hibernation, serving=serving),
+        hibernation_operation(hibernation, (), persistent=True, serving=serving) if hibernation.requested else None,
     )
     started = (operation for operation in lifecycle if operation is not None and operation.started)
     return Gate.of((*started, *runs), paused=resource.spec.paused, window=Window())
@@ -54,6 +58,8 @@ def _snapshots(server: Key, world: World) -> Iterable[Operation]:
     for key, resource in _unfinished(v1_snapshot.KIND, server, world):
         requests = [resource] if resource.spec.schedule is None else []
         found += snapshot_operations(observe_runs(key, world, _JOBS), requests, world.now)
+    if found and not running_pods(server, world):
+        found = [replace(operation, started=False, obstacle="a running pod") for operation in found]
     return {operation.description: operation for operation in sorted(found, key=lambda one: one.started)}.values()
 
 

@@ -33,6 +33,8 @@ START_TIMEOUT_SECONDS = 1800.0
 """Twice what the default startup probe of Prometheus allows."""
 PENDING_TIMEOUT_SECONDS = 600.0
 """The status of a pod does not say that a volume cannot be mounted."""
+SCHEDULING_SECONDS = 120.0
+"""A new pod is unschedulable until its volume is provisioned or a node is added."""
 STOP_MARGIN_SECONDS = 60.0
 
 
@@ -117,7 +119,9 @@ def _shard_pods(pods: Iterable[Pod], revision: str, now: float, *, unmountable: 
         if (ordinal := meta.name.rpartition("-")[2]).isdecimal():
             age = now - (epoch(meta.creation_timestamp) or now)
             stuck = pod.status.phase == "Pending" and (unmountable or age > PENDING_TIMEOUT_SECONDS)
-            failing = stuck or bool(pod_start_error([pod]))
+            new = now < epoch(meta.creation_timestamp) + SCHEDULING_SECONDS
+            scheduling = new and pod.condition("PodScheduled", "False") is not None
+            failing = stuck or (bool(pod_start_error([pod])) and not scheduling)
             terminating = meta.deletion_timestamp is not None
             yield ShardPod(
                 ordinal=int(ordinal),

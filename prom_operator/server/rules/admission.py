@@ -72,7 +72,7 @@ def admit_changes(observed: Workload, plan: Plan, full: Plan, apply: Callable[[A
     if not changes:
         return Decision(plan)
     operations = tuple(dict.fromkeys(operation for own in changes.values() for operation in own))
-    blockers = {operation: blocker for operation in operations if (blocker := observed.gate.blocker(operation))}
+    blockers = {operation: blocker for operation in operations if (blocker := _blocker(observed, operation))}
     if blockers:
         held = {name for name, own in changes.items() if not blockers.keys().isdisjoint(own)}
         reasons = (*starmap(waiting_reason, blockers.items()), *(r for r in full.reasons if r.code != ROLLING_SHARDS))
@@ -127,7 +127,23 @@ def _restarts_pods(shard: Shard, desired: Manifest) -> bool:
 def _rollout(observed: Workload, shard: Shard, desired: Manifest, apply: Callable[[Any], Plan]) -> Operation:
     """What the configuration needs is expensive to find out, and matters only if the rollout would wait."""
     needed = not observed.gate.admits(RESTARTING_EDIT) and need_for_rollout(observed, shard, desired, apply)
-    return rollout_operation(observed, f"a restart of {shard.name}", repairs=is_repair(shard, desired), needed=needed)
+    repairs = is_repair(shard, desired)
+    operation = rollout_operation(observed, f"a restart of {shard.name}", repairs=repairs, needed=needed)
+    return operation if repairs else replace(operation, obstacle=_restarting_pod(shard))
+
+
+def _restarting_pod(shard: Shard) -> str:
+    """With another template, the controller starts again at the highest ordinal, although a lower one is down."""
+    highest = max((pod for pod in shard.pods if pod.ordinal < shard.desired), default=None)
+    if highest is None or not highest.ready or highest.outdated or not shard.rolling:
+        return ""
+    down = (pod for pod in shard.pods if pod.starting or pod.stopping)
+    return next((f"the restart of {shard.name}-{pod.ordinal}" for pod in down), "")
+
+
+def _blocker(observed: Workload, operation: Operation) -> Operation | None:
+    restart = Operation(OperationType.RESTART, operation.obstacle) if operation.obstacle else None
+    return observed.gate.blocker(operation) or restart
 
 
 def _scale(observed: Workload, held: Collection[str]) -> Iterator[Step]:

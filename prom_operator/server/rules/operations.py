@@ -43,7 +43,7 @@ def with_routine_status(observed: Workload, plan: Plan, decided: Sequence[Operat
     plan, rebalancing = with_rebalancing(observed, _with_failed_move(plan))
     gate = observed.gate if plan.refused else reported_gate(observed, plan, decided).including(*rebalancing)
     plan = with_gate(with_hibernation_status(observed, plan), gate)
-    if observed.runs or (gate.deferred and any(shard.has_starting_pod for shard in observed.shards)):
+    if observed.runs or (decided and any(shard.has_starting_pod for shard in observed.shards)):
         plan = combine_plans(plan, Plan(requeue_after=REQUEUE_UNWATCHED_SECONDS))
     return _with_opening_time(with_operations(plan, observed.operations, observed.now, gate.deferred))
 

@@ -54,7 +54,8 @@ def _ignored_condition(observed: Workload) -> Condition | None:
     if selected := [item for item in observed.selected if item.ignored_fields]:
         lists += (f"in {item.ref}: {listed(item.ignored_fields, ', ')}" for item in selected[:MAX_LISTED])
         lists += [f"and fields of {len(selected) - MAX_LISTED} more resources"] if selected[MAX_LISTED:] else []
-    return Condition(IGNORED, "True", NOT_ACTED_ON, ignored_message(*lists)) if lists else None
+    reason = "StorageClassStays" if pvcs and len(lists) == 1 else NOT_ACTED_ON
+    return Condition(IGNORED, "True", reason, ignored_message(*lists)) if lists else None
 
 
 def _reload_condition(observed: Workload, reported: Condition | None) -> Condition | None:

@@ -33,6 +33,7 @@ def reported_gate(observed: Workload, plan: Plan, decided: Sequence[Operation]) 
         *_scaling(observed),
         *_move(observed, plan),
         *_recreations(observed),
+        *_unobserved_writes(observed),
     )
 
 
@@ -62,7 +63,7 @@ def _rollouts(observed: Workload, decided: Sequence[Operation]) -> Iterator[Oper
         if shard.partition_before_pause is not None and any(pod.outdated for pod in shard.pods):
             begun = shard_rollout(shard.name, OperationType.RESTART)
             yield replace(begun, started=False, obstacle=obstacle or "the repaired pod to start")
-    yield from (replace(operation, obstacle=obstacle) for operation in decided)
+    yield from (replace(operation, obstacle=obstacle or operation.obstacle) for operation in decided)
 
 
 def _recreations(observed: Workload) -> Iterator[Operation]:
@@ -72,6 +73,14 @@ def _recreations(observed: Workload) -> Iterator[Operation]:
     orphaned = {pod.name.rpartition("-")[0] for pod in observed.pods} - {shard.name for shard in observed.shards}
     for name in sorted(orphaned.intersection(observed.stateful_sets)):
         yield shard_rollout(name, OperationType.RESTART)
+
+
+def _unobserved_writes(observed: Workload) -> Iterator[Operation]:
+    """Until the StatefulSet controller has seen a write, its pods seem to be up to date."""
+    listed = {operation.identity for operation in observed.gate.operations}
+    for shard in observed.active_shards:
+        if shard.pods and not (shard.generation_observed or shard.pinned or shard.name in listed):
+            yield shard_rollout(shard.name, OperationType.RESTART)
 
 
 def _scaling(observed: Workload) -> Iterator[Operation]:

@@ -72,10 +72,11 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
 
 
 def _shard_count(request: SnapshotObservation, prometheus: PrometheusSpec, shards: Collection[int]) -> int:
-    """An on-demand snapshot includes the shards whose removal waits for it."""
+    """Include the shards whose removal waits for this snapshot, or for the end of a pause."""
     desired = max(1, prometheus.shards)
     retains = (prometheus.shard_retention_policy or {}).get("whenScaled") == "Retain"
-    return desired if retains or request.spec.schedule is not None else max(desired, len(shards))
+    removal_waits = request.spec.schedule is None or prometheus.paused
+    return max(desired, len(shards)) if removal_waits and not retains else desired
 
 
 def live_blocker(admission: Admission, world: World) -> Operation | None:

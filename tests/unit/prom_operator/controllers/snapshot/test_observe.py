@@ -123,3 +123,9 @@ def test_a_running_snapshot_ignores_a_new_shard():
     world.edit(shards=2)
     finish_jobs(world, jobs)
     assert request_snapshot(world, status).status["phase"] == "Succeeded"
+
+
+def test_a_shard_keeps_its_schedule_while_its_removal_is_paused():
+    world = accepted(shards=2)
+    world.edit(shards=1, paused=True)
+    assert schedule(world)[0] == [False, False]

@@ -160,3 +160,26 @@ def test_plan_predicts_what_follows_a_snapshot():
 
     assert len(predict(RESTART, prepare=prepare, enableAdminAPI=True).restarts) == 2
     assert len(predict({}, annotate=HIBERNATE, prepare=prepare, enableAdminAPI=True).removed) == 2
+
+
+@pytest.mark.parametrize("recorded", [False, True])
+def test_plan_predicts_the_restarts_that_opening_the_window_starts(recorded):
+    def prepare(world):
+        world.accept()
+        world.annotate(CLOSED)
+        world.edit(**RESTART)
+        if recorded:
+            world.accept()
+        world.status["conditions"].append({"type": "MaintenancePending", "status": "True"})
+        world.write_resource()
+
+    assert len(predict({}, prepare=prepare, annotate=dict.fromkeys(CLOSED, "[]")).restarts) == 2
+
+
+def test_plan_predicts_that_a_new_shard_restarts_with_the_rest_of_its_edit():
+    def prepare(world):
+        world.accept()
+        world.annotate(CLOSED)
+        world.world.ignores_windows = True
+
+    assert len(predict({**RESTART, "shards": 2}, prepare=prepare).restarts) == 4

@@ -134,13 +134,14 @@ def test_the_edit_that_replaces_a_deleted_secret_repairs_a_pending_pod(kind, rep
     assert_restarts_now(world, world.next_plan())
 
 
-def test_an_edit_repairs_the_only_pod_once_it_has_been_pending_for_long():
+@pytest.mark.parametrize(("scheduled", "seconds"), [("True", 601), ("False", 121)])
+def test_an_edit_repairs_the_only_pod_once_it_has_been_pending_for_long(scheduled, seconds):
     world = closed(replicas=1)
     pod = world.pods["prometheus-x-0"]
     pod["metadata"]["creationTimestamp"] = timestamp(world.time)
-    world.put({**pod, "status": {"phase": "Pending"}})
+    world.put({**pod, "status": {"phase": "Pending", "conditions": [{"type": "PodScheduled", "status": scheduled}]}})
     assert disrupted(world, world.edit(**RESTART)) == []
-    world.time += 601
+    world.time += seconds
     assert_restarts_now(world, world.next_plan())
 
 

@@ -87,3 +87,10 @@ def test_a_pvc_that_is_deleted_during_hibernation_is_reported():
     pvc = world.delete_pvc()
     world.remove_pvc(pvc)
     assert pvc in condition(world.next_plan(), "Degraded").message
+
+
+def test_a_rollout_is_reported_before_the_stateful_set_controller_has_seen_it():
+    world = Deployed()
+    world.stateful_sets[world.name]["metadata"]["generation"] = 2
+    world.change_stateful_set()
+    assert operations(world.next_plan()) == {("Restart", "Running")}

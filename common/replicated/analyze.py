@@ -9,16 +9,7 @@ from msgspec.structs import replace
 
 from common.control.admission import OperationType
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.control.plan import (
-    Apply,
-    Manifest,
-    Plan,
-    Refused,
-    Step,
-    apply_all,
-    merge_plans,
-    remediation_steps,
-)
+from common.control.plan import Apply, Manifest, Plan, Refused, Step, apply_all, merge_plans, remediation_steps
 from common.operations import hibernation
 from common.operations.gate import admitted_steps
 from common.operations.window import select_rule
@@ -36,9 +27,7 @@ from common.replicated import (
 )
 from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import (
-    ClusterObservation,
-)
+from common.replicated.observation import ClusterObservation
 from common.snapshot import rules as snapshots
 from common.snapshot.jobs import build_cron_job, cron_job_name
 from common.workload.names import check_name

@@ -7,19 +7,10 @@ from msgspec.structs import replace
 from common.certificates.observation import RotationContext
 from common.certificates.rules import certificate_steps, deferred_ca_change
 from common.control.admission import Exemption, Operation, OperationType
-from common.control.plan import (
-    Step,
-)
-from common.replicated import (
-    objects,
-    rollout,
-)
+from common.control.plan import Step
+from common.replicated import objects, rollout
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import (
-    CORE,
-    ClusterObservation,
-    core_operation,
-)
+from common.replicated.observation import CORE, ClusterObservation, core_operation
 
 
 def _context(app: ReplicatedApplication, observed: ClusterObservation) -> RotationContext:

@@ -8,16 +8,8 @@ from common.control.admission import Operation, OperationType
 from common.control.condition import epoch
 from common.control.operation_status import is_reported_running
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names, proceed, wait
-from common.control.plan import (
-    Apply,
-    Plan,
-    Reason,
-    Step,
-    apply_all,
-)
-from common.replicated import (
-    objects,
-)
+from common.control.plan import Apply, Plan, Reason, Step, apply_all
+from common.replicated import objects
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
     BOOTSTRAP,

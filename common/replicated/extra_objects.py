@@ -4,17 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.control.plan import (
-    Delete,
-    Manifest,
-    Refused,
-)
+from common.control.plan import Delete, Manifest, Refused
 from common.kube.objects import ObjectMeta
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, JOB, POD, PVC, SECRET, SERVICE, STATEFUL_SET, Resource
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import (
-    ClusterObservation,
-)
+from common.replicated.observation import ClusterObservation
 from common.workload.manifests import owned_object
 
 MARKER = "triad.dev/extra-object"

@@ -7,9 +7,7 @@ from collections.abc import Mapping
 import msgspec
 
 from common.control.accepted_spec import json_in_effect
-from common.control.plan import (
-    Manifest,
-)
+from common.control.plan import Manifest
 from common.replicated.application import Credential
 from common.resources.kind import CustomResource
 from common.snapshot.jobs import SECRETS_DIRECTORY, SecretMount

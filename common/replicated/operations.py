@@ -8,20 +8,9 @@ from common.control.admission import Operation, OperationType
 from common.control.operation_status import is_reported_running
 from common.operations import hibernation
 from common.operations.gate import Gate
-from common.replicated import (
-    certificates,
-    creation,
-    moves,
-    rollout,
-    scaling,
-    volumes,
-)
+from common.replicated import certificates, creation, moves, rollout, scaling, volumes
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import (
-    BOOTSTRAP,
-    CORE,
-    ClusterObservation,
-)
+from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation
 from common.snapshot.operations import snapshot_operations
 
 REPAIR = Operation(OperationType.REPAIR, "the replacement of a pod that does not work", identity=CORE)

@@ -8,14 +8,9 @@ from common.control.admission import Exemption, Operation, OperationType
 from common.control.condition import epoch
 from common.control.operation_status import is_reported_running
 from common.control.outcome import proceed, wait
-from common.control.plan import (
-    Plan,
-)
+from common.control.plan import Plan
 from common.operations.gate import Gate
-from common.replicated import (
-    objects,
-    volume_record,
-)
+from common.replicated import objects, volume_record
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
     CORE,

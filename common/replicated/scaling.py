@@ -6,15 +6,8 @@ from msgspec.structs import replace
 
 from common.control.admission import Operation, OperationType
 from common.control.outcome import proceed, wait
-from common.control.plan import (
-    Apply,
-    Plan,
-    Reason,
-)
-from common.replicated import (
-    objects,
-    volume_record,
-)
+from common.control.plan import Apply, Plan, Reason
+from common.replicated import objects, volume_record
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
     CORE,

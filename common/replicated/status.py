@@ -8,29 +8,16 @@ from msgspec.structs import replace
 
 from common.control.admission import OperationType
 from common.control.condition import timestamp
-from common.control.plan import (
-    Condition,
-    Plan,
-    Reason,
-)
+from common.control.plan import Condition, Plan, Reason
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.operations import growth, hibernation, table
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS, with_gate
 from common.operations.settings import with_operations
-from common.replicated import (
-    creation,
-    moves,
-    operations,
-    scaling,
-    volume_record,
-    volumes,
-)
+from common.replicated import creation, moves, operations, scaling, volume_record, volumes
 from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import (
-    ClusterObservation,
-)
+from common.replicated.observation import ClusterObservation
 from common.snapshot import rules as snapshots
 
 _NOT_EDITS = (OperationType.SNAPSHOT, OperationType.MAINTENANCE, OperationType.HIBERNATE, OperationType.CA_ROTATION)

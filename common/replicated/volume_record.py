@@ -7,14 +7,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.operations.moves import Move, next_move
-from common.replicated import (
-    objects,
-)
-from common.replicated.observation import (
-    ClusterObservation,
-    Member,
-    RecordState,
-)
+from common.replicated import objects
+from common.replicated.observation import ClusterObservation, Member, RecordState
 from common.workload.manifests import decode_or
 from common.workload.pvc import ObservedPVC
 

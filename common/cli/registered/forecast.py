@@ -16,15 +16,7 @@ from common.kube.quantity import to_bytes
 from common.kube.resource import PVC
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS
-from common.replicated import (
-    creation,
-    extra_objects,
-    moves,
-    rollout,
-    scaling,
-    volume_record,
-    volumes,
-)
+from common.replicated import creation, extra_objects, moves, rollout, scaling, volume_record, volumes
 from common.replicated.analyze import is_passive
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, core_operation

@@ -68,6 +68,7 @@ class Desired:
     storage_class: str = CLASSES[0]
     mebibytes: int = 4096
     """The local Elasticsearch images keep 2 GiB free, so a smaller volume fits no data."""
+    names_class: bool = True
     hibernated: bool = False
     paused: bool = False
     window_closed: bool = False
@@ -92,6 +93,8 @@ def after(action: str, desired: Desired, profile: Profile) -> Desired | None:
         "restart": (True, {"restarts": desired.restarts + 1}),
         "upgrade": (not desired.upgraded, {"upgraded": True}),
         "move": (True, {"storage_class": other_class}),
+        "unset-class": (desired.names_class, {"names_class": False}),
+        "set-class": (not desired.names_class, {"names_class": True}),
         "growth": (True, {"mebibytes": desired.mebibytes + GROWTH_MEBIBYTES}),
         "snapshot": (True, {"snapshots": desired.snapshots + 1}),
         "restore": (desired.snapshots > 0, {"restores": desired.restores + 1}),

@@ -28,8 +28,7 @@ EXPLAINED_BY = {
 }
 """The waiting operations that account for each difference between a ready cluster and its spec."""
 CLASS_STAYS = "StorageClassStays"
-MOVE_NEEDS_EDIT = "any edit of the spec starts the move"
-"""With these, a recreated resource says that it does not continue a volume move."""
+"""With this reason, a recreated resource says that it does not continue a volume move."""
 NO_DATA_REASONS = ("NoSamplesYet", "NothingToRestore")
 
 
@@ -154,7 +153,7 @@ def false_greens(evidence: Evidence) -> Iterator[str]:
 
 
 def _explains(status: Status, aspect: str) -> bool:
-    if aspect == "class" and {CLASS_STAYS, MOVE_NEEDS_EDIT} & {*status.reasons}:
+    if aspect == "class" and CLASS_STAYS in status.reasons:
         return True
     return any(type_ in EXPLAINED_BY[aspect] for type_, _ in status.waiting)
 

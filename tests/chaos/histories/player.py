@@ -7,7 +7,7 @@ from collections import Counter
 
 from deploy.install.waiting import TIMEOUT_FACTOR
 from tests.chaos.histories.applications.application import Application
-from tests.chaos.histories.checks import CLASS_STAYS, MOVE_NEEDS_EDIT, Evidence
+from tests.chaos.histories.checks import Evidence
 from tests.chaos.histories.load import Load
 from tests.chaos.histories.sequence import SETTLE, History, pause_seconds
 from tests.chaos.histories.timeline import QUIET_SECONDS, Frame
@@ -17,12 +17,6 @@ TICK_SECONDS = 0.5
 STALL_SECONDS = 180 * TIMEOUT_FACTOR
 """How long a cluster may go without reaching a new state."""
 BRIEF_QUIET_SECONDS = 2.0
-REMEDIES = {
-    "LeaderMustChange": ("switchover",),
-    CLASS_STAYS: ("move", "5s", "move"),
-    MOVE_NEEDS_EDIT: ("restart",),
-}
-"""What the status tells the user to do for these reasons."""
 START_EMPTY = "delete this resource and the PVCs to start empty"
 """The remedy for a resource that was recreated before its members had first started."""
 MAX_REMEDIES = 2
@@ -146,12 +140,13 @@ class Player:
     def _apply_remedy(self, frame: Frame) -> bool:
         if START_EMPTY in frame.status.message:
             return self._start_empty()
-        reason = next((reason for reason in frame.status.reasons if reason in REMEDIES), None)
+        remedies = self._application.remedies
+        reason = next((reason for reason in frame.status.reasons if reason in remedies), None)
         if reason is None or self._remedies[reason] == MAX_REMEDIES:
             return False
         self._remedies[reason] += 1
-        if "switchover" in REMEDIES[reason] and self._user.desired.size == 1:
+        if "switchover" in remedies[reason] and self._user.desired.size == 1:
             self._step("scale-up")
-        for step in REMEDIES[reason]:
+        for step in remedies[reason]:
             self._step(step)
         return True

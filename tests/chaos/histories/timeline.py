@@ -133,7 +133,7 @@ class Frame:
             if pod and pod.restart != spec.restart:
                 yield "restart", f"{name} has not been restarted"
         for volume in (volume for volume in self.volumes.values() if volume.member in spec.members):
-            if volume.storage_class != spec.storage_class:
+            if spec.storage_class and volume.storage_class != spec.storage_class:
                 yield "class", f"{volume.name} has the class {volume.storage_class}"
             if volume.capacity_bytes < spec.volume_bytes:
                 yield "capacity", f"{volume.name} has {volume.capacity_bytes} of {spec.volume_bytes} bytes"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from abc import ABC, abstractmethod
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
@@ -12,6 +13,7 @@ from common.kube.quantity import to_bytes
 from deploy.install.cluster import pod_is_ready
 from deploy.local.images.programs import BUSYBOX
 from tests.chaos.histories.actions import Desired
+from tests.chaos.histories.checks import CLASS_STAYS
 from tests.chaos.histories.destination import BACKUP_PVC, Destination
 from tests.chaos.histories.recorder import Recorder
 from tests.chaos.histories.timeline import Pod, Run, Spec, Status, Volume
@@ -43,6 +45,8 @@ class Application(ABC):
     stateful_set = NAME
     ca_secret = f"{NAME}-ca"
     restores_in_place = False
+    remedies: Mapping[str, tuple[str, ...]] = {CLASS_STAYS: ("unset-class", "settle", "set-class")}
+    """The steps that the status tells the user to take, by reason."""
 
     def __init__(self, options: tuple[str, ...], recorder: Recorder, destination: Destination, scratch: Path) -> None:
         self.options = options
@@ -100,7 +104,9 @@ class Application(ABC):
         if "slow" in self.options:
             delay = {"name": "slow", "image": BUSYBOX, "command": ["sleep", str(SLOW_START_SECONDS)]}
             template["spec"] = {"initContainers": [delay]}
-        storage = {"size": f"{desired.mebibytes}Mi", "storageClassName": desired.storage_class}
+        storage = {"size": f"{desired.mebibytes}Mi"}
+        if desired.names_class:
+            storage["storageClassName"] = desired.storage_class
         return {"podTemplate": template, "storage": storage, "resources": RESOURCES}
 
     def expected(self, desired: Desired) -> Spec:
@@ -108,7 +114,7 @@ class Application(ABC):
             members=frozenset(f"{self.stateful_set}-{ordinal}" for ordinal in range(desired.size)),
             version=self.versions[desired.upgraded].removeprefix("v"),
             restart=str(desired.restarts),
-            storage_class=desired.storage_class,
+            storage_class=desired.storage_class if desired.names_class else "",
             volume_bytes=desired.mebibytes << 20,
             hibernated=desired.hibernated,
         )
@@ -150,11 +156,14 @@ class Application(ABC):
         ready = conditions.get("Ready", {})
         status = resource.get("status", {})
         operations = status.get("operations", ())
+        reasons = {condition.get("reason", "") for condition in conditions.values()}
+        if "spec.storage" in conditions.get("FieldsNotActedOn", {}).get("message", ""):
+            reasons.add(CLASS_STAYS)  # etcd and the SDK have one reason for all fields without effect
         return Status(
             ready=ready.get("status") == "True",
             running=tuple(one["type"] for one in operations if one["state"] == "Running"),
             waiting=tuple((one["type"], one.get("waitsFor", "")) for one in operations if one["state"] == "Waiting"),
-            reasons=tuple(sorted({condition.get("reason", "") for condition in conditions.values()})),
+            reasons=tuple(sorted(reasons)),
             leader=status.get("leader", ""),
             message=ready.get("message", "the edit has not been observed"),
         )

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 
 from deploy.install.elastic import Login
 from tests.chaos.histories.actions import Desired
 from tests.chaos.histories.applications.application import NAME, PASSWORD_SECRET, Application, Json
+from tests.chaos.histories.checks import CLASS_STAYS
 from tests.chaos.writer import Writer
 from tests.e2e.es.rest_client import PlainWriter, RequestError, RestClient
 
@@ -24,6 +25,7 @@ class Elasticsearch(Application):
     images = tuple(f"elasticsearch-{version}" for version in versions)
     stateful_set = f"{NAME}-es-all"
     ca_secret = f"{NAME}-es-ca"
+    remedies: Mapping[str, tuple[str, ...]] = {CLASS_STAYS: ("move", "5s", "move")}
 
     def spec(self, desired: Desired) -> Json:
         nodes = {

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 
 import grpc
 from aetcd import rpc
@@ -14,10 +14,8 @@ from tests.chaos.histories.applications.application import (
     PASSWORD_SECRET,
     Application,
     Json,
-    conditions_of,
 )
-from tests.chaos.histories.checks import MOVE_NEEDS_EDIT
-from tests.chaos.histories.timeline import Status
+from tests.chaos.histories.checks import CLASS_STAYS
 from tests.chaos.writer import Writer
 from tests.support.clients.connection import Attempt, Dial, Session
 
@@ -30,6 +28,7 @@ class Etcd(Application):
     versions = ("3.5.35", "3.6.16")
     images = tuple(f"etcd-{version}" for version in versions)
     restores_in_place = True
+    remedies: Mapping[str, tuple[str, ...]] = {CLASS_STAYS: ("restart",)}
 
     def spec(self, desired: Desired) -> Json:
         spec = {**self.common_spec(desired), **self.member_spec(desired), "size": desired.size}
@@ -47,12 +46,6 @@ class Etcd(Application):
 
     def restore_spec(self, name: str, snapshot: str, desired: Desired) -> Json:
         return {"clusterName": NAME, "source": {"snapshotName": snapshot}}
-
-    def status(self, resource: Json) -> Status:
-        """All fields without effect share one reason, so only the message names the remedy."""
-        status = super().status(resource)
-        ignored = conditions_of(resource).get("FieldsNotActedOn", {}).get("message", "")
-        return status._replace(reasons=(*status.reasons, MOVE_NEEDS_EDIT)) if MOVE_NEEDS_EDIT in ignored else status
 
     def client(self, writer: str, restore: str = "") -> Writer:
         return EtcdWriter(self._dial)

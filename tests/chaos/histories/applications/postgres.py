@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
 
@@ -24,6 +24,7 @@ class Postgres(Application):
     api_version = run_api_version = "example.triad.dev/v1"
     kind = "PostgresCluster"
     deployment = "postgres-operator"
+    remedies: Mapping[str, tuple[str, ...]] = {**Application.remedies, "LeaderMustChange": ("switchover",)}
     versions = VERSIONS
     images = (*(f"postgres-{version}" for version in VERSIONS), "postgres-operator")
 

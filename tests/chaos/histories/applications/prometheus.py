@@ -65,7 +65,9 @@ class Prometheus(Application):
 
     def _server(self, desired: Desired) -> Json:
         requests = {"storage": f"{desired.mebibytes}Mi"}
-        claim = {"storageClassName": desired.storage_class, "resources": {"requests": requests}}
+        claim = {"resources": {"requests": requests}}
+        if desired.names_class:
+            claim["storageClassName"] = desired.storage_class
         return {
             "version": self.versions[desired.upgraded],
             "resources": RESOURCES,

@@ -108,7 +108,7 @@ def with_health(observed: Observation, refused: Plan) -> Plan:
         Condition("Progressing", "False", reason.code, reason.message),
         _degraded(observed, Plan()),
         _at_risk(observed) or Condition("AtRisk", "False", "NoPVCTerminating"),
-        snapshot_condition(observed.snapshots, observed.hub.snapshots, observed.now),
+        _unmanaged_schedules(observed, reason),
         drill_condition(observed.drills, observed.hub.snapshots),
     )
     return replace(
@@ -119,6 +119,15 @@ def with_health(observed: Observation, refused: Plan) -> Plan:
         metrics=snapshot_metrics(observed.snapshots),
         operations=_despite_refusal(base_gate(observed)).statuses(),
     )
+
+
+def _unmanaged_schedules(observed: Observation, refusal: Reason) -> Condition | None:
+    """Report failures, but no success: a CronJob that was suspended for an operation stays so."""
+    found = snapshot_condition(observed.snapshots, observed.hub.snapshots, observed.now)
+    if found is None or found.status != "True":
+        return found
+    message = f"{found.message}. No CronJob is updated or resumed until the spec is accepted"
+    return Condition(found.type, "Unknown", refusal.code, message)
 
 
 def _despite_refusal(gate: Gate) -> Gate:

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from common.control.admission import OperationType
 from common.snapshot.observation import ObservedRun, ObservedSnapshots
 from es_operator.analyze import analyze
+from es_operator.api.snapshots import SnapshotSummary
 from tests.support.es.observations import (
     CLOSED_WINDOW,
     NOW,
@@ -58,6 +59,12 @@ def test_failed_backup_is_reported_in_every_state(state):
     observed = running({**SCHEDULED, **state}, snapshots=ObservedSnapshots(runs=(failed,)))
     observed = stopped(observed) if "hibernated" in state else observed
     assert condition(observed, "SnapshotsSucceed").reason == "AccessDenied"
+
+
+def test_refused_cluster_does_not_claim_that_its_schedules_run():
+    taken = ObservedSnapshots(catalogue=(SnapshotSummary(key="k", schedule="daily", time="2023-11-14T00:00:00Z"),))
+    assert condition(running(SCHEDULED, snapshots=taken), "SnapshotsSucceed").status == "True"
+    assert condition(running({**SCHEDULED, **INVALID}, snapshots=taken), "SnapshotsSucceed").status == "Unknown"
 
 
 def test_hibernated_cluster_reports_a_volume_that_cannot_grow():

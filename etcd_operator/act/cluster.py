@@ -21,6 +21,7 @@ from etcd_operator.observation.learner_guard import SERVING_LABEL
 from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observe.cluster import observe_live
 from etcd_operator.rules.membership.scaling import must_join_as_voter
+from etcd_operator.rules.rollout.rebalancing import MIN_VOTERS
 
 MAX_LOG_ENTRIES_PER_CALL = 5000
 """Limits how far one reconcile advances the raft log, so that more urgent rules can run in between."""
@@ -75,7 +76,7 @@ async def _check_and_act(call: Call, observed: Observation, world: World, client
     if blocker := unmet_precondition(call, observed):
         raise PreconditionError(blocker)
     if isinstance(call, calls.RestartMember):
-        await client.delete(POD, observed.key.namespace, call.pod, uid=call.uid)
+        await _restart(call, observed, world, client)
         return
     if isinstance(call, calls.MaintenanceCall | GrowClaim):
         await act_maintenance(call, observed, client, world.store(PVC))
@@ -84,6 +85,13 @@ async def _check_and_act(call: Call, observed: Observation, world: World, client
         await _call_leader(call, observed)
     except UnhealthyClusterError as error:
         raise PreconditionError(f"{error}. {UNHEALTHY_REMEDY}") from None
+
+
+async def _restart(call: calls.RestartMember, observed: Observation, world: World, client: Client) -> None:
+    """Delete the pod. If that is an outage, cache it at once, so that no snapshot starts before the watch event."""
+    await client.delete(POD, observed.key.namespace, call.pod, uid=call.uid)
+    if len(observed.voters) < MIN_VOTERS and (pod := await client.get_as(POD, observed.key.namespace, call.pod, Pod)):
+        world.store(POD).put(pod)
 
 
 async def _call_leader(call: Call, observed: Observation) -> None:

@@ -24,6 +24,7 @@ from etcd_operator.cli.dry_run.known_calls import KnownCall as KnownCall
 from etcd_operator.cli.dry_run.live_import import forecast_import
 from etcd_operator.cli.dry_run.run import dry_run
 from etcd_operator.cli.dry_run.templates import read_templates
+from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, resolve_source
 from etcd_operator.observation.tls import TlsConfig, TlsObservation
@@ -32,7 +33,10 @@ from etcd_operator.observe.resources import CLUSTER_KINDS, find_cluster
 from etcd_operator.observe.restore import RESTORE_KINDS, pending_requests, target_cluster_name
 from etcd_operator.observe.workload import pod_ordinal
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection
+from etcd_operator.rules.rollout.upgrade import target_release
+from etcd_operator.rules.security.tls import ca_operation
 from etcd_operator.rules.state.gate import base_gate
+from etcd_operator.rules.state.record import next_record
 from etcd_operator.rules.state.recovery_progress import awaits_restore
 
 
@@ -83,7 +87,7 @@ async def _effects(edit: Edit, resource: CustomResource, observed: Observation, 
     accepted = _accepted(edit)
     report = reported.Report.of({} if live is None else live.status)
     if observed.is_standby:
-        return _standby(observed, None if before is None else before.spec)
+        return _standby(observed, before)
     if observed.importing:
         return forecast_import(observed, None if before is None else before.spec)
     if live is None and not awaits_restore(observed) and (created := edit.created_pods()):
@@ -142,7 +146,7 @@ def _hibernation(observed: Observation, blocker: Reason | None, earlier: Forecas
     return replace(earlier, removed=pods, messages=(*earlier.messages, *note), blocked=blocker)
 
 
-def _standby(observed: Observation, accepted: EtcdClusterSpec | None) -> Forecast:
+def _standby(observed: Observation, before: Observation | None) -> Forecast:
     """No etcd runs, so only a promotion is more than a change of the followers."""
     names, running = [observed.pod_name(i) for i in range(observed.spec.size)], [pod.name for pod in observed.pods]
     changes = Forecast(
@@ -151,13 +155,22 @@ def _standby(observed: Observation, accepted: EtcdClusterSpec | None) -> Forecas
     )
     if observed.spec.standby is None or not observed.spec.standby.promote:
         message = "The pods follow the primary's backup, and serve no clients until spec.standby.promote is set."
-        return changes if observed.spec == accepted else replace(changes, messages=(message,))
+        edited = before is None or _pod_template(before) != _pod_template(observed) or ca_operation(observed)
+        outdated = (pod.name for pod in observed.pods if pod.name in names and (edited or pod.outdated))
+        changes = replace(changes, restarts=tuple(Restart(pod, "The pod template changes", 1) for pod in outdated))
+        return changes if before is not None and observed.spec == before.spec else replace(changes, messages=(message,))
     waves = ("etcd starts on the standby's copy", "The restore containers are removed, one member at a time")
     return replace(
         changes,
         restarts=tuple(Restart(pod, why, wave) for wave, why in enumerate(waves, 1) for pod in names),
         messages=("The promotion cannot be undone. Writes that are not in the primary's backup by then are missing.",),
     )
+
+
+def _pod_template(observed: Observation) -> object:
+    release = target_release(observed)
+    objects = ClusterObjects(observed, next_record(observed), observed.spec.size, release.version, release.image)
+    return objects.stateful_set()["spec"]["template"]
 
 
 def _interruption(observed: Observation, report: reported.Report) -> Forecast | None:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
+from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import join_names
 from common.operations.gate import Gate
 from common.operations.table import STATES
@@ -64,6 +64,10 @@ def halted_gate(observed: Observation, obstacle: str) -> Gate:
 
 def _requested(observed: Observation) -> Iterator[Operation | None]:
     yield _growth(observed)
+    if observed.is_standby:
+        if observed.replicas > observed.spec.size:
+            yield member_changes.scale_down_operation(observed)
+        yield _follower_restart(observed)
     if observed.is_standby or not observed.bootstrapped:
         return
     if not observed.importing and not observed.recovery_state.phase:
@@ -81,6 +85,13 @@ def _requested(observed: Observation) -> Iterator[Operation | None]:
     if not observed.importing:
         yield defragment_operation(observed)
         yield rebalance_operation(observed)
+
+
+def _follower_restart(observed: Observation) -> Operation | None:
+    """The followers serve no clients, and their source and keys must not wait for a window."""
+    pods = [pod.name for pod in observed.pods if pod.outdated]
+    description = f"a restart of {join_names(pods)}"
+    return Operation(OperationType.RESTART, description, exemptions=(Exemption.NEW_MOUNT,)) if pods else None
 
 
 def _growth(observed: Observation) -> Operation | None:

@@ -31,6 +31,8 @@ def validate_import(observed: Observation) -> None:
         raise Refused("InvalidSpec", "spec.importFrom and spec.restoreFrom both provide the data; remove one of them")
     if problem := _token_problem(observed, state.tokens):
         raise Refused("InvalidSpec", problem)
+    if state.stage == "Joining" and observed.stateful_set is None and not requested.abort:
+        _validate_tls_mode(observed)  # only the StatefulSet fixes the mode
     if state.stage != "Checking" or requested.abort:
         return
     if observed.source.conflicts:
@@ -41,15 +43,19 @@ def validate_import(observed: Observation) -> None:
             "spec.importFrom.destination: an import begins with a snapshot; set this field, add a schedule to "
             "spec.snapshots, or set spec.importFrom.skipSnapshot",
         )
+    _validate_tls_mode(observed)
+    if missing := observed.source.missing_secrets:
+        message = f"spec.importFrom needs Secret {missing[0]}, which does not exist; create it"
+        raise Refused("SecretMissing", message, requeue_after=10.0)
+
+
+def _validate_tls_mode(observed: Observation) -> None:
     if observed.tls.config.mode == "Own":
         raise Refused(
             "InvalidSpec",
             "spec.tls.mode: the source would not trust the CA of mode Own, which is the default. For a source without "
             "TLS use Disabled, and turn TLS on after the import; otherwise use Secrets with certificates from its CA",
         )
-    if missing := observed.source.missing_secrets:
-        message = f"spec.importFrom needs Secret {missing[0]}, which does not exist; create it"
-        raise Refused("SecretMissing", message, requeue_after=10.0)
 
 
 def source_problem(observed: Observation) -> str:

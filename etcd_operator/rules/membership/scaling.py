@@ -67,7 +67,7 @@ def promote_learner(observed: Observation) -> Plan | None:
         return proceed("Resizing", f"Removing surplus learner {learner.pod}", RemoveMember(learner.pod, learner.id))
     if is_out_of_space(observed, learner):  # an empty volume of the same size would fill up again
         return wait("Joining", f"Waiting for space on the volume of {learner.pod}")
-    if not learner.alive:
+    if not learner.alive or not learner.started:  # until then, the member list lets its pod start without data
         if learner.unresponsive:
             return _remove_learner_for_retry(observed, learner, f"{learner.pod} did not start{observed.pod_problems}")
         return wait("Joining", f"Waiting for {learner.pod} to start{observed.pod_problems}", REQUEUE_SOON_SECONDS)

@@ -88,7 +88,9 @@ def _start(observed: Observation) -> Operation | None:
         return CREATE
     if observed.recovery_state.phase or observed.is_standby:
         return None
-    if _ROLLOUTS & observed.reported_running:  # with fewer than three members, each restart is an outage
+    updating = observed.stateful_set is not None and not observed.stateful_set.settled
+    restarting = any((updating or pod.outdated) and pod.terminating and not pod.overdue for pod in observed.pods)
+    if restarting or _ROLLOUTS & observed.reported_running:  # with fewer than three members, each restart is an outage
         return RESUME
     recreated = bool(observed.claims) and (observed.record is None or not observed.record.cluster_id)
     resumed = hibernation.resuming or OperationType.RESUME in observed.reported_running

@@ -63,10 +63,7 @@ class Etcd(ConformanceAdapter):
             if user.manifest["spec"]["tls"]["mode"] == "Own":  # an imported cluster has no CA
                 rotation.lift(user)
 
-        return actions | {
-            "rotate-ca": replace(rotation, lift=finish_rotation, lift_order=3),
-            "recreate": replace(actions["recreate"], lift=self._restore_if_asked, lift_order=2),
-        }
+        return actions | {"rotate-ca": replace(rotation, lift=finish_rotation)}
 
     @contextmanager
     def connected(self):
@@ -136,20 +133,24 @@ class Etcd(ConformanceAdapter):
         if "any edit of the spec starts the move" in condition_of(user.cluster, "FieldsNotActedOn").get("message", ""):
             user.edit({"spec": {"service": {"annotations": {"edit": user.unique("edit")}}}})
             return True
-        return False
-
-    def _restore_if_asked(self, user):
-        """This is the remedy for members that keep exiting, with which the cluster never comes to a halt."""
+        if "Import with the same minor version" in condition_of(user.cluster, "Ready").get("message", ""):
+            user.set("version", str(self.etcd.leader().version))
+            return True
         # Only after these actions may the volumes lack data. Otherwise a restore would hide a loss.
-        lacks_data = user.did("create", "promote", "lose-quorum")
+        lacks_data = user.did("recreate") and user.did("create", "promote", "lose-quorum")
         if lacks_data and "EtcdRestore" in condition_of(user.cluster, "Ready").get("message", ""):
             self._own_actions.restore(user)
             skip = {"metadata": {"annotations": {SKIP_SAFETY_SNAPSHOT: "true"}}}
             for restore in self.api.all(v1_restore.KIND.resource):
                 self.api.patch(v1_restore.KIND.resource, name_of(restore), skip)
+            return True
+        return False
 
     def tolerates(self, check, subject):
         user = self.user
+        pod = self.kubernetes.pods.get(subject)
+        if check in (Check.TWO_DOWN, Check.CLOSED_WINDOW) and pod is not None and follows(pod):
+            return "followers serve no clients, and restart at once (docs/etcd/standby.md)"
         if check in (Check.SNAPSHOT_FAILED, Check.RUN_FAILED) and user.did("lose-quorum") and "restore" not in subject:
             return "a snapshot needs a quorum (docs/etcd/backup.md)"
         if check is Check.UNPREDICTED and user.did("rebalance") and user.did("defragment"):

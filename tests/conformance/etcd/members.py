@@ -128,7 +128,8 @@ class Members:
         return peers
 
     def _joins(self, data, config):
-        assert not (config and config[data.member].started), "a member starts empty under its old ID"
+        peer = config.get(data.member)
+        assert peer is None or peer.learner or not peer.started, "a voter starts empty under its old ID"
 
     def _crashed(self, process):
         self._exits[process.uid] = process.ended

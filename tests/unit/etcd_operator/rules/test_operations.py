@@ -6,7 +6,8 @@ from msgspec.structs import replace
 from etcd_operator.analyze import analyze
 from etcd_operator.observation.members import NOSPACE, Alarm
 from etcd_operator.observation.recovery import ActiveRebuild
-from tests.support.etcd.observations import applied, cluster, next_actions, reasons, terminating
+from etcd_operator.observation.restore import restore_from_id
+from tests.support.etcd.observations import applied, cluster, new, next_actions, reasons, terminating
 from tests.support.etcd.operations import (
     conditions,
     operations,
@@ -108,3 +109,9 @@ def test_members_do_not_stop_for_a_recovery_if_a_pvc_was_just_deleted():
         assert applied(observed, "StatefulSet")["spec"]["replicas"] == 0
         assert applied(terminating(observed, "a"), "StatefulSet")["spec"]["replicas"] == 3
         assert not written_by(analyze(terminating(observed, "a"))).phase
+
+
+def test_initial_restore_is_confirmed_live():
+    observed = new(restoreFrom={"destination": {"bucket": "backups"}})
+    selected = chosen(restore_from_id(observed.meta.uid, observed.spec.restore_from))
+    assert next_actions(replace(observed, restores=replace(observed.restores, runs=(selected,)))) == ["ConfirmRestore"]

@@ -270,12 +270,19 @@ def _unknown(observed: Observation, live: CustomResource | None, report: reporte
         yield "The live spec is paused or rejected, and the one in effect was not recorded. More pods may restart."
     if not observed.has_quorum and not report.conditions and any(pod.ready for pod in observed.pods):
         yield "The members could not be queried, and the status does not describe them."
-    placed = len(observed.voters) == observed.spec.size and all(pod.ready for pod in observed.pods)
-    rebalanced = live is not None and getattr(live.spec, "rebalancing", "") == observed.spec.rebalancing
-    if observed.operations.rebalances and not (placed or rebalanced):
-        yield "Not all members are ready, so it is not known yet whether one restarts to leave a crowded node."
+    was_rebalancing = live is not None and getattr(live.spec, "rebalancing", "") == observed.spec.rebalancing
+    if observed.operations.rebalances and not was_rebalancing and not _placement_is_known(observed):
+        yield "It is not known yet how many members restart to leave a crowded node."
     if observed.tls.pending and observed.tls.config.stage != "Issuing":
         yield f"cert-manager issues {', '.join(observed.tls.pending)} again. Every member restarts if the CA changes."
+
+
+def _placement_is_known(observed: Observation) -> bool:
+    """Only the most crowded node of a ready cluster is observed, and the dry run moves one of its members."""
+    size = observed.spec.size
+    if len(observed.voters) != size or not all(pod.ready for pod in observed.pods):
+        return False
+    return observed.imbalance is None or 2 * len(observed.imbalance.pods) == size + 1
 
 
 def _restore(edit: Edit, resource: CustomResource) -> Forecast:

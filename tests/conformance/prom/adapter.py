@@ -9,6 +9,7 @@ from common.cli.applications import RESTARTED_AT
 from common.control.admission import OperationType as Type
 from common.kube.resource import JOB, NODE, POD, PVC, STATEFUL_SET
 from common.operations.api import HIBERNATED_ANNOTATION, REBALANCING_ANNOTATION, WINDOWS_ANNOTATION
+from common.snapshot.observation import SCHEDULE_LABEL
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.user import ANNOTATIONS, UserAction
 from common.testing.conformance.violations import Check
@@ -250,6 +251,13 @@ class Prometheus(ConformanceAdapter):
             requested = self.user.requested(Type.RESTART, Type.UPGRADE)
             if any(time < self.user.since("windows") for time in requested):
                 return "The rollout of a shard is one step, which finishes when the window closes"
+        if check is Check.STOP_IN_SNAPSHOT:
+            shard = self.kubernetes.pods[subject].labels[SHARD]
+            schedules = {
+                self.api.get(JOB, name)["metadata"]["labels"].get(SCHEDULE_LABEL) for name in self.running_snapshots()
+            }
+            if schedules.isdisjoint({None, f"shard-{shard}"}):
+                return "Each shard has its own schedule, which runs while another shard rolls out"
         if check is Check.MIXED_VERSIONS:
             kept = (pod for pod in self.members() if int(pod.labels[SHARD]) < self.user.get("shards"))
             if len(set(map(self.version_of, kept))) == 1:

@@ -1,8 +1,10 @@
 import pytest
+from psycopg.conninfo import conninfo_to_dict
 
-from common.sdk import Delete, Refused, observe_example, plan_example
+from common.sdk import Connection, Delete, Refused, observe_example, plan_example
 from postgres_operator.api import Facts, PostgresSpec
 from postgres_operator.application import POSTGRES
+from postgres_operator.client import conninfo
 from postgres_operator.rules import Disconnect, Promote
 
 PRIMARY = Facts(in_recovery=False, position=100, replicas=frozenset({"db-1"}))
@@ -73,3 +75,9 @@ def test_a_primary_beyond_the_size_is_refused():
 def test_the_pods_of_the_released_example_are_up_to_date():
     (member,) = observe_example(POSTGRES, PostgresSpec(version="17.10"), [PRIMARY]).members
     assert member.pod.annotations["triad.dev/template-digest"] == "c6b3169327c15027"
+
+
+def test_a_connection_gives_up_on_a_vanished_server_within_a_minute(tmp_path):
+    options = conninfo_to_dict(conninfo(Connection("db", 5432, "db", tmp_path)))
+    idle, interval, count = (int(options[f"keepalives_{name}"]) for name in ("idle", "interval", "count"))
+    assert 0 < idle + interval * count <= 60

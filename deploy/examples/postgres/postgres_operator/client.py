@@ -36,6 +36,10 @@ def conninfo(to: Connection) -> str:
         port=to.port,
         user="postgres",
         connect_timeout=5,
+        # Otherwise a backup waits two hours for a pod that has vanished, and holds up other operations.
+        keepalives_idle=10,
+        keepalives_interval=5,
+        keepalives_count=3,
         sslmode="verify-full",
         sslrootcert=str(to.tls / "ca.crt"),
         sslcert=str(to.tls / "tls.crt"),

@@ -50,7 +50,10 @@ def _suspends_schedules(gate: Gate) -> bool:
 def with_schedule_status(plan: Plan, gate: Gate, *, idle: bool) -> Plan:
     """Say what the schedules wait for. A hibernated or standby cluster is `idle`, and reports only their problems."""
     found = next((condition for condition in plan.conditions if condition.type == SNAPSHOTS_CONDITION), None)
-    if found is None or found.status == "False":
+    if found is None:
+        return plan
+    rests_on_purpose = idle and all(finding.reason == "ScheduleSuspended" for finding in found.findings)
+    if found.status == "False" and not rests_on_purpose:
         return plan
     if idle:
         return replace(plan, conditions=tuple(condition for condition in plan.conditions if condition is not found))

@@ -4,6 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from common.control.plan import Apply
+from common.snapshot.observation import ObservedCronJob
 from etcd_operator.analyze import analyze
 from tests.support.etcd.observations import applied, cluster
 from tests.support.etcd.operations import (
@@ -61,6 +62,14 @@ def test_idle_cluster_reports_only_the_problems_of_its_schedules(observed):
     assert "SnapshotsSucceed" not in conditions(observed)
     broken = replace(observed, snapshots=replace(observed.snapshots, missing_secrets=("s3",)))
     assert conditions(broken)["SnapshotsSucceed"] == ("False", "SecretMissing")
+
+
+def test_pause_is_blamed_for_a_suspended_schedule_only_while_the_members_run():
+    observed = cluster(snapshots=[HOURLY], paused=True)
+    cron_job = ObservedCronJob("db-snapshot-hourly", "uid", "hourly", left_suspended=True)
+    observed = replace(observed, snapshots=replace(observed.snapshots, schedules=(cron_job,)))
+    assert conditions(observed)["SnapshotsSucceed"] == ("False", "ScheduleSuspended")
+    assert "SnapshotsSucceed" not in conditions(hibernated(observed))
 
 
 def suspended(observed):

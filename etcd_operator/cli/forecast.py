@@ -26,6 +26,7 @@ from etcd_operator.cli.dry_run.run import dry_run
 from etcd_operator.cli.dry_run.templates import read_templates
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import deletion_releases_data, unverified_voters
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, resolve_source
 from etcd_operator.observation.tls import TlsConfig, TlsObservation
 from etcd_operator.observe.cluster import observe
@@ -270,6 +271,9 @@ def _unknown(observed: Observation, live: CustomResource | None, report: reporte
         yield "The live spec is paused or rejected, and the one in effect was not recorded. More pods may restart."
     if not observed.has_quorum and not report.conditions and any(pod.ready for pod in observed.pods):
         yield "The members could not be queried, and the status does not describe them."
+    released = {pod.name for pod in observed.pods if pod.terminating and deletion_releases_data(observed, pod.name)}
+    if 2 * len(released.union(unverified_voters(observed))) >= max(len(observed.recorded_volumes), 1):
+        yield "So many PVCs were deleted that the quorum may be lost. Plan again when the cluster has recovered."
     was_rebalancing = live is not None and getattr(live.spec, "rebalancing", "") == observed.spec.rebalancing
     if observed.operations.rebalances and not was_rebalancing and not _placement_is_known(observed):
         yield "It is not known yet how many members restart to leave a crowded node."

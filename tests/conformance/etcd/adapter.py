@@ -19,7 +19,7 @@ from etcd_operator.observation.restore import SKIP_SAFETY_SNAPSHOT
 from etcd_operator.observation.restore_result import Replay
 from etcd_operator.observation.standby import FOLLOWER_CONTAINER, FollowerReport
 from etcd_operator.observation.state import RECOVERY_KEY
-from tests.conformance.etcd.actions import OwnActions
+from tests.conformance.etcd.actions import PLAINTEXT, OwnActions
 from tests.conformance.etcd.jobs import BUCKET, EARLIER_KEY, EARLIER_VALUES, Jobs, selection
 from tests.conformance.etcd.members import SOURCES, Members, values_of
 from tests.conformance.etcd.network import MemberNetwork
@@ -135,6 +135,9 @@ class Etcd(ConformanceAdapter):
             return True
         if "Import with the same minor version" in condition_of(user.cluster, "Ready").get("message", ""):
             user.set("version", str(self.etcd.leader().version))
+            return True
+        if "turn TLS on after the import" in condition_of(user.cluster, "Ready").get("message", ""):
+            user.edit({"spec": PLAINTEXT})
             return True
         # Only after these actions may the volumes lack data. Otherwise a restore would hide a loss.
         lacks_data = user.did("recreate") and user.did("create", "promote", "lose-quorum")

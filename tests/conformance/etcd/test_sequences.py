@@ -14,6 +14,7 @@ SEQUENCES = {
     "tls-that-is-requested-before-the-first-member-waits-for-the-import": "enable-tls.14s.import",
     "the-restart-of-followers-is-forecast-and-listed": "restart.after.standby",
     "the-forecast-admits-a-second-crowded-node": "rebalance.after.scale-up",
+    "the-forecast-admits-a-quorum-loss-that-has-just-begun": "move.with.lose-quorum",
     "an-import-names-the-version-that-it-needs": "upgrade.2s.import",
     "a-snapshot-waits-for-an-interrupted-resume": "hibernate.30s.snapshot.with.resume",
     "a-waiting-hibernation-blocks-no-scale-down": "scale-down.with.hibernate.30s.upgrade",

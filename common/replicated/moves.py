@@ -72,8 +72,12 @@ def update_record(app: ReplicatedApplication, observed: ClusterObservation) -> P
     after = before if keeps_template else volume_record.planned(observed)
     if volume_record.rebuilding_member(observed) is None:
         kept = observed.members[: observed.spec.size]
-        is_needed = any(member in kept for member in movable_members(app, observed))
-        after = replace(after, replacement=None, extra_member=before.extra_member and is_needed)
+        movable = movable_members(app, observed)
+        is_needed = any(member in kept for member in movable)
+        # A replacement is recorded before its PVC is deleted, and must survive an interruption between the two.
+        pending = [volume_record.Replacement(member.name, member.pvc.uid) for member in movable if member.pvc]
+        replacement = before.replacement if before.replacement in pending else None
+        after = replace(after, replacement=replacement, extra_member=before.extra_member and is_needed)
     if after == before:
         return None
     return proceed(MOVING_VOLUMES, "Recording which PVCs remain to be replaced", volume_record.store(observed, after))
@@ -135,7 +139,8 @@ def _next_step(app: ReplicatedApplication, observed: ClusterObservation) -> Plan
     if len(observed.members) <= observed.spec.size:
         return wait(MOVING_VOLUMES, "Waiting for the extra member to be added")
     started = replace(before, replacement=volume_record.Replacement(member.name, member.pvc.uid))
-    return proceed(MOVING_VOLUMES, message, volume_record.store(observed, started), delete_pvc(observed, member.pvc))
+    recording = () if started == before else (volume_record.store(observed, started),)
+    return proceed(MOVING_VOLUMES, message, *recording, delete_pvc(observed, member.pvc))
 
 
 def unmoved_condition(observed: ClusterObservation) -> Condition | None:

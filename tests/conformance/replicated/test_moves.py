@@ -1,6 +1,8 @@
 import pytest
+from msgspec.structs import replace
 
 from common.kube.resource import PVC, STATEFUL_SET
+from common.replicated import moves
 from common.replicated.objects import STORAGE_SIZE
 from common.testing.conformance.suite import check_pair
 from common.testing.kubernetes.documents import is_terminating, merged
@@ -118,3 +120,16 @@ def test_a_move_can_be_reverted_right_after_it_has_deleted_a_pvc():
 @pytest.mark.parametrize("pair", ["recreate.with.move", "move.with.recreate"])
 def test_a_resource_that_is_recreated_with_another_class_moves(pair):
     check_pair(Cache, pair)
+
+
+def test_a_move_finishes_although_each_plan_is_interrupted_after_its_first_step(monkeypatch):
+    next_step = moves._next_step
+
+    def interrupted(app, observed):
+        plan = next_step(app, observed)
+        return replace(plan, steps=plan.steps[:1])
+
+    monkeypatch.setattr(moves, "_next_step", interrupted)
+    with running_cluster(leader=None) as scenario:
+        scenario.request("move")
+        scenario.finish()

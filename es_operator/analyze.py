@@ -6,14 +6,11 @@ from functools import partial
 
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
 from common.control.outcome import with_reason
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps
-from common.operations.gate import Gate
 from common.operations.hibernation import hibernation_blocker, with_stop_blocker
-from common.operations.report import with_gate
 from common.operations.settings import with_operations
-from common.sdk import Apply, Plan, Refused, Step, apply_all
+from common.sdk import Apply, Gate, OperationType, Plan, Refused, Step, apply_all, with_gate
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from common.snapshot.search import IGNORED_METRIC, with_search
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies

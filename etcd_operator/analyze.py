@@ -8,8 +8,7 @@ from contextlib import suppress
 from msgspec.structs import replace
 
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps, with_rejection
-from common.operations.gate import Gate
-from common.sdk import Apply, Call, Plan, Reason, Refused, Step
+from common.sdk import Apply, Call, Gate, Plan, Reason, Refused, Step
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.calls import ConfirmNothingLeft
 from etcd_operator.observation.cluster import Observation

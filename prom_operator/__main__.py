@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.job_commands import JobCommand, run_package
+from common.control.job_commands import run_package
+from common.sdk import JobCommand
 
 PROGRAMS = (
     JobCommand(

@@ -11,10 +11,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from common.control.flags import add_flag, add_switch
-from common.control.operator import Flags
 from common.kube.quantity import QuantityError
 from common.kube.quantity import parse as parse_quantity
 from common.resources.fields import SUBDOMAIN_PATTERN
+from common.sdk import Flags
 from prom_operator.api.shared import LabelSelector, SelectorRequirement
 from prom_operator.controllers.kubelet.flags import add_kubelet_flags, read_kubelet_flags
 from prom_operator.settings import DEFAULTS, KindSettings, Settings

@@ -15,10 +15,8 @@ from collections.abc import Mapping
 from functools import partial
 
 from common.control.ownership import set_secret_owner, write_object
-from common.kube.json_types import JsonDict
-from common.kube.objects import Secret
 from common.kube.secrets import read_secret, secret_version
-from common.sdk import SECRET, Client, Conflict, CustomResource, Key, World
+from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
 from common.workload.manifests import encode_data
 from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects import security_config

@@ -9,11 +9,9 @@ import msgspec
 
 from common.control.ownership import write_object
 from common.kube.client import annotate_pod
-from common.kube.json_types import JsonDict
-from common.kube.objects import Secret
 from common.kube.ownership import write_secret
 from common.kube.secrets import read_secret
-from common.sdk import SECRET, Client, Conflict, CustomResource, Key, World
+from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
 from common.workload.manifests import encode_data, object_metadata, owner_reference, secret_object
 from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore, new_seed
 from es_operator.act.repository_keys import client_settings

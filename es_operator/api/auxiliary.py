@@ -6,8 +6,8 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct, field
 
-from common.resources.fields import Image, Resources, Text
-from common.sdk import Embedded, doc
+from common.resources.fields import Image, Text
+from common.sdk import Embedded, Resources, doc
 
 PodCount = Annotated[int, Meta(ge=0, le=1000)]
 

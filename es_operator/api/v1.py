@@ -7,24 +7,27 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
-from common.control.admission import OperationStatuses
 from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
-from common.resources.fields import CertificatesExpire, Image, ObjectName, Resources, Text, keyed
-from common.resources.kind import AGE, ValidationRule
+from common.resources.fields import CertificatesExpire, Image, ObjectName, Text, keyed
+from common.resources.kind import AGE
 from common.sdk import (
     Column,
     Conditions,
     CustomResource,
     Embedded,
+    JobSettings,
     Kind,
     ObservedGeneration,
+    OperationStatuses,
     Quantity,
     Resource,
+    Resources,
+    ValidationRule,
     doc,
     matching,
 )
 from common.snapshot.api import DrillStatus, LastSnapshotTime
-from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
+from common.snapshot.job_settings import JOB_RESOURCES
 from es_operator.api.auxiliary import DisruptionBudget, Exporter, HttpService, Kibana, KibanaStatus
 from es_operator.api.distribution import DistributionName
 from es_operator.api.readiness import CLUSTER_READINESS

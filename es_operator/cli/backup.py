@@ -10,8 +10,7 @@ from common.cli.connection.endpoint import choose_pod, read_endpoint
 from common.cli.errors import CommandError
 from common.cli.status.probe import get
 from common.kube.errors import Forbidden
-from common.sdk import CustomResource, Destination, Key, format_names
-from common.snapshot.job_settings import JobSettings
+from common.sdk import CustomResource, Destination, JobSettings, Key, format_names
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
 from es_operator.api import enterprises_v1, v1, v1_snapshot

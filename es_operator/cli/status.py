@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING
 
-from common.cli.applications import ClusterKind
 from common.cli.clusters import Cluster
 from common.cli.errors import CommandError
 from common.cli.status.facts import Facts, Summary, known
 from common.cli.status.values import mappings, value
+from common.sdk import ClusterKind
 from es_operator.cli import APPLICATION
 
 if TYPE_CHECKING:

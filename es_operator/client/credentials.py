@@ -11,7 +11,7 @@ from common.certificates.handshake import load_key_pair
 from common.certificates.parse import parse_certificate
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
 from common.certificates.spec import KeyPair, matches_hostname
-from common.kube.objects import Data
+from common.sdk import Data
 from es_operator.observation.auth import OPERATOR_USER
 
 PASSWORD_KEY = "password"  # noqa: S105 - the key of a Secret

@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection
 
 import msgspec
 
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client, RequestFailed
 from es_operator.observation.auth import SECURITY_INDEX, LoadedUsers, SecurityIndex
 

@@ -9,8 +9,7 @@ from urllib.parse import quote
 import msgspec
 from msgspec import Struct, field
 
-from common.kube.json_types import JsonDict
-from common.sdk import Failure
+from common.sdk import Failure, JsonDict
 from common.snapshot import failure
 from es_operator.api.versions import Version
 from es_operator.client.cluster import Client, Unreachable

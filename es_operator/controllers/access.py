@@ -5,9 +5,7 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.admission import Admission, Operation
-from common.operations.gate import Gate
-from common.sdk import Call, Client, CustomResource, Destination, Key, Plan, Reason, World
+from common.sdk import Admission, Call, Client, CustomResource, Destination, Gate, Key, Operation, Plan, Reason, World
 from common.snapshot.observe import job_image
 from common.snapshot.on_demand import FINAL_PHASES, pending_plan, waiting_plan
 from common.workload.manifests import owner_reference

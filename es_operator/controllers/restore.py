@@ -4,16 +4,29 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
 from common.control.failures import FAILED
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.operations.gate import admitted_steps
 from common.operations.report import OPERATION_WAITS
-from common.sdk import Apply, Call, Client, Condition, CustomResource, Key, Plan, Reason, Step, World
+from common.sdk import (
+    Apply,
+    Call,
+    Client,
+    Condition,
+    CustomResource,
+    Key,
+    ObservedJob,
+    Operation,
+    OperationType,
+    Plan,
+    Reason,
+    Step,
+    World,
+    admitted_steps,
+)
 from common.snapshot.act import create_restored_cluster
 from common.snapshot.arguments import default_destination, without_empty
 from common.snapshot.jobs import build_job, on_demand_job_name
-from common.snapshot.observation import ObservedJob, OnDemandObservation
+from common.snapshot.observation import OnDemandObservation
 from common.snapshot.observe import find_missing_secrets, jobs_with_pods, observe_job
 from common.snapshot.on_demand import (
     FINAL_PHASES,

@@ -13,8 +13,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
-from common.sdk import Failure
-from common.snapshot.api import Provider
+from common.sdk import Failure, Provider
 from common.snapshot.failure import OBJECT_MISSING
 from common.snapshot.jobs import SECRETS_DIRECTORY as SECRETS
 from common.snapshot.storage import BucketConfig

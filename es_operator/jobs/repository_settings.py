@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Failure
+from common.sdk import Failure, JsonMapping
 from es_operator.api import s3_support
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient

@@ -6,8 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
-from common.kube.json_types import JsonDict
-from common.sdk import Delete, Manifest, Step
+from common.sdk import Delete, JsonDict, Manifest, Step
 from common.workload.assigned_uids import has_assigned_uids, without_fixed_ids
 from common.workload.manifests import container_security, pod_security
 from common.workload.names import INSTANCE, MANAGED_BY, selector

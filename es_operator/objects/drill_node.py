@@ -9,7 +9,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterable, Sequence
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
 from es_operator.api.distribution import DISABLE_SECURITY_PLUGIN, DISTRIBUTIONS
 from es_operator.api.v1 import NodeSet

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.resources.fields import Resources
-from common.sdk import Manifest
+from common.sdk import Manifest, Resources
 from common.workload.manifests import container_security
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.auxiliary import Exporter

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 
 import msgspec
 
-from common.kube.objects import Secret
+from common.sdk import Secret
 from es_operator.api.versions import Version
 from es_operator.observation.state import SecureSettingsState
 

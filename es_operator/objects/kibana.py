@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.kube.json_types import JsonDict, JsonMapping
-from common.resources.fields import Resources
-from common.sdk import Manifest
+from common.sdk import JsonDict, JsonMapping, Manifest, Resources
 from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.auxiliary import Kibana

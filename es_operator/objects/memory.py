@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.resources.fields import Resources
+from common.sdk import Resources
 from common.workload.pod_template import as_mapping, find_container
 from es_operator.api.v1 import NodeSet
 from es_operator.objects.names import CONTAINER

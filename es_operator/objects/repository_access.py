@@ -8,9 +8,7 @@ from collections.abc import Mapping, Sequence
 import msgspec
 from msgspec.structs import replace
 
-from common.kube.json_types import JsonDict, JsonMapping
-from common.sdk import Destination
-from common.snapshot.api import BackupVolume
+from common.sdk import BackupVolume, Destination, JsonDict, JsonMapping
 from common.snapshot.job_pods import AZURE_IDENTITY_LABEL, backup_volume
 from common.snapshot.jobs import Manifest, build_job, job_name
 from common.snapshot.search import Location, listing_template

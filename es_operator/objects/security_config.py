@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 import msgspec
 
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from es_operator.api import security_plugin
 from es_operator.api.security import ElasticsearchRole
 from es_operator.api.security_plugin import CLUSTER_EQUIVALENTS, INDEX_EQUIVALENTS, META_KEY, permissions

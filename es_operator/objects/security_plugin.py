@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.certificates.rules import FIRST_TRUST_REVISION
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, certificate_volume
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from common.workload.manifests import json_digest
 from es_operator.api.distribution import DISABLE_SECURITY_PLUGIN, DISTRIBUTIONS
 from es_operator.api.security_plugin import ADMIN_ROLE, OLDEST_WITH_HOT_RELOAD

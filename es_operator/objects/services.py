@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from common.certificates.spec import dns_names, matches_hostname
-from common.kube.json_types import JsonDict
-from common.sdk import Manifest
+from common.sdk import JsonDict, Manifest
 from common.workload.manifests import disruption_budget
 from common.workload.pod_template import as_mappings
 from es_operator.api.takeover import ExtraService

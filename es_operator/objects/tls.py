@@ -17,9 +17,8 @@ from common.certificates.secret_keys import (
     find_keys,
 )
 from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, dns_names
-from common.kube.json_types import JsonDict
 from common.resources.fields import duration_seconds
-from common.sdk import Key
+from common.sdk import JsonDict, Key
 from es_operator.api.security import TLS
 from es_operator.api.versions import Version
 from es_operator.observation.layout import Layout

@@ -10,9 +10,8 @@ from msgspec.structs import replace
 
 from common.control import retained
 from common.control.pvc_protection import PRUNE_PROTECTION
-from common.kube.json_types import JsonDict
 from common.operations.moves import VolumeSpec
-from common.sdk import Manifest
+from common.sdk import JsonDict, Manifest
 from common.workload.manifests import container_security, json_digest, pod_security
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.distribution import DISTRIBUTIONS

@@ -6,11 +6,8 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.sdk import Destination, Key
+from common.sdk import BaseResult, Destination, JobSettings, Key, Retention
 from common.snapshot import observation
-from common.snapshot.api import Retention
-from common.snapshot.job_settings import JobSettings
-from common.snapshot.result import BaseResult
 from es_operator.api.snapshots import SnapshotSummary
 
 BackupObservation = observation.ObservedSnapshots[SnapshotSummary]

@@ -6,12 +6,10 @@ from functools import cached_property
 
 from msgspec import Struct, field
 
-from common.control.admission import Operation, OperationType
 from common.operations import balance
 from common.operations.moves import Move, recorded_moves
-from common.operations.settings import Operations
 from common.resources.renamed import RenamedFields
-from common.sdk import Key, ObjectMeta, Resource
+from common.sdk import Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.search import BackupSearch
 from es_operator.api.v1 import ElasticsearchClusterSpec

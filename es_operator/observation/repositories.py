@@ -7,9 +7,7 @@ from typing import NamedTuple
 
 from msgspec import Struct
 
-from common.sdk import Destination
-from common.snapshot.api import WebIdentity
-from common.snapshot.backup_volumes import ClaimState
+from common.sdk import ClaimState, Destination, WebIdentity
 from common.snapshot.secret_keys import CREDENTIALS_FILE, key_names
 
 S3_PLUGIN = "repository-s3"

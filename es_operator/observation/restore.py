@@ -6,8 +6,7 @@ from collections.abc import Collection, Mapping
 
 from msgspec import Struct
 
-from common.sdk import Destination
-from common.snapshot.result import BaseResult
+from common.sdk import BaseResult, Destination
 
 INTERNAL_PREFIXES = (".", "ilm-history-", "security-auditlog-", "top_queries-")
 """The names that servers, their plugins and Kibana use. A restore skips those that conflict with a live index."""

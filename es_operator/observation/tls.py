@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from msgspec import field
 
 from common.certificates.handshake_error import HandshakeError
-from common.certificates.observation import ObservedCertificates
+from common.sdk import ObservedCertificates
 from es_operator.observation.state import TLS_OFF, TlsConfig
 
 HTTP, TRANSPORT, LEGACY = "http", "transport", "known"

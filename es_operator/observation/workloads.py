@@ -9,7 +9,7 @@ from msgspec import Struct, field
 from common.kube.quantity import to_bytes
 from common.operations.moves import VolumeSpec
 from common.resources.renamed import RenamedFields
-from common.workload.pvc import ObservedPVC
+from common.sdk import ObservedPVC
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.api.versions import Version
 from es_operator.observation.state import TLS_OFF, TlsConfig

@@ -7,9 +7,8 @@ from collections.abc import Mapping
 from msgspec.structs import replace
 
 from common.certificates.parse import InvalidCertificate
-from common.kube.objects import Secret
 from common.kube.secrets import secret_version
-from common.sdk import SECRET, Key, World
+from common.sdk import SECRET, Key, Secret, World
 from common.workload.manifests import json_digest
 from es_operator.api.security import Auth
 from es_operator.client.cluster import Client, RequestFailed, Unreachable

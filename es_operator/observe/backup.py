@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.sdk import CustomResource, Job, Key, ObjectMeta, Pod, World
-from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills, SnapshotOutcome
+from common.sdk import CustomResource, Job, Key, ObjectMeta, Pod, SnapshotOutcome, World
+from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
 from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, read_result, snapshot_outcome
 from common.snapshot.result import decode_result
 from common.snapshot.search import BackupSearch

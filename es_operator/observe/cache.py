@@ -7,14 +7,13 @@ from collections.abc import Iterable, Iterator
 import msgspec
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
 from common.control.condition import epoch
 from common.control.operation_status import is_reported_running
 from common.control.operator import oldest_resource, resource_keys
 from common.kube import objects as kube
 from common.kube import resource as kinds
 from common.operations.observe import observe_operations
-from common.sdk import CustomResource, Destination, Key, World
+from common.sdk import CustomResource, Destination, Key, OperationType, World
 from common.snapshot.observe import observe_snapshot_jobs
 from common.snapshot.restore import initial_restore_name
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids

@@ -6,9 +6,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
 from common.control.failures import FAILED
-from common.sdk import JOB, CustomResource, Job, Key, World
+from common.sdk import JOB, CustomResource, Job, Key, Operation, OperationType, World
 from common.snapshot.jobs import on_demand_job_name
 from common.snapshot.observe import job_start_error, jobs_with_pods
 from common.snapshot.on_demand import FINAL_PHASES

@@ -8,8 +8,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.resources.kind import SpecT
-from common.sdk import Destination, Key, Kind, World
-from common.snapshot.api import BackupVolume
+from common.sdk import BackupVolume, Destination, Key, Kind, World
 from common.snapshot.arguments import default_destination
 from common.snapshot.observe import jobs_with_pods, observe_volumes, with_destinations
 from common.snapshot.on_demand import FINAL_PHASES

@@ -6,10 +6,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import astuple, replace
 
-from common.control.retained import WHEN_DELETED, WHEN_SCALED, WHEN_SCALED_DOWN_ANNOTATION, Retained
-from common.kube.json_types import JsonDict
+from common.control.retained import WHEN_DELETED, WHEN_SCALED, WHEN_SCALED_DOWN_ANNOTATION
 from common.manifests.document import value_at
-from common.sdk import STATEFUL_SET, CustomResource, Key, StatefulSet, World
+from common.sdk import STATEFUL_SET, CustomResource, JsonDict, Key, Retained, StatefulSet, World
 from common.snapshot.limits import schedule_limits
 from common.workload.payload import decode_spec
 from common.workload.pod_template import as_mapping, as_mappings

@@ -6,10 +6,9 @@ from msgspec.structs import replace
 
 from common.certificates.parse import InvalidCertificate
 from common.kube import objects as kube
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.lookup import Lookup
 from common.kube.resource import DISRUPTION_BUDGET
-from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, CustomResource, Resource, World
+from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, CustomResource, JsonDict, JsonMapping, Resource, World
 from common.workload.names import KIND
 from common.workload.payload import decode_spec
 from es_operator.api.secret_references import referenced_secrets

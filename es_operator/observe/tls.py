@@ -15,9 +15,8 @@ from common.certificates.parse import InvalidCertificate, load_certificates, par
 from common.certificates.secret_keys import CERTIFICATE, KEY, missing_keys
 from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject
 from common.certificates.verify import Usage, missing_usage, untrusted_issuer
-from common.kube.objects import Secret
 from common.kube.secrets import secret_version
-from common.sdk import SECRET, CustomResource, Key, World
+from common.sdk import SECRET, CustomResource, Key, Secret, World
 from es_operator.api.security import TLS
 from es_operator.objects.names import cluster_labels
 from es_operator.objects.tls import ACCEPTED_SECRET_KEYS, certificate_keys, desired_certificates

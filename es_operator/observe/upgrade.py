@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from es_operator.api.versions import FIRST_WITH_READ_ONLY_INDICES, Version
 from es_operator.client.cluster import Client, RequestFailed, Unreachable
 from es_operator.objects.settings import is_reserved_setting

@@ -9,11 +9,10 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
-from common.operations.gate import Gate, admitted_steps, waiting_message
+from common.operations.gate import waiting_message
 from common.operations.hibernation import hibernation_operation, resume_operation
 from common.operations.report import OPERATION_WAITS
-from common.sdk import Plan, Reason, format_names
+from common.sdk import Exemption, Gate, Operation, OperationType, Plan, Reason, admitted_steps, format_names
 from es_operator.api.versions import Version
 from es_operator.observation.cluster import Observation
 

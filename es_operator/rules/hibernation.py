@@ -6,10 +6,19 @@ from collections.abc import Iterable
 
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
-from common.operations.gate import Gate, admitted_steps
-from common.operations.hibernation import Hibernation, hibernation_operation, stopped_steps, with_hibernation
-from common.sdk import STATEFUL_SET, Apply, Call, Plan, Step, format_names
+from common.operations.hibernation import hibernation_operation, stopped_steps, with_hibernation
+from common.sdk import (
+    STATEFUL_SET,
+    Apply,
+    Call,
+    Gate,
+    Hibernation,
+    OperationType,
+    Plan,
+    Step,
+    admitted_steps,
+    format_names,
+)
 from common.workload.pod_template import as_mappings, find_container
 from es_operator.objects.names import CONTAINER
 from es_operator.observation.calls import ConfirmStop, EnableAllocation, Flush

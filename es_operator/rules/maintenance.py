@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.admission import Operation, OperationType
 from common.control.verdict import MAINTENANCE_PENDING
-from common.sdk import Reason
+from common.sdk import Operation, OperationType, Reason
 from es_operator.observation.cluster import Observation
 from es_operator.rules.admission import started_upgrade, waits_for_window
 

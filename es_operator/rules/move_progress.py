@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.admission import Operation, OperationType
 from common.operations.moves import MOVING_VOLUMES, fit_problem, moves_annotation
-from common.sdk import Plan, Reason, format_names
+from common.sdk import Operation, OperationType, Plan, Reason, format_names
 from es_operator.objects.storage import desired_volume
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup

@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.certificates.secret_annotations import ROTATE_CA
-from common.control.admission import Exemption, Operation, OperationType
-from common.operations.gate import Gate
+from common.sdk import Exemption, Gate, Operation, OperationType
 from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation.cluster import Observation
 from es_operator.rules.admission import (

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.operations.balance import attempt_annotation, pod_to_move, with_balance
-from common.operations.gate import Gate
-from common.sdk import Plan
+from common.sdk import Gate, Operation, OperationType, Plan
 from es_operator.observation.cluster import Observation
 from es_operator.rules.move_progress import is_stable
 from es_operator.rules.rollout_predicates import restart_rank

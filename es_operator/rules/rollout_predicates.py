@@ -6,11 +6,10 @@ from collections.abc import Callable, Mapping
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS
 from common.operations.table import STATES
-from common.sdk import Reason, format_names
+from common.sdk import Exemption, Operation, OperationType, Reason, format_names
 from es_operator.api.versions import Version, parse_version
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import Node

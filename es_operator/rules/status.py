@@ -6,10 +6,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
 from common.control.pvc_protection import terminating_pvcs_condition
-from common.operations.gate import Gate
-from common.sdk import Call, Condition, Plan, Reason, format_names, timestamp, wait
+from common.sdk import Call, Condition, Gate, OperationType, Plan, Reason, format_names, timestamp, wait
 from common.snapshot.restore import initial_restore_name
 from common.snapshot.rules import (
     drill_condition,

@@ -10,10 +10,9 @@ from collections.abc import Callable, Iterable
 
 from msgspec.structs import replace
 
-from common.control.plan import Action
 from common.control.storage import orphan_stateful_set
 from common.kube.resource import DISRUPTION_BUDGET
-from common.sdk import Apply, Condition, Delete, Plan, Reason, Refused, Step, format_names, proceed, wait
+from common.sdk import Action, Apply, Condition, Delete, Plan, Reason, Refused, Step, format_names, proceed, wait
 from es_operator.objects.workloads import workload_manifest
 from es_operator.observation.cluster import Observation
 from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
-from common.sdk import Apply, Plan, Reason, step
+from common.sdk import Apply, Exemption, Operation, OperationType, Plan, Reason, step
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import Version, can_share_cluster, upgrade_error

@@ -8,10 +8,9 @@ from collections.abc import Mapping, Sequence
 from msgspec.structs import replace
 
 from common.control.ownership import write_object
-from common.kube.objects import Secret
 from common.kube.ownership import require_owned
 from common.kube.secrets import read_secret, secret_version
-from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, Manifest, RawObject, World
+from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, Manifest, RawObject, Secret, World
 from common.workload.manifests import encode_data, owner_reference
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.auth import apply_auth_change, read_auth_state, read_auth_status

@@ -7,8 +7,7 @@ import logging
 import time
 
 from common.control.storage import GrowClaim
-from common.kube.store import Store
-from common.sdk import Client, Conflict, PersistentVolumeClaim
+from common.sdk import Client, Conflict, PersistentVolumeClaim, Store
 from common.workload.pvc_expansion import expand_pvc
 from etcd_operator.client.cluster import EtcdError, session
 from etcd_operator.observation import calls

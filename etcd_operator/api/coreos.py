@@ -6,9 +6,8 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict, JsonMapping
-from common.resources.kind import AGE, LegacyAPI
-from common.sdk import Column, CustomResource, Refused
+from common.resources.kind import AGE
+from common.sdk import Column, CustomResource, JsonDict, JsonMapping, LegacyAPI, Refused
 from etcd_operator.api.v1_security import TLS
 
 

@@ -6,11 +6,21 @@ from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
-from common.kube.json_types import JsonDict, JsonMapping
-from common.resources.fields import SCHEMALESS, EmbeddedList, Image, ObjectName, Resources, Text
-from common.sdk import CustomResource, Destination, Embedded, Kind, Refused, Resource, doc
-from common.snapshot.api import Retention
-from common.snapshot.job_settings import JobSettings
+from common.resources.fields import SCHEMALESS, EmbeddedList, Image, ObjectName, Text
+from common.sdk import (
+    CustomResource,
+    Destination,
+    Embedded,
+    JobSettings,
+    JsonDict,
+    JsonMapping,
+    Kind,
+    Refused,
+    Resource,
+    Resources,
+    Retention,
+    doc,
+)
 from etcd_operator.api.coreos import (
     CLUSTER_API,
     CLUSTER_COLUMNS,

@@ -6,9 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.kube.json_types import JsonDict, JsonMapping
-from common.resources.fields import EmbeddedList, Image, ObjectName, Resources, Text, check_pvc_spec
-from common.sdk import CustomResource, Embedded, Kind, Resource, doc, matching
+from common.resources.fields import EmbeddedList, Image, ObjectName, Text, check_pvc_spec
+from common.sdk import CustomResource, Embedded, JsonDict, JsonMapping, Kind, Resource, Resources, doc, matching
 from etcd_operator.api.coreos import (
     CLUSTER_API,
     CLUSTER_COLUMNS,

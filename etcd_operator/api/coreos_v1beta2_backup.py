@@ -7,10 +7,9 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import ObjectName, Text
-from common.resources.kind import AGE, LegacyAPI
-from common.sdk import Column, Embedded, Kind, OneShot, Readiness, Resource, doc
+from common.resources.kind import AGE
+from common.sdk import Column, Embedded, JsonDict, JsonMapping, Kind, LegacyAPI, OneShot, Readiness, Resource, doc
 
 MIN_TIMEOUT_SECONDS = 30.0
 """Lower bound for the timeout in the spec, because starting the pod counts against it."""

@@ -8,8 +8,6 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
-from common.control.admission import OperationStatuses
-from common.kube.json_types import JsonDict
 from common.kube.quantity import to_bytes
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
 from common.resources.fields import (
@@ -18,7 +16,6 @@ from common.resources.fields import (
     GoDuration,
     Image,
     ObjectName,
-    Resources,
     Timestamp,
     check_pvc_spec,
     keyed,
@@ -29,10 +26,14 @@ from common.sdk import (
     Conditions,
     Destination,
     Embedded,
+    JobSettings,
+    JsonDict,
     Kind,
     ObservedGeneration,
+    OperationStatuses,
     Quantity,
     Resource,
+    Resources,
     Scale,
     doc,
     matching,
@@ -46,7 +47,7 @@ from common.snapshot.api import (
     SnapshotTime,
     reject_source_with_optional,
 )
-from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
+from common.snapshot.job_settings import JOB_RESOURCES
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1_import import ImportFrom, ImportStatus
 from etcd_operator.api.v1_security import TLS, Auth

@@ -12,8 +12,7 @@ from common.cli.preview.retention import newly_expired, retention_losses
 from common.control import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
 from common.operations.hibernation import hibernation_blocker
-from common.sdk import POD, CustomResource, Reason, World
-from common.snapshot.api import Retention
+from common.sdk import POD, CustomResource, Reason, Retention, World
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of

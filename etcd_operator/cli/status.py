@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from common.cli.applications import ClusterKind
 from common.cli.clusters import Cluster
 from common.cli.status.facts import Facts, Summary, known
 from common.cli.status.values import mappings, value
-from common.sdk import Resource
+from common.sdk import ClusterKind, Resource
 from etcd_operator.cli import APPLICATION
 
 if TYPE_CHECKING:

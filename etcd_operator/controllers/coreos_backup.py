@@ -6,11 +6,24 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
-from common.operations.gate import Gate, admitted_steps
-from common.sdk import Apply, Condition, CustomResource, Delete, Event, Key, Plan, Reason, Refused, Step, World
-from common.snapshot.api import Retention
-from common.snapshot.job_settings import JobSettings
+from common.sdk import (
+    Apply,
+    Condition,
+    CustomResource,
+    Delete,
+    Event,
+    Gate,
+    JobSettings,
+    Key,
+    OperationType,
+    Plan,
+    Reason,
+    Refused,
+    Retention,
+    Step,
+    World,
+    admitted_steps,
+)
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.observation import OnDemandObservation
 from common.snapshot.observe import observe_snapshot_jobs

@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from msgspec.structs import replace
 
 from common.control import accepted_spec, failures
-from common.control.admission import Operation, OperationType
 from common.control.one_shot import block
 from common.kube.quantity import to_bytes
 from common.operations.gate import waiting_message
@@ -21,6 +20,8 @@ from common.sdk import (
     CustomResource,
     Delete,
     Key,
+    Operation,
+    OperationType,
     Plan,
     Reason,
     StatefulSet,

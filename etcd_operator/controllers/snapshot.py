@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import STATEFUL_SET, CustomResource, Destination, Key, Plan, World
+from common.sdk import STATEFUL_SET, CustomResource, Destination, Key, Plan, SnapshotOutcome, World
 from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import JobTemplate
-from common.snapshot.observation import OnDemandSnapshot, SnapshotOutcome
+from common.snapshot.observation import OnDemandSnapshot
 from common.snapshot.observe import job_image, observe_snapshot_request, observe_snapshot_run
 from common.snapshot.on_demand import analyze_on_demand_snapshot
 from common.workload.manifests import owner_reference

@@ -8,8 +8,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.resources.fields import PasswordSource
-from common.sdk import Destination, Key
-from common.snapshot.api import Retention, SnapshotSchedule
+from common.sdk import Destination, JobSettings, Key, Retention, SnapshotSchedule
 from common.snapshot.arguments import (
     connection_options,
     default_destination,
@@ -19,7 +18,6 @@ from common.snapshot.arguments import (
     without_empty,
 )
 from common.snapshot.job_pods import with_container_user
-from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import (
     SECRETS_DIRECTORY,
     JobTemplate,

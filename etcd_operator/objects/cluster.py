@@ -8,9 +8,8 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.pvc_protection import template_annotations
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import QuantityError, parse, to_bytes
-from common.sdk import Key
+from common.sdk import JsonDict, JsonMapping, Key
 from common.snapshot.job_pods import container_user, with_job_access
 from common.workload.manifests import container_security, disruption_budget, object_metadata, pod_security
 from common.workload.pod_template import merge_pod_template

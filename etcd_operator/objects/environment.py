@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, find_container, merge_pod_template
 from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from etcd_operator.objects.flags import METRICS_URL, RESERVED_VARIABLES, etcd_env

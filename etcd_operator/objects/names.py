@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.kube.json_types import JsonDict
-from common.sdk import Key
+from common.sdk import JsonDict, Key
 from common.workload.names import labels, selector
 from common.workload.templates import Templates
 from etcd_operator.api.ports import PEER_PORT

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.kube.quantity import QuantityError, to_bytes
-from common.resources.fields import Resources
+from common.sdk import Resources
 from common.snapshot.job_settings import JOB_CONTAINER
 from common.workload.manifests import to_unstructured
 from common.workload.pod_template import as_mapping, find_container, merge_pod_template

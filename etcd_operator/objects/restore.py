@@ -9,12 +9,9 @@ import msgspec
 from msgspec import Struct, field
 
 from common.kube.compare import APPLIED_HASH, with_applied_hash
-from common.kube.json_types import JsonMapping
-from common.sdk import Apply, Delete, Destination, Step
-from common.snapshot.api import StorageLocation
+from common.sdk import Apply, Delete, Destination, JobSettings, JsonMapping, Step, StorageLocation
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
 from common.snapshot.job_pods import fit_job_pod, with_container_user
-from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.snapshot.target import RecoveryTarget

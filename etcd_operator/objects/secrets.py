@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from common.kube.json_types import JsonMapping
-from common.sdk import CustomResource, Key
+from common.sdk import CustomResource, JsonMapping, Key
 from common.workload.manifests import object_metadata, owner_reference, secret_object
 from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.hub import hub_of

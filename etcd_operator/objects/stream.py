@@ -6,8 +6,7 @@ from msgspec.structs import replace
 
 from common.kube.quantity import to_bytes
 from common.kube.resource import DEPLOYMENT
-from common.sdk import Key
-from common.snapshot.job_settings import JobSettings
+from common.sdk import JobSettings, Key
 from common.snapshot.jobs import build_job_pod, stream_name
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.workload import names

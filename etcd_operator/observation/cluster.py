@@ -8,12 +8,10 @@ from msgspec import Struct
 
 from common.certificates.handshake_error import HandshakeError
 from common.control import inventory
-from common.control.admission import Operation, OperationType
 from common.control.condition import epoch
 from common.operations.balance import Imbalance
-from common.operations.settings import Operations
 from common.resources.renamed import RenamedFields
-from common.sdk import CustomResource, Key, ObjectMeta, Resource
+from common.sdk import CustomResource, Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.snapshot.search import BackupSearch
 from common.workload.manifests import owner_reference
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage

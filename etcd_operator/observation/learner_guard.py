@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict, JsonMapping
+from common.sdk import JsonDict, JsonMapping
 from common.workload.manifests import json_digest
 
 GUARD_ANNOTATION = "triad.dev/etcd-learner-guard"

@@ -6,8 +6,7 @@ from enum import Enum
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict
-from common.workload.pvc import ObservedPVC
+from common.sdk import JsonDict, ObservedPVC
 from etcd_operator.api.versions import MinorVersion, Version
 from etcd_operator.observation.learner_guard import LearnerGuard
 from etcd_operator.observation.tls import TLS_OFF, TlsConfig

@@ -9,9 +9,9 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
-from common.sdk import Destination, Reason
+from common.sdk import ClaimState, Destination, Reason
 from common.snapshot.arguments import default_destination
-from common.snapshot.backup_volumes import ClaimState, volume_problem
+from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.manifest import Owner
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.target import RecoveryTarget

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.snapshot.result import BaseResult
+from common.sdk import BaseResult
 
 SNAPSHOT_MISSING = "SnapshotMissing"
 SNAPSHOT_TOO_NEW = "SnapshotTooNew"

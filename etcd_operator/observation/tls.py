@@ -13,9 +13,9 @@ import msgspec
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from common.certificates.observation import ObservedCertificates
 from common.certificates.rules import FIRST_TRUST_REVISION
 from common.certificates.secret_keys import STANDARD_KEYS, SecretKeys
+from common.sdk import ObservedCertificates
 from common.workload.manifests import decode_or
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.observation.tls_keys import CertRole

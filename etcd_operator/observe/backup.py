@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from common.sdk import CustomResource, Key, World
+from common.sdk import CustomResource, Key, SnapshotOutcome, World
 from common.snapshot.job_pods import with_container_user
-from common.snapshot.observation import SnapshotOutcome
 from common.snapshot.observe import SnapshotJobFormat, snapshot_outcome
 from common.snapshot.result import decode_result
 from common.snapshot.search import BackupSearch

@@ -10,7 +10,6 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.control import accepted_spec, operation_status
-from common.control.admission import OperationType
 from common.control.condition import epoch
 from common.control.ownership import find_unmanaged
 from common.kube.address import pod_address
@@ -29,6 +28,7 @@ from common.sdk import (
     CustomResource,
     Key,
     ObjectMeta,
+    OperationType,
     PersistentVolumeClaim,
     Pod,
     RawObject,

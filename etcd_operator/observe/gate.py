@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.admission import Admission, Operation
-from common.operations.gate import Gate
-from common.sdk import CustomResource, Key, World
+from common.sdk import Admission, CustomResource, Gate, Key, Operation, World
 from common.snapshot.operations import FIRST_STATUS_TIMEOUT_SECONDS
 from etcd_operator.api import v1
 from etcd_operator.api.hub import spec_of

@@ -12,8 +12,7 @@ import re
 from msgspec import Struct
 
 from common.control.condition import epoch
-from common.kube.objects import ContainerState
-from common.sdk import Pod
+from common.sdk import ContainerState, Pod
 from common.workload.full_volumes import OUT_OF_SPACE
 from common.workload.manifests import decode_or_none
 from etcd_operator.api.versions import MinorVersion

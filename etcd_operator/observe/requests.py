@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.admission import Operation
 from common.control.one_shot import may_run
-from common.sdk import CustomResource, Key, World
+from common.sdk import CustomResource, Key, Operation, World
 from common.snapshot.observe import observe_runs
 from common.snapshot.operations import snapshot_operations
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.retained import WHEN_DELETED, WHEN_SCALED, Retained
-from common.sdk import CustomResource, Key, World
-from common.snapshot.api import Retention
+from common.control.retained import WHEN_DELETED, WHEN_SCALED
+from common.sdk import CustomResource, Key, Retained, Retention, World
 from common.snapshot.limits import backup_limits, schedule_limits
 from etcd_operator.api.coreos_v1beta2_backup import BackupPolicy, BackupSpec
 from etcd_operator.api.hub import hub_of

@@ -8,10 +8,9 @@ from collections.abc import Mapping
 import msgspec
 
 from common.control.condition import epoch
-from common.kube.json_types import JsonMapping
 from common.kube.objects import Deployment
 from common.kube.resource import DEPLOYMENT
-from common.sdk import POD, Key, Pod, World
+from common.sdk import POD, JsonMapping, Key, Pod, World
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.snapshot.observe import pod_start_error
 from common.workload.names import APPLICATION

@@ -8,14 +8,12 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.certificates.handshake import pods_with_stale_certificates
-from common.certificates.observation import ObservedCertificate
 from common.certificates.observe import observe_managed, observe_provided
 from common.certificates.parse import InvalidCertificate
 from common.certificates.secret_keys import SecretKeys
 from common.certificates.spec import matches_hostname
-from common.kube.objects import Secret
 from common.kube.resource import CRD
-from common.sdk import CustomResource, Key, World
+from common.sdk import CustomResource, Key, ObservedCertificate, Secret, World
 from common.workload.names import labels
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.v1 import KIND, EtcdClusterSpec

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.certificates.secret_keys import SecretKeys
 from common.certificates.verify import Usage, missing_usage, untrusted_issuer
-from common.kube.objects import Secret
+from common.sdk import Secret
 from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_keys import CertRole
 

@@ -8,9 +8,8 @@ from collections.abc import Iterable
 import msgspec
 
 from common.control.pvc_protection import template_annotations
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import HIBERNATED_REPLICAS
-from common.sdk import PersistentVolumeClaim, Pod, StatefulSet
+from common.sdk import JsonDict, JsonMapping, PersistentVolumeClaim, Pod, StatefulSet
 from common.workload.full_volumes import exited_on_full_volume
 from common.workload.manifests import decode_or_none
 from common.workload.payload import decode_spec

@@ -6,11 +6,9 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import join_names
-from common.operations.gate import Gate
 from common.operations.table import STATES
-from common.sdk import Plan
+from common.sdk import Exemption, Gate, Operation, OperationType, Plan
 from etcd_operator.observation.calls import RestartMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.volume_move import can_move, pvcs_to_replace, unmoved_volume

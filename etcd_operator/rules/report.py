@@ -5,12 +5,11 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.operations.balance import with_balance
-from common.operations.gate import PAUSE, Gate
+from common.operations.gate import PAUSE
 from common.operations.growth import usage_metrics
 from common.operations.moves import moves_annotation
-from common.operations.report import with_gate
 from common.operations.settings import with_operations
-from common.sdk import Condition, Plan, Reason
+from common.sdk import Condition, Gate, Plan, Reason, with_gate
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation

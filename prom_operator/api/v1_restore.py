@@ -10,11 +10,11 @@ from common.resources.fields import ObjectName, StatusMessage, Timestamp
 from common.sdk import (
     Destination,
     Embedded,
+    JobSettings,
     Label,
     Resource,
     doc,
 )
-from common.snapshot.job_settings import JobSettings
 from common.snapshot.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 

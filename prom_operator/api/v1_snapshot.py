@@ -10,9 +10,8 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.resources.fields import ObjectName, StatusMessage
-from common.sdk import Column, Destination, Readiness, Resource, doc
-from common.snapshot.api import CronSchedule, LastSnapshotTime, Retention, SnapshotTime, StatusBucket, TimeZone
-from common.snapshot.job_settings import JobSettings
+from common.sdk import Column, Destination, JobSettings, Readiness, Resource, Retention, doc
+from common.snapshot.api import CronSchedule, LastSnapshotTime, SnapshotTime, StatusBucket, TimeZone
 from common.snapshot.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 

@@ -1,7 +1,7 @@
 """What the `triad` command knows about Prometheus. Each command imports only the module that it needs."""
 
-from common.cli.applications import RESTARTED_AT, Application, ClusterKind
-from common.sdk import Resource
+from common.cli.applications import RESTARTED_AT
+from common.sdk import Application, ClusterKind, Resource
 
 
 def _server(version: str, kind: str, plural: str, short_name: str) -> ClusterKind:

@@ -10,7 +10,6 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit, Forecast
 from common.control import accepted_spec
-from common.control.admission import OperationType
 from common.control.storage import GrowClaim
 from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.kube.lookup import LookupForbidden
@@ -26,6 +25,7 @@ from common.sdk import (
     STATEFUL_SET,
     CustomResource,
     Key,
+    OperationType,
     Operator,
     Reason,
     Refused,

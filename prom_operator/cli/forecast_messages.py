@@ -7,8 +7,7 @@ from collections.abc import Iterator
 
 from common.cli.preview.forecast import DataLoss
 from common.cli.units import size
-from common.kube.json_types import JsonMapping
-from common.sdk import Apply, Delete
+from common.sdk import Apply, Delete, JsonMapping
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.cli.forecast_desired import Desired
 from prom_operator.config.prometheus.retention import DEFAULT_RETENTION

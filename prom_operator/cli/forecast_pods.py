@@ -14,9 +14,8 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Restart
 from common.cli.units import duration
-from common.kube.json_types import JsonDict, JsonMapping
 from common.operations.gate import CLOSED_WINDOW
-from common.sdk import POD, PVC, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet
+from common.sdk import POD, PVC, JsonDict, JsonMapping, Manifest, PersistentVolumeClaim, Pod, Reason, StatefulSet
 from common.workload.pod_template import as_mapping
 from prom_operator.cli.forecast_desired import Desired, keeps_adopted_pods
 from prom_operator.server import names

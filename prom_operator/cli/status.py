@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from common.cli.applications import ClusterKind
 from common.cli.clusters import Cluster
 from common.cli.status.facts import Facts, Summary, known
 from common.cli.status.values import value
+from common.sdk import ClusterKind
 from prom_operator.cli import APPLICATION
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from typing import Literal, NamedTuple
 import msgspec
 from msgspec import Struct
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from prom_operator.api.shared import SecretKey, SecretOrConfigMap
 from prom_operator.config.errors import ConfigError
 

@@ -10,9 +10,9 @@ from prometheus_client import Counter, Gauge
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
-from common.control.metrics import REGISTRY, Instrumentation
+from common.control.metrics import REGISTRY
 from common.kube.errors import Gone, NotFound
-from common.sdk import Conflict, Key, Plan, Resource
+from common.sdk import Conflict, Instrumentation, Key, Plan, Resource
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.server import names
 from prom_operator.server.observe.managed_pods import MANAGED_PODS

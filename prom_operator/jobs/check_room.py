@@ -8,10 +8,9 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from common.sdk import Failure
+from common.sdk import BaseResult, Failure
 from common.snapshot.entrypoint import add_termination_log_option, run_restore_job
 from common.snapshot.failure import VOLUME_TOO_SMALL
-from common.snapshot.result import BaseResult
 from common.snapshot.volume_errors import translate_volume_errors
 
 MARGIN_BYTES = 64 << 20

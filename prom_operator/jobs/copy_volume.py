@@ -11,10 +11,9 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from common.sdk import Failure
+from common.sdk import BaseResult, Failure
 from common.snapshot.entrypoint import add_termination_log_option, run_restore_job
 from common.snapshot.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
-from common.snapshot.result import BaseResult
 from common.snapshot.volume_errors import fsync_path, remove, translate_volume_errors
 from prom_operator.jobs.check_room import segment_sizes
 

@@ -8,9 +8,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation
 from common.operations.moves import moves_annotation
-from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Plan, Refused, Step
+from common.sdk import STATEFUL_SET, Apply, Condition, Delete, Operation, Plan, Refused, Step
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Observed, Workload
 from prom_operator.server.rules.admission import Decision, admit_changes, waiting_reason, without_configuration

@@ -9,8 +9,7 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
-from common.operations.window import Window
-from common.sdk import Reason, Refused
+from common.sdk import Reason, Refused, Window
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from es_operator.api import v1_config, v1_restore
 from es_operator.cli.forecast.calls import KnownCall as KnownCall

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.cli.revisions import Template, is_equivalent, is_stored_as
 from common.kube.compare import covers
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, find_container
 from es_operator.objects.companions import companion_objects
 from es_operator.objects.names import CONTAINER, GROUP_LABEL

@@ -5,8 +5,8 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates import calls
-from common.certificates.observation import ObservedCA, ObservedCertificate
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
+from common.sdk import ObservedCA, ObservedCertificate
 from etcd_operator.observation.tls import TlsObservation
 
 SECOND_ROLLOUT = (

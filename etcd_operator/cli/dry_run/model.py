@@ -11,12 +11,22 @@ from msgspec.structs import replace
 
 from common.certificates.calls import TlsCall
 from common.cli.revisions import is_equivalent
-from common.control.admission import OperationStatus, OperationType
 from common.control.storage import GrowClaim
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.kube.quantity import to_bytes
 from common.operations.moves import VolumeSpec
-from common.sdk import CONFIG_MAP, POD, PVC, STATEFUL_SET, Apply, Delete, Manifest, StatefulSet
+from common.sdk import (
+    CONFIG_MAP,
+    POD,
+    PVC,
+    STATEFUL_SET,
+    Apply,
+    Delete,
+    Manifest,
+    OperationStatus,
+    OperationType,
+    StatefulSet,
+)
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, Version
 from etcd_operator.cli.dry_run import certificates
 from etcd_operator.cli.dry_run.known_calls import InertCall, KnownCall, MembershipCall

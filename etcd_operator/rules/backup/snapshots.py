@@ -4,10 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
-from common.operations.gate import Gate
-from common.sdk import Apply, Plan, Step
-from common.snapshot.api import SnapshotSchedule
+from common.sdk import Apply, Gate, Operation, OperationType, Plan, SnapshotSchedule, Step
 from common.snapshot.jobs import cron_job_name
 from common.snapshot.observation import SNAPSHOTS_CONDITION
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills

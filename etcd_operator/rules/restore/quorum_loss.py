@@ -11,8 +11,7 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
-from common.control.plan import Action
-from common.sdk import Delete, Plan, Reason, proceed, timestamp, wait
+from common.sdk import Action, Delete, Plan, Reason, proceed, timestamp, wait
 from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.objects.restore import ensure_job, rebuild_job

@@ -11,8 +11,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
-from common.control.plan import Action
-from common.sdk import Apply, Plan, Reason, Step, timestamp, wait
+from common.sdk import Action, Apply, Plan, Reason, Step, timestamp, wait
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
 from common.snapshot.manifest import Owner

@@ -6,10 +6,8 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
-from common.operations.gate import Gate, admitted_steps
 from common.operations.hibernation import hibernation_blocker, stopped_steps, with_hibernation, with_stop_blocker
-from common.sdk import STATEFUL_SET, Apply, Plan, Step
+from common.sdk import STATEFUL_SET, Apply, Gate, OperationType, Plan, Step, admitted_steps
 from etcd_operator.objects.names import DATA_VOLUME
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules.security.tls import certificate_steps

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.operations.balance import REBALANCING, Imbalance, attempt_annotation, pod_to_move
-from common.sdk import Plan, proceed
+from common.sdk import Operation, OperationType, Plan, proceed
 from etcd_operator.observation.calls import RestartMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member

@@ -6,10 +6,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.control.plan import Action
-from common.sdk import Plan, proceed, wait
+from common.sdk import Action, Exemption, Operation, Plan, proceed, wait
 from etcd_operator.objects import quota
 from etcd_operator.observation.calls import RemoveMember, RestartMember
 from etcd_operator.observation.cluster import Observation

@@ -5,9 +5,8 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS
-from common.sdk import Apply, Plan, Reason, proceed, wait
+from common.sdk import Apply, Exemption, Operation, OperationType, Plan, Reason, proceed, wait
 from etcd_operator.api.versions import MinorVersion, Version, known_release, parse_version, version_change_blocker
 from etcd_operator.objects.names import RELEASE_ANNOTATION, image_for_version
 from etcd_operator.observation.calls import CancelDowngrade, EnableDowngrade, TurnLog

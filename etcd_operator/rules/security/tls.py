@@ -14,10 +14,9 @@ from common.certificates import rules
 from common.certificates.handshake_error import HANDSHAKE_FAILED, Cause, describe_handshake_errors
 from common.certificates.observation import RotationContext
 from common.certificates.spec import DesiredCertificates, is_ip_address, matches_hostname
-from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import join_names
 from common.resources.fields import SUBDOMAIN_PATTERN
-from common.sdk import Plan, Reason, Refused, Step, wait
+from common.sdk import Exemption, Operation, OperationType, Plan, Reason, Refused, Step, wait
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects import tls as tls_objects

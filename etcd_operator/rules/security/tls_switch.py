@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
-from common.sdk import Apply, Plan, Step, proceed, wait
+from common.sdk import Apply, Operation, OperationType, Plan, Step, proceed, wait
 from etcd_operator.api import v1
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url

@@ -9,10 +9,8 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
-from common.operations.gate import Gate, admitted_steps
 from common.operations.hibernation import hibernation_operation
-from common.sdk import Plan
+from common.sdk import Exemption, Gate, Operation, OperationType, Plan, admitted_steps
 from common.snapshot.operations import snapshot_operations
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD

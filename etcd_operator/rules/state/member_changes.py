@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.control.admission import Operation, OperationType
 from common.control.outcome import join_names
+from common.sdk import Operation, OperationType
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import voters_at_risk
 from etcd_operator.observation.members import ObservedPvc

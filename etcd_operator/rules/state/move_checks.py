@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation
 from common.operations.moves import fit_problem
-from common.sdk import Reason
+from common.sdk import Operation, Reason
 from etcd_operator.objects import quota
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.volume_move import active_move, desired_move, template_volume

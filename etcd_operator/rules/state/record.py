@@ -7,8 +7,7 @@ from collections.abc import Iterable
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS
-from common.control.plan import Action
-from common.sdk import Apply, Manifest, Plan, Reason, Step
+from common.sdk import Action, Apply, Manifest, Plan, Reason, Step
 from etcd_operator.api.versions import MinorVersion
 from etcd_operator.objects.cluster import maintenance_config_map, members_config_map
 from etcd_operator.objects.names import peer_url

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
 from common.control.outcome import join_names
 from common.kube.quantity import to_bytes
-from common.sdk import Plan, Reason, proceed, timestamp, wait
+from common.sdk import Exemption, Operation, OperationType, Plan, Reason, proceed, timestamp, wait
 from common.workload.schedule import every_seconds, is_due, is_never_due, next_due, schedule_error
 from etcd_operator.api.versions import may_lose_data
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, MEBIBYTE

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from prom_operator.api.alertmanager import Global, GlobalConfiguration, HostPort
 from prom_operator.config.alertmanager.compat import requirement
 from prom_operator.config.alertmanager.context import AlertmanagerContext

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from prom_operator.config.alertmanager.validation import integrations
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.published import published_text

@@ -9,8 +9,7 @@ from functools import cached_property
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from common.kube.json_types import JsonDict, JsonMapping
-from common.sdk import Version
+from common.sdk import JsonDict, JsonMapping, Version
 from prom_operator.api.alertmanager_config import AlertmanagerConfigSpec, Receiver
 from prom_operator.config.alertmanager.compat import requirement, unsupported_fields
 from prom_operator.config.alertmanager.context import AlertmanagerContext

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import yaml
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from prom_operator.config.alertmanager import user_config
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import ConfigFragment

@@ -8,8 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Version
+from common.sdk import JsonMapping, Version
 from prom_operator.config.alertmanager.compat import URL_TEMPLATES_SINCE, requirement
 from prom_operator.config.alertmanager.templates import plain_template_error
 from prom_operator.config.errors import ConfigError

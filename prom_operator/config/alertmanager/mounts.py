@@ -9,7 +9,7 @@ from typing import NamedTuple
 import msgspec
 from msgspec import Struct
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from common.workload.pod_template import find_container
 from prom_operator.config.references import ALL_KEYS, NOT_READ, Reference, ReferenceKind, Value, decode_all_keys
 

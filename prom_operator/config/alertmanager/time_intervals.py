@@ -8,8 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Version
+from common.sdk import JsonMapping, Version
 from prom_operator.api.alertmanager_config import DayOfMonthRange, TimeInterval, TimePeriod, TimeRange
 from prom_operator.config.errors import ConfigError
 

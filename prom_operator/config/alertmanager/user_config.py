@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from functools import partial
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from prom_operator.config.alertmanager import routes, time_intervals
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.matcher_syntax import matchers_error

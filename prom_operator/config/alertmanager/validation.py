@@ -8,8 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Version
+from common.sdk import JsonMapping, Version
 from prom_operator.config.alertmanager.integrations import check_integration
 from prom_operator.config.errors import ConfigError
 

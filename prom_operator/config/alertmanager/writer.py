@@ -10,8 +10,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict
-from common.sdk import Version
+from common.sdk import JsonDict, Version
 from prom_operator.api import notifiers
 from prom_operator.api.notifiers import EmailThreading, HttpConfig, KeyValue, SecretUrl
 from prom_operator.api.shared import BasicAuth, OAuth2, SafeAuthorization, SafeTlsConfig, SecretKey

@@ -10,8 +10,7 @@ from functools import lru_cache
 
 import yaml
 
-from common.kube.json_types import JsonDict, JsonMapping
-from common.sdk import SpecFinding
+from common.sdk import JsonDict, JsonMapping, SpecFinding
 from common.workload.yaml_loader import Loader
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import raw_jobs, sharding

@@ -7,8 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.kube.json_types import JsonDict
-from common.sdk import Version
+from common.sdk import JsonDict, Version
 
 MinVersions = Mapping[str, tuple[int, ...]]
 

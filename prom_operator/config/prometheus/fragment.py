@@ -9,8 +9,7 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Version
+from common.sdk import JsonMapping, Version
 from prom_operator.api.monitors import ScrapeSpec
 from prom_operator.config.errors import ConfigError, ResourceRef, as_config_error
 from prom_operator.config.packing import MAX_SECRET_BYTES, compress

@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.v1 import PrometheusSpec, ScrapingSpec
 from prom_operator.config.errors import ConfigError, crd_name

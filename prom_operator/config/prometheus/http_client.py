@@ -10,7 +10,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from prom_operator.api.monitors import ServiceEndpoint
 from prom_operator.api.scrape_configs import ScrapeConfigSpec
 from prom_operator.api.scraping import Sigv4

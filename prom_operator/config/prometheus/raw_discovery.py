@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import partial
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Version
+from common.sdk import JsonMapping, Version
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus.sd_validation import FIELD_SELECTOR, FILE_PATTERN, LABEL_SELECTOR, ROLES
 from prom_operator.config.references import NOT_READ

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import partial
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import limits, raw_discovery, relabeling

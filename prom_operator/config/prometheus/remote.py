@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from prom_operator.api.scraping import (
     AzureAd,
     AzureSdk,

@@ -9,9 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.quantity import parse
-from common.sdk import Version
+from common.sdk import JsonDict, JsonMapping, Version
 from prom_operator.api.v1 import PrometheusSpec
 
 RETENTION_IN_FILE_SINCE = Version(3, 11, 0)

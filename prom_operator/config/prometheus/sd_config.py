@@ -11,7 +11,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from prom_operator.api import discoveries as sd
 from prom_operator.api.shared import SecretKey
 from prom_operator.config.errors import ConfigError, crd_name

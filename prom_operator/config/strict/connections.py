@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from common.kube.json_types import JsonMapping
+from common.sdk import JsonMapping
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.syntax import parse_url

@@ -15,9 +15,8 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.spelling import nearest
-from common.sdk import Version
+from common.sdk import JsonDict, JsonMapping, Version
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.strict.scalars import TYPES, Scalar

@@ -12,12 +12,11 @@ import msgspec
 from prometheus_client import Counter
 
 from common.control.metrics import REGISTRY
-from common.kube.codec import Codec
-from common.kube.errors import ApiError, Forbidden, NameTaken
+from common.kube.errors import Forbidden, NameTaken
 from common.kube.informer import MAX_BACKOFF_SECONDS, Backoff, Informer
 from common.kube.ownership import create_only
 from common.kube.resource import ENDPOINT_SLICE, ENDPOINTS, NODE
-from common.sdk import SERVICE, Client, Manifest, Resource, Watch, World
+from common.sdk import SERVICE, ApiError, Client, Codec, Manifest, Resource, Watch, World
 from prom_operator.controllers.kubelet import objects
 from prom_operator.controllers.kubelet.analyze import Write, update, update_slices
 from prom_operator.controllers.kubelet.observation import Address, Node, decode_node, kubelet_addresses

@@ -7,9 +7,8 @@ from functools import cached_property
 
 from msgspec import Raw, Struct
 
-from common.kube.json_types import JsonDict
 from common.resources.renamed import RenamedFields
-from common.sdk import Version
+from common.sdk import JsonDict, Version
 from common.snapshot.search import BackupSearch
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected

@@ -4,10 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.admission import OperationType
-from common.kube.json_types import JsonDict
-from common.operations.gate import admitted_steps
-from common.sdk import Apply, Condition, Key, Plan, Reason, Step
+from common.sdk import Apply, Condition, JsonDict, Key, OperationType, Plan, Reason, Step, admitted_steps
 from common.snapshot.jobs import build_job, on_demand_job_name
 from common.snapshot.on_demand import (
     FINAL_PHASES,

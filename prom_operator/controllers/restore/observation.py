@@ -6,9 +6,8 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.operations.gate import Gate
-from common.sdk import Call, Destination, Manifest
-from common.snapshot.observation import ObservedJob, OnDemandObservation
+from common.sdk import Call, Destination, Gate, Manifest, ObservedJob
+from common.snapshot.observation import OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
 from prom_operator.controllers.prometheus.objects.replica import Replica

@@ -6,14 +6,26 @@ from collections.abc import Sequence
 
 import msgspec
 
-from common.control.admission import Operation, OperationType
 from common.control.condition import epoch
 from common.control.verdict import failing
-from common.kube.json_types import JsonDict
-from common.operations.gate import admitted_steps
 from common.operations.report import OPERATION_WAITS
-from common.sdk import Apply, Condition, Event, Key, Manifest, Plan, Reason, SpecFinding, Step, timestamp
-from common.snapshot.api import SnapshotSchedule
+from common.sdk import (
+    Apply,
+    Condition,
+    Event,
+    JsonDict,
+    Key,
+    Manifest,
+    Operation,
+    OperationType,
+    Plan,
+    Reason,
+    SnapshotSchedule,
+    SpecFinding,
+    Step,
+    admitted_steps,
+    timestamp,
+)
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (
     FINAL_PHASES,

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.control.admission import Operation, OperationType
-from common.operations.gate import Gate
-from common.sdk import ObjectMeta
-from common.snapshot.observation import ObservedRun, ObservedSnapshots, OnDemandObservation
+from common.sdk import Gate, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
+from common.snapshot.observation import OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.prometheus.objects.replica import Replica

@@ -14,13 +14,14 @@ from common.control.events import event_manifest
 from common.control.plan import Tolerated
 from common.control.storage import GrowClaim
 from common.kube.client import annotate_pod
-from common.kube.errors import ApiError, Forbidden, Invalid, NotFound
+from common.kube.errors import Forbidden, Invalid, NotFound
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import (
     CONFIG_MAP,
     PVC,
     SECRET,
     STATEFUL_SET,
+    ApiError,
     Call,
     Client,
     Conflict,

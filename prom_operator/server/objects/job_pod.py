@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Manifest
+from common.sdk import JsonMapping, Manifest
 from common.snapshot.job_pods import with_container_user
 from common.snapshot.jobs import JobTemplate, build_job
 from common.workload.assigned_uids import ID_FIELDS

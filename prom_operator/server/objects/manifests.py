@@ -6,8 +6,7 @@ import hashlib
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
 
-from common.kube.json_types import JsonDict, JsonMapping
-from common.sdk import Manifest, Resource
+from common.sdk import JsonDict, JsonMapping, Manifest, Resource
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import encode_data, json_digest, object_metadata, owner_reference, secret_object
 from common.workload.pod_template import merge_pod_template

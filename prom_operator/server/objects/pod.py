@@ -5,8 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
-from common.kube.json_types import JsonDict
-from common.sdk import Refused, Version
+from common.sdk import JsonDict, Refused, Version
 from common.workload.manifests import container_security, json_digest, pod_security
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.shared import Argument

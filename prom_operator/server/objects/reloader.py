@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonDict
+from common.sdk import JsonDict
 from common.workload.manifests import container_security
 from prom_operator.server.objects.manifests import TEMPLATES
 from prom_operator.server.objects.pod import log_flags

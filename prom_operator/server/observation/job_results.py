@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from common.sdk import BaseResult
 from common.snapshot.manifest import Manifest
-from common.snapshot.result import BaseResult
 
 
 class SnapshotSummary(Struct, frozen=True, array_like=True):

@@ -11,7 +11,7 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, Struct, UnsetType
 
-from common.workload.pvc import ObservedPVC
+from common.sdk import ObservedPVC
 
 RECORD_ANNOTATION = "triad.dev/move"
 """On the staging PVC: its MoveRecord."""

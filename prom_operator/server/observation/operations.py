@@ -9,8 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
-from common.operations.hibernation import Hibernation
+from common.sdk import Exemption, Hibernation, Operation, OperationType
 from prom_operator.server.observation.shards import Shard
 
 RESTARTING_EDIT = Operation(OperationType.RESTART, "an edit of the spec that restarts the pods")

@@ -6,8 +6,7 @@ import posixpath
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Manifest
+from common.sdk import JsonMapping, Manifest
 from common.workload.pod_template import as_mapping, as_mappings, find_container
 
 _FEATURE_FLAG = "--enable-feature="

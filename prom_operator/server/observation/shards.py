@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Manifest
+from common.sdk import JsonMapping, Manifest
 
 
 class ShardPod(Struct, frozen=True, kw_only=True, order=True):

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.snapshot.observation import ObservedJob
-from common.snapshot.result import BaseResult
+from common.sdk import BaseResult, ObservedJob
 
 KIND_LABEL = "triad.dev/moved-kind"
 """Job pods have it in place of the usual label, with which they would count as pods of the server."""

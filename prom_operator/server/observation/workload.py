@@ -9,14 +9,22 @@ from typing import Any, ClassVar, TypeVar
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.balance import Imbalance
-from common.operations.gate import Gate
 from common.operations.hibernation import hibernation_blocker, hibernation_operation, resume_operation
-from common.operations.settings import Operations
-from common.sdk import Condition, Key, Manifest, ObjectMeta, Reason, Version
-from common.workload.pvc import ObservedPVC
+from common.sdk import (
+    Condition,
+    Gate,
+    Key,
+    Manifest,
+    ObjectMeta,
+    ObservedPVC,
+    Operation,
+    Operations,
+    OperationType,
+    Reason,
+    Version,
+)
 from common.workload.registry import Registry
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.api.alertmanager import AlertmanagerSpec, AlertmanagerWeb

@@ -6,13 +6,10 @@ from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
 from common.control.operation_status import is_reported_running
-from common.operations.gate import Gate
 from common.operations.hibernation import hibernation_operation, resume_operation
 from common.operations.observe import observe_operations
-from common.operations.window import Window
-from common.sdk import JOB, STATEFUL_SET, CustomResource, Key, Kind, World
+from common.sdk import JOB, STATEFUL_SET, CustomResource, Gate, Key, Kind, Operation, OperationType, Window, World
 from common.snapshot.observe import SnapshotJobFormat, observe_runs
 from common.snapshot.on_demand import FINAL_PHASES
 from common.snapshot.operations import reported_obstacle, run_operation, snapshot_operations

@@ -7,10 +7,9 @@ from collections import defaultdict
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.control.admission import OperationType
 from common.control.operation_status import is_reported_running
 from common.operations.observe import observe_imbalance, observe_operations
-from common.sdk import POD, STATEFUL_SET, CustomResource, Key, Pod, World
+from common.sdk import POD, STATEFUL_SET, CustomResource, Key, OperationType, Pod, World
 from common.workload.pvc_expansion import allows_expansion
 from prom_operator.server.observation.operations import RESTARTING_EDIT
 from prom_operator.server.observation.workload import Workload

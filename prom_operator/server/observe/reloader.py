@@ -11,8 +11,7 @@ from typing import NamedTuple
 
 import aiohttp
 
-from common.kube.json_types import JsonDict
-from common.sdk import StatefulSet
+from common.sdk import JsonDict, StatefulSet
 from common.workload.payload import decode_spec
 from common.workload.pod_template import find_container
 from prom_operator.server.observation.reloads import Reading

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.retained import WHEN_DELETED, WHEN_SCALED, Retained
-from common.sdk import CustomResource, Key, World
+from common.control.retained import WHEN_DELETED, WHEN_SCALED
+from common.sdk import CustomResource, Key, Retained, World
 from common.snapshot.limits import backup_limits
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 

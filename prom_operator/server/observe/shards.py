@@ -7,11 +7,11 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import cast
 
 from common.control.condition import epoch
-from common.kube.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import (
     POD,
     STATEFUL_SET,
+    JsonDict,
     Key,
     Pod,
     StatefulSet,

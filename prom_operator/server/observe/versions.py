@@ -7,8 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.kube.objects import PodSpec
-from common.sdk import POD, STATEFUL_SET, CustomResource, Key, StatefulSet, World
+from common.sdk import POD, STATEFUL_SET, CustomResource, Key, PodSpec, StatefulSet, World
 from common.workload.names import KIND
 from common.workload.payload import WorkloadSpec, decode_spec
 from prom_operator.api import alertmanager, thanos, v1

@@ -9,8 +9,7 @@ from urllib.parse import quote, urlencode
 
 from msgspec.structs import replace
 
-from common.kube.objects import ContainerStatus
-from common.sdk import POD, Key, Pod, World
+from common.sdk import POD, ContainerStatus, Key, Pod, World
 from prom_operator.server.names import ALERTMANAGER, ALL_SERVERS, RULER
 from prom_operator.server.objects.pod import route_prefix
 from prom_operator.server.observation.silences import SILENCE_COUNTERS, SILENCE_COUNTERS_SINCE, SilenceWrites

@@ -11,11 +11,10 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.admission import Exemption, Operation, OperationType
 from common.control.verdict import MAINTENANCE_PENDING
-from common.operations.gate import CLOSED_WINDOW, admitted_steps, waiting_message
+from common.operations.gate import CLOSED_WINDOW, waiting_message
 from common.operations.report import OPERATION_WAITS
-from common.sdk import Apply, Manifest, Plan, Reason, Step
+from common.sdk import Apply, Exemption, Manifest, Operation, OperationType, Plan, Reason, Step, admitted_steps
 from prom_operator.config.version import parse
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import DropKeys, RefreshPods, ScaleShard

@@ -7,10 +7,8 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control import inventory
-from common.control.admission import OperationType
-from common.operations.gate import admitted_steps
 from common.operations.hibernation import stopped_steps, with_hibernation, with_stop_blocker
-from common.sdk import PVC, Plan, Step
+from common.sdk import PVC, OperationType, Plan, Step, admitted_steps
 from common.workload.manifests import decode_or_none
 from prom_operator.server.observation.calls import ScaleShard
 from prom_operator.server.observation.workload import Workload

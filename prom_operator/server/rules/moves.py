@@ -11,15 +11,29 @@ from collections.abc import Iterator
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
 from common.control.outcome import REQUEUE_WAIT_SECONDS
-from common.control.plan import Action
 from common.control.storage import delete_unbound_pvc, orphan_stateful_set
-from common.operations.gate import CLOSED_WINDOW, Gate, admitted_steps
+from common.operations.gate import CLOSED_WINDOW
 from common.operations.moves import DATA_DOES_NOT_FIT, MOVING_VOLUMES
-from common.sdk import JOB, POD, PVC, Apply, Delete, Plan, Refused, Step, proceed, wait
+from common.sdk import (
+    JOB,
+    POD,
+    PVC,
+    Action,
+    Apply,
+    Delete,
+    Gate,
+    ObservedPVC,
+    Operation,
+    OperationType,
+    Plan,
+    Refused,
+    Step,
+    admitted_steps,
+    proceed,
+    wait,
+)
 from common.snapshot.failure import VOLUME_TOO_SMALL
-from common.workload.pvc import ObservedPVC
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects import moves as objects
 from prom_operator.server.objects.moves import Task, move_job_name

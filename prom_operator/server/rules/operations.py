@@ -6,12 +6,10 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation
 from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, OPERATIONS
 from common.operations.moves import DATA_DOES_NOT_FIT
-from common.operations.report import with_gate
 from common.operations.settings import with_operations
-from common.sdk import Condition, Plan
+from common.sdk import Condition, Operation, Plan, with_gate
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
 from prom_operator.server.rules.growth import ROOM, room_conditions, volume_metrics

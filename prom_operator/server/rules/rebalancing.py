@@ -6,12 +6,10 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
 from common.control.outcome import REQUEUE_SOON_SECONDS
 from common.operations.api import REBALANCING_ANNOTATION
 from common.operations.balance import REBALANCING, Imbalance, attempt_annotation, pod_to_move, with_balance
-from common.operations.gate import admitted_steps
-from common.sdk import POD, Delete, Plan, Reason, Step
+from common.sdk import POD, Delete, Operation, OperationType, Plan, Reason, Step, admitted_steps
 from prom_operator.server.observation.calls import ConfirmClaims
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import Decision, waiting_reason

@@ -6,10 +6,8 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation, OperationType
-from common.operations.gate import Gate
 from common.operations.moves import DATA_DOES_NOT_FIT
-from common.sdk import Plan, format_names
+from common.sdk import Gate, Operation, OperationType, Plan, format_names
 from prom_operator.server.observation.operations import SCALE_DOWN, WAL_REPAIR, shard_rollout, volume_move
 from prom_operator.server.observation.workload import Workload, requested_bytes
 from prom_operator.server.rules.admission import shrinking_shards

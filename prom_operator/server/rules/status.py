@@ -11,8 +11,7 @@ from msgspec.structs import replace
 from common.control.failures import FAILED
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.control.verdict import failing
-from common.kube.json_types import JsonDict
-from common.sdk import Condition, CustomResource, Kind, Plan, SpecFinding, Step
+from common.sdk import Condition, CustomResource, JsonDict, Kind, Plan, SpecFinding, Step
 from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.config.packing import NEARLY_TOO_LARGE
 from prom_operator.config.strict.decode import NOT_CHECKED

@@ -12,13 +12,10 @@ from collections.abc import Iterator
 
 from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.operations.gate import PAUSE
-from common.sdk import JOB, POD, Apply, Delete, Plan, Step
+from common.sdk import JOB, POD, Apply, BaseResult, Delete, ObservedJob, ObservedPVC, Plan, Step
 from common.snapshot.failure import VOLUME_TOO_SMALL
 from common.snapshot.jobs import job_name
-from common.snapshot.observation import ObservedJob
-from common.snapshot.result import BaseResult
 from common.workload.manifests import json_digest
-from common.workload.pvc import ObservedPVC
 from prom_operator.server.names import BY_KIND
 from prom_operator.server.objects.room import room_job
 from prom_operator.server.observation.calls import ConfirmReplicas, known_failures

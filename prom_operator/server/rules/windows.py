@@ -10,8 +10,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.admission import Operation
-from common.sdk import Plan, Refused
+from common.sdk import Operation, Plan, Refused
 from prom_operator.server.names import CORRECTED_ANNOTATION
 from prom_operator.server.observation.operations import RESTARTING_EDIT
 from prom_operator.server.observation.workload import Workload

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from common.kube.json_types import JsonDict
-from common.sdk import Manifest, Version
+from common.sdk import JsonDict, Manifest, Version
 from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
 from prom_operator.api.alertmanager import AlertmanagerSpec

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Manifest, Reason
+from common.sdk import JsonMapping, Manifest, Reason
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.server import names

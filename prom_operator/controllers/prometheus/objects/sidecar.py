@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from common.kube.json_types import JsonMapping
-from common.sdk import Refused
+from common.sdk import JsonMapping, Refused
 from common.workload.manifests import container_security
 from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec

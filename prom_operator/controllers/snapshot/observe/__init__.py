@@ -6,10 +6,18 @@ from collections.abc import Collection
 
 import msgspec
 
-from common.control.admission import Admission, Operation, OperationType
 from common.operations.report import OPERATION_WAITS
-from common.sdk import CustomResource, Destination, Key, World, timestamp
-from common.snapshot.observation import SnapshotOutcome
+from common.sdk import (
+    Admission,
+    CustomResource,
+    Destination,
+    Key,
+    Operation,
+    OperationType,
+    SnapshotOutcome,
+    World,
+    timestamp,
+)
 from common.snapshot.observe import (
     SnapshotJobFormat,
     observe_snapshot_jobs,

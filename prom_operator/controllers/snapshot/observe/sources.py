@@ -8,12 +8,10 @@ from contextlib import suppress
 from msgspec.structs import replace
 
 from common.control import accepted_spec
-from common.control.admission import Operation, OperationType
 from common.control.condition import epoch
 from common.control.failures import FAILED
 from common.kube.errors import Forbidden
-from common.kube.json_types import JsonDict
-from common.sdk import POD, PVC, CustomResource, Key, Manifest, Pod, World
+from common.sdk import POD, PVC, CustomResource, JsonDict, Key, Manifest, Operation, OperationType, Pod, World
 from common.snapshot.observe import job_image
 from common.workload.pod_template import find_container
 from prom_operator.api.v1 import PrometheusSpec

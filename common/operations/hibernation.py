@@ -48,11 +48,11 @@ def resume_operation(hibernation: Hibernation, *, serving: bool) -> Operation | 
 
 
 def hibernation_operation(
-    hibernation: Hibernation, pvcs: Iterable[ObservedPVC], *, persistent: bool, serving: bool, obstacle: str = ""
+    hibernation: Hibernation, pvcs: Iterable[ObservedPVC], *, persistent: bool, obstacle: str = ""
 ) -> Operation | None:
-    """Return the Hibernate or Resume operation. `pvcs` are those of the pods that it would stop."""
+    """Return the hibernation, if one is requested. `pvcs` are those of the pods that it would stop."""
     if not hibernation.requested:
-        return resume_operation(hibernation, serving=serving)
+        return None
     obstacle = (_terminating(pvcs) or obstacle) if persistent else _NO_PVCS
     return Operation(OperationType.HIBERNATE, "hibernation", hibernation.stopped, obstacle)
 

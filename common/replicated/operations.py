@@ -54,12 +54,12 @@ def _base_gate(observed: ClusterObservation, *, serving: bool) -> Gate:
         creation.operation(observed, serving=serving),
         hibernation.resume_operation(observed.operations.hibernation, serving=serving),
         *snapshot_operations(observed.snapshots.runs, observed.snapshot_requests, observed.now),
-        _hibernation(observed, serving=serving),
+        _hibernation(observed),
     )
     return Gate.of(found, paused=observed.spec.paused, window=observed.operations.window)
 
 
-def _hibernation(observed: ClusterObservation, *, serving: bool) -> Operation | None:
+def _hibernation(observed: ClusterObservation) -> Operation | None:
     state = observed.operations.hibernation
     if not state.requested:
         return None
@@ -68,7 +68,7 @@ def _hibernation(observed: ClusterObservation, *, serving: bool) -> Operation | 
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     is_unmanaged = any(member.has_unmanaged_pvc for member in observed.members)
     obstacle = "an unmanaged PVC to be labeled" if is_unmanaged else ""
-    return hibernation.hibernation_operation(state, pvcs, persistent=True, serving=serving, obstacle=obstacle)
+    return hibernation.hibernation_operation(state, pvcs, persistent=True, obstacle=obstacle)
 
 
 def derive_gate(app: ReplicatedApplication, observed: ClusterObservation) -> Gate:

@@ -60,7 +60,7 @@ def _stop_or_start(observed: Observation) -> Operation | None:
     """A resource that is recreated for retained volumes starts its nodes as a hibernated one does."""
     state = observed.operations.hibernation
     if state.stopped and state.requested:
-        return hibernation_operation(state, (), persistent=True, serving=False)
+        return hibernation_operation(state, (), persistent=True)
     if observed.cluster_uuid and not observed.reported_uuid:
         state = replace(state, resuming=True)
     resume = resume_operation(state, serving=_has_resumed(observed))

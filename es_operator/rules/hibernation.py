@@ -42,7 +42,6 @@ def hibernation_gate(observed: Observation) -> Gate:
         state,
         pvcs_lost_by_stopping(observed),
         persistent=state.stopped or all(_keeps_data(observed, group) for group in stateful),
-        serving=False,
         obstacle="" if state.stopped else _needed_for_resume(observed) or _verification(observed, gate),
     )
     return gate.including(operation)

@@ -57,9 +57,10 @@ def findings() -> set[str]:
 
 @cache
 def _trees(package: str) -> list[ast.Module]:
-    """The modules of the operators. The `triad` command only reads conditions."""
+    """The modules of the operators. The `triad` command and the test kit only read conditions."""
     folder = ROOT / package
-    return [ast.parse(file.read_bytes()) for file in folder.rglob("*.py") if not file.is_relative_to(folder / "cli")]
+    files = (file for file in folder.rglob("*.py") if file.relative_to(folder).parts[0] not in ("cli", "testing"))
+    return [ast.parse(file.read_bytes()) for file in files]
 
 
 def literals(node: ast.AST) -> Iterator[str]:

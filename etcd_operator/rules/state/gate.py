@@ -109,12 +109,11 @@ def _hibernation(observed: Observation) -> Operation | None:
     if not hibernation.requested:
         return None
     if hibernation.stopped or _has_no_workload(observed):
-        return hibernation_operation(replace(hibernation, stopped=True), (), persistent=True, serving=False)
+        return hibernation_operation(replace(hibernation, stopped=True), (), persistent=True)
     return hibernation_operation(
         hibernation,
         observed.claims,
         persistent=not observed.ephemeral,
-        serving=_serves(observed),
         obstacle="" if observed.bootstrapped else CREATE.description,
     )
 

@@ -240,23 +240,23 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
             creation(self.shards, self.operations.hibernation) if self.new and not serving else None,
             resume_operation(self.operations.hibernation, serving=serving),
             *self.runs,
-            self._hibernation(serving=serving) if self.operations.hibernation.requested else None,
+            self._hibernation() if self.operations.hibernation.requested else None,
             self._started_move(),
             *started_rollouts(self.active_shards),
             started_scale_down(self.shards),
         )
         return Gate.of(found, paused=self.spec.paused, window=self.operations.window)
 
-    def _hibernation(self, *, serving: bool) -> Operation | None:
+    def _hibernation(self) -> Operation | None:
         state = self.operations.hibernation
         persistent = self.pvc_template is not None and all(shard.claim_templates for shard in self.shards)
         if state.stopped:
-            return hibernation_operation(state, (), persistent=persistent, serving=serving)
+            return hibernation_operation(state, (), persistent=persistent)
         pvcs = (ObservedPVC(name=name, uid="", terminating=True) for name in self.terminating_claims)
         obstacle = next(map(self.room_obstacle, self.pods_needing_room), "")
         if self.refused:
             obstacle = "a spec that can be applied; see the Accepted condition"
-        return hibernation_operation(state, pvcs, persistent=persistent, serving=serving, obstacle=obstacle)
+        return hibernation_operation(state, pvcs, persistent=persistent, obstacle=obstacle)
 
     def _started_move(self) -> Operation | None:
         """A move lasts until its pod has started again, unless that is about to be stopped or removed."""

@@ -36,7 +36,7 @@ def cached_gate(key: Key, world: World) -> Gate:
     lifecycle = (
         creation(shards, hibernation) if new else None,
         resume_operation(hibernation, serving=serving),
-        hibernation_operation(hibernation, (), persistent=True, serving=serving) if hibernation.requested else None,
+        hibernation_operation(hibernation, (), persistent=True),
     )
     started = (operation for operation in lifecycle if operation is not None and operation.started)
     return Gate.of((*started, *runs), paused=resource.spec.paused, window=Window())

@@ -98,6 +98,8 @@ class Shard(Struct, frozen=True, kw_only=True):
         """Whether the StatefulSet controller is replacing its pods, or waits for the last one to start."""
         if self.pinned or not self.desired:
             return False
+        if not self.pods and self.updated < min(self.replicas, self.desired):
+            return True  # it was recreated, and the cache does not show yet that it has adopted the pods
         outdated = any(pod.outdated for pod in self.pods if pod.ordinal < self.desired)
         return outdated or (self.unfinished and self.has_starting_pod)
 

@@ -240,7 +240,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
             creation(self.shards, self.operations.hibernation) if self.new and not serving else None,
             resume_operation(self.operations.hibernation, serving=serving),
             *self.runs,
-            self._hibernation() if self.operations.hibernation.requested else None,
+            self._hibernation(),
             self._started_move(),
             *started_rollouts(self.active_shards),
             started_scale_down(self.shards),

@@ -183,3 +183,12 @@ def test_plan_predicts_that_a_new_shard_restarts_with_the_rest_of_its_edit():
         world.world.ignores_windows = True
 
     assert len(predict({**RESTART, "shards": 2}, prepare=prepare).restarts) == 4
+
+
+def test_a_recreated_stateful_set_is_rolling_before_the_cache_shows_its_adopted_pods():
+    world = accepted()
+    for pod in world.pods.values():
+        world.put({**pod, "metadata": {**pod["metadata"], "ownerReferences": []}})
+    assert operations(world.next_plan()) == set()
+    world.change_stateful_set(status={"updatedReplicas": 0})
+    assert operations(world.next_plan()) == {("Restart", "Running")}

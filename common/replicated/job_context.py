@@ -12,6 +12,7 @@ from common.replicated.application import Credential
 from common.resources.kind import CustomResource
 from common.snapshot.jobs import SECRETS_DIRECTORY, SecretMount
 
+DATA_ID_VARIABLE = "TRIAD_DATA_ID"
 SPEC_VARIABLE = "TRIAD_SPEC"
 CREDENTIALS_VARIABLE = "TRIAD_CREDENTIALS"
 """The path of each credential's file, by name."""

@@ -25,7 +25,7 @@ from common.snapshot import backups_program, catalog, entrypoint, list_program, 
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
 from common.snapshot.jobs import SECRETS_DIRECTORY
-from common.snapshot.manifest import Manifest
+from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.result import encode_with_newest
 from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import translate_volume_errors
@@ -92,6 +92,10 @@ def _requires_context(load: Callable[..., None]) -> bool:
     return False
 
 
+def _owner(options: argparse.Namespace) -> Owner:
+    return entrypoint.owner_from(options, os.environ.get(job_context.DATA_ID_VARIABLE, ""))
+
+
 def _summary(manifest: Manifest) -> SnapshotInfo:
     return SnapshotInfo(key=manifest.key, schedule=manifest.schedule, time=manifest.time, size=manifest.size)
 
@@ -108,7 +112,7 @@ def _snapshot_program(app: ReplicatedApplication, backups: Backups, arguments: S
         return chain([next(chunks, b"")], chunks)
 
     def work() -> bytes:
-        request = entrypoint.request_from(entrypoint.UploadRequest, options, owner=entrypoint.owner_from(options))
+        request = entrypoint.request_from(entrypoint.UploadRequest, options, owner=_owner(options))
         storage, now = open_storage(request.place), time.time()
         name = f"{socket.gethostname()[-5:]}.{backups.extension}"  # the pod's name keeps concurrent Jobs' keys apart
 
@@ -154,7 +158,7 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
             os.sync()
             staging.rename(options.data)
             os.sync()
-        catalog.hand_over_prefix(storage, options.prefix, entrypoint.owner_from(options))
+        catalog.hand_over_prefix(storage, options.prefix, _owner(options))
         return result
 
     return entrypoint.run_restore_job(work, _PERMANENT, options.termination_log)

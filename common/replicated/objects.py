@@ -34,6 +34,7 @@ EXPIRES = "triad.dev/certificate-expires"
 STORAGE_CLASS = "triad.dev/storage-class"
 STORAGE_SIZE = "triad.dev/storage-size"
 RESOURCE_UID = "triad.dev/resource-uid"
+DATA_ID = "triad.dev/data-id"
 APPLYING = "Applying the spec"
 CERTIFICATE_SECONDS = 365 * 86400.0
 JOB_SECONDS = 6 * 3600
@@ -74,10 +75,16 @@ def state_config_map(app: ReplicatedApplication, observed: ClusterObservation) -
     """Return the state ConfigMap, whose data only calls write. It describes the PVCs, and like them has no owner."""
     manifest = owned(app, observed.resource, CONFIG_MAP, "-state")
     del manifest["metadata"]["ownerReferences"]
-    manifest["metadata"]["annotations"] = {RESOURCE_UID: observed.resource.metadata.uid}
+    manifest["metadata"]["annotations"] = {RESOURCE_UID: observed.resource.metadata.uid, DATA_ID: data_id(observed)}
     if (volume := last_volume(observed)) is not None:
         manifest["metadata"]["annotations"] |= _volume_annotations(volume)
     return manifest
+
+
+def data_id(observed: ClusterObservation) -> str:
+    """Return the UID of the first resource on these PVCs. By it, a recreated resource keeps its backups' prefix."""
+    annotations = {} if observed.state_metadata is None else observed.state_metadata.annotations
+    return annotations.get(DATA_ID, observed.resource.metadata.uid)
 
 
 def _extra_ports(app: ReplicatedApplication, observed: ClusterObservation) -> list[tuple[str, int]]:
@@ -233,7 +240,9 @@ def job_template(
         mounts.append({"name": "data", "mountPath": dirname(DATA_DIRECTORY)})
         volumes.append({"name": "data", "persistentVolumeClaim": {"claimName": f"data-{key.name}-0"}})
     credentials = {} if app.credentials is None else app.credentials(key.name, observed.spec)
-    container = {"name": program, "volumeMounts": mounts, "env": job_context.variables(observed.resource, credentials)}
+    variables = job_context.variables(observed.resource, credentials)
+    variables.append({"name": job_context.DATA_ID_VARIABLE, "value": data_id(observed)})
+    container = {"name": program, "volumeMounts": mounts, "env": variables}
     certificate = {"tls": SecretMount(desired_certificates(key).secrets["admin"])}
     return JobTemplate(
         program=program,

@@ -113,9 +113,10 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
             patch = {"metadata": {"resourceVersion": call.resource_version}, "data": call.values}
             await _patch_state(patch, key, world, client)
         case AdoptState():
+            annotations = {objects.RESOURCE_UID: call.resource_uid}
             if call.obsolete_keys:
                 await _confirm_no_pvcs(key, client)
-            annotations = {objects.RESOURCE_UID: call.resource_uid}
+                annotations[objects.DATA_ID] = call.resource_uid
             metadata = {"resourceVersion": call.resource_version, "annotations": annotations, "ownerReferences": None}
             await _patch_state({"metadata": metadata, "data": dict.fromkeys(call.obsolete_keys)}, key, world, client)
         case TlsCall():

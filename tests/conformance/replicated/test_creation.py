@@ -1,6 +1,6 @@
 import pytest
 
-from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, CRON_JOB, POD, PVC, SECRET, STATEFUL_SET
 from common.replicated.objects import RESOURCE_UID
 from common.testing.kubernetes.documents import name_of
 from tests.conformance.replicated.adapter import empty_namespace, running_cluster
@@ -55,6 +55,26 @@ def test_a_recreated_resource_keeps_its_ca_and_its_leader(from_earlier_release):
         scenario.finish()
         assert api.require(SECRET, "db-ca")["data"] == ca
         assert scenario.user.cluster["status"]["leader"] == "db-1"
+
+
+@pytest.mark.parametrize("keeps_pvcs", [True, False])
+def test_the_snapshots_identify_the_data_for_as_long_as_its_pvcs_exist(keeps_pvcs):
+    def data_id():
+        (cron_job,) = scenario.adapter.api.all(CRON_JOB)
+        (container,) = cron_job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"]
+        return next(variable["value"] for variable in container["env"] if variable["name"] == "TRIAD_DATA_ID")
+
+    with running_cluster(
+        {"snapshots": [{"name": "s", "schedule": "@yearly", "destination": {"bucket": "backups"}}]}
+    ) as scenario:
+        before = data_id()
+        delete_resource(scenario)
+        if not keeps_pvcs:
+            delete_pvcs(scenario)
+            scenario.adapter.acknowledged.clear()
+        scenario.user.submit()
+        scenario.finish()
+        assert (data_id() == before) is keeps_pvcs
 
 
 def test_the_state_is_discarded_with_the_pvcs_even_if_they_are_still_terminating():

@@ -41,6 +41,15 @@ def test_a_snapshot_is_restored_and_a_repeat_reports_the_same(run, tmp_path):
     assert (tmp_path / "volume/current/data").read_bytes() == b"data of db"
 
 
+def test_a_recreated_resource_keeps_the_prefix_only_with_the_same_data(run, monkeypatch):
+    run("snapshot", "--host=db")  # an earlier release passes no ID
+    monkeypatch.setenv("TRIAD_DATA_ID", "1")
+    assert run("snapshot", "--host=db")[0] == 0
+    assert run("snapshot", "--host=db", "--owner-uid=2")[0] == 0
+    monkeypatch.setenv("TRIAD_DATA_ID", "3")
+    assert run("snapshot", "--host=db", "--owner-uid=3")[1]["reason"] == "PrefixTaken"
+
+
 def test_retention_applies_to_a_schedule(run):
     results = [run("snapshot", "--host=db", "--schedule=often", "--keep=2")[1] for _ in range(3)]
     assert [len(result["newest"]) for result in results] == [1, 2, 2]

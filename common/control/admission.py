@@ -53,6 +53,7 @@ class Exemption(StrEnum):
     DRAIN_NEEDS_RESTART = "DrainNeedsRestart"
     ONLINE_RESTORE = "OnlineRestore"
     ROLLOUT_BEGUN = "RolloutBegun"
+    INDEPENDENT_MEMBERS = "IndependentMembers"
 
 
 class Operation(Struct, frozen=True):

@@ -256,6 +256,11 @@ WAIVERS = {
         (Type.PAUSE, Type.CLOSED_WINDOW, Type.SNAPSHOT),
         "The StatefulSet controller finishes the rollout of a Prometheus shard by itself. The next shard waits.",
     ),
+    Exemption.INDEPENDENT_MEMBERS: Waiver(
+        (Type.HIBERNATE,),
+        (Type.CREATE,),
+        "The replicas of the Prometheus kinds have no cluster to form, so they can stop before their first start.",
+    ),
 }
 
 _DISRUPTIVE = tuple(type_ for type_, traits in TRAITS.items() if traits.disruptive)

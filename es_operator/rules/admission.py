@@ -53,6 +53,8 @@ def with_admission(observed: Observation, plan: Plan, operation: Operation) -> P
 def _creation(observed: Observation) -> Operation | None:
     if observed.cluster_uuid or observed.taking_over or _is_overdue(observed):
         return None
+    if observed.environment.offline and observed.workloads:
+        return None  # the nodes were not asked, so nothing shows that they have not formed a cluster
     return Operation(OperationType.CREATE, "the first master election", started=True)
 
 

@@ -14,6 +14,7 @@ from common.operations.balance import Imbalance
 from common.operations.hibernation import hibernation_blocker, hibernation_operation, resume_operation
 from common.sdk import (
     Condition,
+    Exemption,
     Gate,
     Key,
     Manifest,
@@ -256,7 +257,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         obstacle = next(map(self.room_obstacle, self.pods_needing_room), "")
         if self.refused:
             obstacle = "a spec that can be applied; see the Accepted condition"
-        return hibernation_operation(state, pvcs, persistent=persistent, obstacle=obstacle)
+        operation = hibernation_operation(state, pvcs, persistent=persistent, obstacle=obstacle)
+        return None if operation is None else replace(operation, exemptions=(Exemption.INDEPENDENT_MEMBERS,))
 
     def _started_move(self) -> Operation | None:
         """A move lasts until its pod has started again, unless that is about to be stopped or removed."""

@@ -63,6 +63,7 @@ EXEMPT = {
     Exemption.DRAIN_NEEDS_RESTART: "requested Restart, started ScaleDown",
     Exemption.ONLINE_RESTORE: "requested ScaleUp, started Restore",
     Exemption.ROLLOUT_BEGUN: "started Restart, started Pause",
+    Exemption.INDEPENDENT_MEMBERS: "requested Hibernate, started Create",
 }
 
 

@@ -25,8 +25,8 @@ KINDS = {
 }
 EXAMPLES = [d for path in sorted(ROOT.glob("deploy/*/examples/*.yaml")) for d in yaml.safe_load_all(path.read_text())]
 _NOT_ABOUT_THE_SPEC = {
-    "Available", "Degraded", "Progressing", "OperationsInProgress", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
-    "SpecRecorded", "Accepted", "Paused", "MemoryMapped",
+    "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
+    "SpecRecorded", "Accepted", "Paused", "MemoryMapped", "OperationsInProgress",
 }  # fmt: skip
 _NO_PROBLEM = {
     "NoneYet",

@@ -111,6 +111,15 @@ def test_on_demand_snapshot_reports_what_it_waits_for(clusters: Clusters) -> Non
     clusters.mark_formed("c")
     eventually(lambda: "Secret s3" in status(clusters, "ElasticsearchSnapshot", "two").get("message", ""))
     give_keys(clusters, "k")
+    eventually(
+        lambda: "c-es-all-2 to start" in status(clusters, "ElasticsearchSnapshot", "two").get("message", ""), seconds=60
+    )
+    # No pod starts here, and one that cannot start is not waited for.
+    stuck = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "no nodes"}
+    for ordinal in range(3):
+        clusters.core.patch_namespaced_pod_status(
+            f"c-es-all-{ordinal}", clusters.namespace, {"status": {"conditions": [stuck]}}
+        )
     made = eventually(lambda: [a for name, a in jobs(clusters).items() if name.startswith("two-")], seconds=60)
     assert {"--index=logs-*", "--label=two"} <= set(made[0])
 

@@ -30,13 +30,19 @@ def with_operation_status(plan: Plan, kind: Kind) -> Plan:
 
 
 def is_reported_running(resource: CustomResource, type_: OperationType) -> bool:
-    """Whether the status reports a running operation of a type. The condition names only the first type."""
+    """Whether the status reports a running operation of a type."""
+    return type_ in reported_running(resource)
+
+
+def reported_running(resource: CustomResource) -> frozenset[OperationType]:
+    """Return the types of the operations that the status reports as running. The condition names only the first."""
     try:
         reported = msgspec.convert(resource.status.get(FIELD, ()), list[OperationStatus])
     except msgspec.ValidationError:  # an SDK application may have a field of its own with this name
         reported = []
-    listed = (operation.type for operation in reported if _is_running(operation))
-    return type_ in listed or resource.condition(OPERATIONS).get("reason") == type_
+    names = [operation.type for operation in reported if _is_running(operation)]
+    names.append(resource.condition(OPERATIONS).get("reason", ""))
+    return frozenset(type_ for type_ in OperationType if type_ in names)
 
 
 def _is_running(operation: OperationStatus) -> bool:

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from common.control.admission import OperationType
 from common.control.condition import epoch
-from common.control.operation_status import is_reported_running
+from common.control.operation_status import reported_running
 from common.control.plan import Plan, SpecFinding
 from common.control.verdict import HIBERNATED, failing
 from common.kube.objects import HIBERNATED_REPLICAS, StatefulSet
@@ -75,8 +75,8 @@ def read_operations(
 
 def _was_down(resource: CustomResource) -> bool:
     """Whether the status last reported a hibernation or a resume. Earlier releases have only the condition."""
-    reported = (is_reported_running(resource, type_) for type_ in (OperationType.HIBERNATE, OperationType.RESUME))
-    return any(reported) or resource.condition(HIBERNATED).get("status") == "True"
+    reported = reported_running(resource) & {OperationType.HIBERNATE, OperationType.RESUME}
+    return bool(reported) or resource.condition(HIBERNATED).get("status") == "True"
 
 
 def with_operations(plan: Plan, operations: Operations, now: float, deferred: Sequence[str] = ()) -> Plan:

@@ -8,12 +8,12 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.control.operation_status import is_reported_running
+from common.control.operation_status import reported_running
 from common.control.operator import oldest_resource, resource_keys
 from common.kube import objects as kube
 from common.kube import resource as kinds
 from common.operations.observe import observe_operations
-from common.sdk import CustomResource, Destination, Key, OperationType, World
+from common.sdk import CustomResource, Destination, Key, World
 from common.snapshot.observe import observe_snapshot_jobs
 from common.snapshot.restore import initial_restore_name
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
@@ -86,7 +86,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         wrongly_owned=secrets_with_wrong_owner(key, resource, layout, world),
         snapshots=snapshots,
         backup_operations=observe_backup_operations(key, snapshots, world),
-        reported_operations=_reported_operations(resource),
+        reported_operations=reported_running(resource),
         drills=observe_drills(key, resource, world),
         now=world.now,
         initial_restore_phase=_initial_restore_phase(resource.metadata, world) if hub.restore_from else "",
@@ -100,12 +100,6 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         edited=resource.submitted is None
         and 0 < (resource.status.get("observedGeneration") or 0) < resource.metadata.generation,
     )
-
-
-def _reported_operations(resource: CustomResource) -> frozenset[OperationType]:
-    if not resource.status.get("operations"):
-        return frozenset()
-    return frozenset(type_ for type_ in OperationType if is_reported_running(resource, type_))
 
 
 def _initial_restore_phase(cluster: kube.ObjectMeta, world: World) -> str:

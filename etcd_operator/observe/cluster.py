@@ -28,7 +28,6 @@ from common.sdk import (
     CustomResource,
     Key,
     ObjectMeta,
-    OperationType,
     PersistentVolumeClaim,
     Pod,
     RawObject,
@@ -166,15 +165,10 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         shrinking_refused=_is_refused_for(resource, "StorageShrinks"),
         snapshot_requests=snapshot_requests(key, world),
         legacy_backups=tuple(legacy_backup_operations(key, world)),
-        reported_running=_reported_running(resource),
+        reported_running=operation_status.reported_running(resource),
     )
     progress = current_import_state(hub.spec, resource.metadata, record, is_new=observed.is_new)
     return replace(observed, import_state=progress)
-
-
-def _reported_running(resource: CustomResource) -> frozenset[OperationType]:
-    candidates = OperationType if resource.status.get(operation_status.FIELD) else ()
-    return frozenset(type_ for type_ in candidates if operation_status.is_reported_running(resource, type_))
 
 
 async def _build_observation(

@@ -28,6 +28,13 @@ class Relay:
         self.cuts = 0
         self.discards_request = self.discards_response = lambda data: False
         """Each decides about a chunk. After the first that it discards, that direction of the connection is dead."""
+        self.request_bytes = self.response_bytes = 0
+        """How much it has forwarded in each direction."""
+        self.connection_limit = math.inf
+        """Each connection is dropped when it has carried this many bytes in one direction."""
+        self.outages = 0
+        self._outage_start = math.inf
+        self._outage_seconds = 0.0
         self._allowance = math.inf
         self._accepting, self._discarding = True, False
         threading.Thread(target=self._accept, daemon=True).start()
@@ -43,6 +50,11 @@ class Relay:
     def cut_after(self, size):
         """Drop every open connection once, when this many more bytes have arrived."""
         self._allowance = size
+
+    def go_down_after(self, size, seconds):
+        """Disconnect once for some seconds, when this many more bytes have been forwarded. `outages` counts it."""
+        self._outage_seconds = seconds
+        self._outage_start = self.request_bytes + self.response_bytes + size
 
     def disconnect(self, *, silently=False):
         """Until `reconnect`, drop every connection; or, silently, keep them open and discard their traffic."""
@@ -94,8 +106,11 @@ class Relay:
         delivery = threading.Thread(target=_deliver, args=(in_flight, target), daemon=True)
         delivery.start()
         dead = False
+        carried = 0
         with suppress(OSError):
-            while data := source.recv(1 << 20):
+            while carried < self.connection_limit and (data := source.recv(1 << 20)):
+                data = data[: min(len(data), max(0, self.connection_limit - carried))]
+                carried += len(data)
                 dead = dead or (self.discards_request if is_request else self.discards_response)(data)
                 self._allowance -= len(data)
                 if self._allowance < 0:
@@ -103,8 +118,29 @@ class Relay:
                     self.cut()
                 elif not (self._discarding or dead):
                     in_flight.put((time.monotonic() + self._delay, data))
+                    self._count(len(data), is_request)
         in_flight.put(None)
         delivery.join()
+        if carried >= self.connection_limit:
+            with self._lock:
+                self.cuts += 2
+            _shut_down(source)
+            _shut_down(target)
+
+    def _count(self, size, is_request):
+        with self._lock:
+            if is_request:
+                self.request_bytes += size
+            else:
+                self.response_bytes += size
+            if self.request_bytes + self.response_bytes < self._outage_start:
+                return
+            self._outage_start = math.inf
+            self.outages += 1
+        self.disconnect()
+        recovery = threading.Timer(self._outage_seconds, self.reconnect)
+        recovery.daemon = True
+        recovery.start()
 
 
 def _deliver(in_flight, target):
@@ -125,6 +161,15 @@ def relayed_url(port, round_trip):
     """An HTTP URL that reaches a loopback port with the given latency."""
     with Relay("127.0.0.1", port, round_trip) as relay:
         yield f"http://127.0.0.1:{relay.port}"
+
+
+@contextmanager
+def relayed_destination(config, round_trip=0.0):
+    """A relay in front of a destination on loopback, and the BucketConfig that uses it."""
+    real = urlsplit(config.endpoint)
+    with Relay(real.hostname, real.port, round_trip) as relay:
+        endpoint = real._replace(netloc=f"127.0.0.1:{relay.port}").geturl()
+        yield relay, msgspec.structs.replace(config, endpoint=endpoint)
 
 
 @asynccontextmanager

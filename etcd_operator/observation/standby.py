@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from msgspec import Struct
+from typing import Annotated
+
+from msgspec import Meta, Struct
 
 from etcd_operator.observation.restore_result import SelectedSnapshot
 
@@ -23,7 +25,9 @@ class FollowerReport(Struct, frozen=True, rename="camel", kw_only=True):
     lag_seconds: float | None = None
     """The time since it had everything in the backup; None if that was not since the follower started."""
     stalled_seconds: float = 0.0
-    """The time since anything was read from the backup."""
+    """The time since anything was read from the backup, without the pause of an idle follower."""
+    poll_seconds: Annotated[int, Meta(ge=1)] = 1
+    """The interval of its polls, which is longer while the backup does not change."""
     fresh: bool = False
     """True if it has everything that the backup had when this report was requested."""
     loading: bool = False

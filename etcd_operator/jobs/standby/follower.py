@@ -5,9 +5,11 @@ from __future__ import annotations
 import logging
 import threading
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Failure
@@ -27,17 +29,33 @@ from etcd_operator.observation.standby import FRESH_TIMEOUT_SECONDS, FollowerRep
 from etcd_operator.observation.stream_report import CHAIN_BROKEN
 
 log = logging.getLogger(__name__)
-POLL_SECONDS = 1.0
-SURVEY_SECONDS = 10.0
+IDLE_AFTER_SECONDS = 60.0
+MIN_PAUSE_SECONDS = 0.5
 RELOAD_BACKOFF_SECONDS = 60.0
 FLOOR_AGE_SECONDS = 10.0
 """The log is compacted at a revision that is this old, so that it can still provide one that other members are at."""
 
 
+class Intervals(Struct, frozen=True, kw_only=True):
+    """How often a follower lists the backup. A poll and a survey take two requests each."""
+
+    poll_seconds: int
+    """For new segments."""
+    survey_seconds: int
+    """For a new timeline or snapshot."""
+
+
+ACTIVE = Intervals(poll_seconds=1, survey_seconds=10)
+IDLE = Intervals(poll_seconds=8, survey_seconds=16)
+
+
 class Follower:
     """`run_forever` runs in one thread, and `report` in any."""
 
-    def __init__(self, volume: Path, place: BucketConfig, prefix: str, version: str) -> None:
+    def __init__(
+        self, volume: Path, place: BucketConfig, prefix: str, version: str, clock: Callable[[], float] = time.monotonic
+    ) -> None:
+        self._clock = clock
         self._volume, self._place, self._prefix, self._version = volume, place, prefix, version
         self._copy = LocalCopy(volume)
         self._store: StreamStore | None = None
@@ -49,7 +67,10 @@ class Follower:
         """The snapshot and the digest of the encryption keys with which a load failed, and when and why."""
         self._floor: tuple[float, Head] | None = None
         self._loading = False
-        self._started = self._progressed = time.monotonic()
+        self._started = self._progressed = self._clock()
+        self._changed = self._started
+        """When the copy last changed."""
+        self._intervals = ACTIVE
         self._surveyed = self._polled = self._complete = self._fresh = -float("inf")
         """When the last survey and the last poll began, the last poll that reached the end, and the last with both."""
         self._asked, self._answered = threading.Event(), threading.Condition()
@@ -57,20 +78,35 @@ class Follower:
     def run_forever(self) -> None:
         """Follow the backup. Failures are reported and retried."""
         while True:
-            asked = self._asked.is_set()
+            self._asked.wait(self.run_once())
+
+    def run_once(self) -> float:
+        """Poll the backup, and return the seconds until the next poll. A request for a fresh report ends that wait."""
+        asked = self._asked.is_set()
+        if asked:
             self._asked.clear()
-            try:
-                with translate_volume_errors(self._volume):
-                    self._follow(survey=asked or time.monotonic() - self._surveyed >= SURVEY_SECONDS)
-            except Exception as error:
-                self._fail(error)
-            self._asked.wait(max(self._polled + POLL_SECONDS - time.monotonic(), POLL_SECONDS / 2))
+        before = self._copy.state
+        self._progressed = min(self._progressed, self._clock())
+        try:
+            with translate_volume_errors(self._volume):
+                self._follow(survey=asked or self._clock() - self._surveyed >= self._intervals.survey_seconds)
+        except Exception as error:
+            self._fail(error)
+        now = self._clock()
+        if self._copy.state is not before:
+            self._changed = now
+        idle = self._failure is None and now - self._changed >= IDLE_AFTER_SECONDS
+        self._intervals = IDLE if idle else ACTIVE
+        pause = max(self._polled + self._intervals.poll_seconds - now, MIN_PAUSE_SECONDS)
+        if idle:
+            self._progressed = now + pause  # a promotion must not count the pause as an outage of the backup
+        return pause
 
     def _follow(self, *, survey: bool) -> None:
         if (self._volume / DATA_FOLDER).exists():
             remedy = "To start etcd on that data, delete the resource and create it without spec.standby"
             raise Failure("VolumeHasData", f"The volume holds the data of a member. {remedy}")
-        began, broken = time.monotonic(), None
+        began, broken = self._clock(), None
         store = self._store = self._store or StreamStore(open_storage(self._place), self._prefix)
         if survey:
             self._survey(store)
@@ -89,13 +125,13 @@ class Follower:
             raise broken
         self._check_version(self._copy.current()[0].base)
         with self._answered:
-            self._failure, self._loading, self._progressed = None, False, time.monotonic()
+            self._failure, self._loading, self._progressed = None, False, self._clock()
             self._complete, self._fresh = began, began if survey else self._fresh
             self._answered.notify_all()
         self._compact(store)
 
     def _survey(self, store: StreamStore) -> None:
-        self._surveyed = time.monotonic()
+        self._surveyed = self._clock()
         store.bucket.reload_credentials()
         timeline = next(reversed(store.timeline_ids()), "")
         listed = timeline, timeline and store.base_records(timeline)
@@ -114,7 +150,7 @@ class Follower:
         self._listed = listed
 
     def _poll(self, store: StreamStore) -> None:
-        self._polled = time.monotonic()
+        self._polled = self._clock()
         if self._copy.state is not None:
             self._copy.extend(store, on_progress=self._progress)
 
@@ -132,7 +168,7 @@ class Follower:
         self._check_version(base)
         key, failed = base.manifest.key, self._failed_load
         attempt = key, MountedSecret(self._place.encryption_keys).digest()
-        if failed is not None and failed[0] == attempt and time.monotonic() - failed[1] < RELOAD_BACKOFF_SECONDS:
+        if failed is not None and failed[0] == attempt and self._clock() - failed[1] < RELOAD_BACKOFF_SECONDS:
             raise Failure(failed[2].reason, failed[2].message)
         log.info("Loading a snapshot", extra={"key": key, "timeline": base.timeline, "bytes": base.manifest.size})
         self._loading = True
@@ -149,32 +185,32 @@ class Follower:
             with translate_volume_errors(self._volume):
                 self._copy.load(store.bucket, base, cluster_id, tick)
         except Failure as failure:
-            self._failed_load, self._listed = (attempt, time.monotonic(), failure), None
+            self._failed_load, self._listed = (attempt, self._clock(), failure), None
             raise
 
     def _compact(self, store: StreamStore) -> None:
         if self._floor is None and self._copy.needs_compaction:
-            self._floor = time.monotonic(), self._copy.current()[1]
-        if self._floor is not None and time.monotonic() - self._floor[0] >= FLOOR_AGE_SECONDS:
+            self._floor = self._clock(), self._copy.current()[1]
+        if self._floor is not None and self._clock() - self._floor[0] >= FLOOR_AGE_SECONDS:
             floor, self._floor = self._floor[1], None
             self._copy.compact(floor, lambda: self._keep_up(store, complete=True))
             log.info("Compacted the copy", extra={"revision": floor.revision})
 
     def _keep_up(self, store: StreamStore, *, complete: bool) -> None:
         """Poll during long work. A failure is reported once that has ended."""
-        if time.monotonic() - self._polled >= POLL_SECONDS:
+        if self._clock() - self._polled >= ACTIVE.poll_seconds:
             with suppress(Failure):
                 self._poll(store)
                 self._progress()
                 self._complete = self._polled if complete else self._complete
-            self._polled = time.monotonic()
+            self._polled = self._clock()
 
     def _check_version(self, base: Base) -> None:
         if (conflict := version_conflict(base.manifest.version, self._version)) is not None:
             raise Failure(conflict[0], f"The primary runs etcd {base.manifest.version}; set spec.version to match")
 
     def _progress(self) -> None:
-        self._progressed = time.monotonic()
+        self._progressed = self._clock()
 
     def _fail(self, error: Exception) -> None:
         failure = error if isinstance(error, Failure) else Failure("Unexpected", f"{type(error).__name__}: {error}")
@@ -187,15 +223,16 @@ class Follower:
 
     def report(self, *, fresh: bool = False) -> FollowerReport:
         """Describe the copy. With `fresh`, first try to read everything that the backup has by now."""
-        asked = time.monotonic()
+        asked = self._clock()
         if fresh:
             with self._answered:
                 self._asked.set()
-                self._answered.wait_for(lambda: self._fresh >= asked, FRESH_TIMEOUT_SECONDS)
-        is_fresh, now, failure = self._fresh >= asked, time.monotonic(), self._failure
+                self._answered.wait_for(lambda: self._fresh > asked, FRESH_TIMEOUT_SECONDS)
+        is_fresh, now, failure = self._fresh > asked, self._clock(), self._failure
         report = FollowerReport(
             lag_seconds=round(now - self._complete, 3) if self._complete >= self._started else None,
-            stalled_seconds=round(now - self._progressed, 3),
+            stalled_seconds=round(max(now - self._progressed, 0.0), 3),
+            poll_seconds=self._intervals.poll_seconds,
             fresh=is_fresh,
             loading=self._loading,
             reason=failure.reason if failure else "",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 import msgspec
 from msgspec.structs import replace
@@ -37,7 +37,8 @@ def with_standby_status(observed: Observation, plan: Plan, *, stopped: bool, hal
         health[state] = Condition(state, "True", code, message)
     own = Condition(STANDBY, "True" if state == STANDBY else "False", code, message)
     fields = {} if status is None else {k: v for k, v in msgspec.to_builtins(status).items() if v is not None}
-    lag = {} if status is None or status.lag_seconds is None else {"etcd_standby_lag_seconds": status.lag_seconds}
+    seconds = _majority_lag((report.lag_seconds for report in observed.followers.values()), observed.spec.size)
+    lag = {} if status is None or seconds is None else {"etcd_standby_lag_seconds": seconds}
     return replace(
         plan,
         conditions=(*(health.get(condition.type, condition) for condition in plan.conditions), own),
@@ -51,9 +52,17 @@ def _standby_status(observed: Observation) -> StandbyStatus | None:
     shared = common_point(reports, size)
     if shared is None or shared.replay is None:
         return None
-    lags = sorted(report.lag_seconds for report in reports if report.lag_seconds is not None)
-    lag, end = int(lags[size // 2]) if len(lags) > size // 2 else None, shared.replay
-    return StandbyStatus(timeline=end.timeline, revision=end.revision, time=end.time, lag_seconds=lag)
+    # Rounded down to whole polls, or an idle standby would have a new status at every reconcile.
+    lags = (r.lag_seconds - r.lag_seconds % r.poll_seconds for r in reports if r.lag_seconds is not None)
+    end = shared.replay
+    return StandbyStatus(
+        timeline=end.timeline, revision=end.revision, time=end.time, lag_seconds=_majority_lag(lags, size)
+    )
+
+
+def _majority_lag(lags: Iterable[float | None], size: int) -> int | None:
+    known = sorted(lag for lag in lags if lag is not None)
+    return int(known[size // 2]) if len(known) > size // 2 else None
 
 
 def _state(observed: Observation, reasons: Sequence[Reason], status: StandbyStatus | None) -> tuple[str, str, str]:

@@ -81,11 +81,15 @@ def _verification_steps(observed: Observation) -> Iterator[Step]:
     """
     if observed.cluster is None or not observed.cluster.formed or not all(observed.cluster.s3_plugin.values()):
         return
+    checked = set()
     for schedule, client in usable_schedules(observed):
         if schedule.suspend or awaited_restart(observed, schedule.destination) is not None:
             continue
         manifest = verification_job(observed, schedule, client)
         name = manifest["metadata"]["name"]
+        if name in checked:
+            continue  # schedules with one destination share the Job
+        checked.add(name)
         run = observed.snapshots.run(name)
         if run is None:
             yield Step(Apply(manifest), f"Verifying the repository of schedule {schedule.name} on every node")

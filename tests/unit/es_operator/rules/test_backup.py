@@ -78,6 +78,13 @@ def test_repository_is_verified_as_soon_as_the_cluster_responds() -> None:
     )
 
 
+def test_each_destination_is_verified_once() -> None:
+    other = schedule("other", destination={"bucket": "other", "secretName": "s3"})
+    plan = analyze(cluster(schedule("nightly"), schedule(indices=["orders"]), other))
+    jobs = [s.action.object for s in plan.steps if isinstance(s.action, Apply) and s.action.object["kind"] == "Job"]
+    assert [job["metadata"]["labels"]["triad.dev/schedule"] for job in jobs] == ["nightly", "other"]
+
+
 def test_failed_verification_is_retried() -> None:
     observed = cluster(schedule())
     (name,) = made(analyze(observed), "Job")

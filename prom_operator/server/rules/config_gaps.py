@@ -20,6 +20,7 @@ from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.admission import CONFIGURATION_WAITS
 from prom_operator.server.rules.config_needs import missing_input, stateful_sets
 from prom_operator.server.rules.full_rollouts import must_keep_pods
+from prom_operator.server.rules.status import PODS_KEPT
 
 NEEDS_RESTART = "ConfigurationNeedsRestart"
 _OPEN_WINDOW = "If it waits for a maintenance window, run `triad maintain`"
@@ -55,12 +56,12 @@ def edit_gaps(observed: Workload, previous: Workload, before: Plan, after: Plan)
 
 
 def with_gap_first(plan: Plan) -> Plan:
-    """Make the first reason, which Reconciled shows, mention a gap. Waiting for a window alone counts as healthy."""
+    """Make the first reason, which Reconciled shows, mention a gap. It goes before a reason that counts as healthy."""
     gap = next((reason for reason in plan.reasons if reason.code == NEEDS_RESTART), None)
     if gap is None:
         return plan
     others = [reason for reason in plan.reasons if reason.code != NEEDS_RESTART]
-    if not others or others[0].code == MAINTENANCE_PENDING:
+    if not others or others[0].code in (MAINTENANCE_PENDING, PODS_KEPT):
         return replace(plan, reasons=(gap, *others))
     first = replace(others[0], message=f"{others[0].message}. {gap.message}")
     return replace(plan, reasons=(first, *others[1:]))

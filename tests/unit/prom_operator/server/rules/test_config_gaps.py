@@ -3,6 +3,8 @@
 import pytest
 
 from common.kube.errors import Forbidden
+from common.sdk import Plan, Reason
+from prom_operator.server.rules.config_gaps import NEEDS_RESTART, with_gap_first
 from tests.support.prom.deployed import CLOSED, SPECS, Deployed, condition
 from tests.support.prom.observations import config_text, service_monitor
 from tests.support.prom.operations import FakePodLookup, disrupted, finish_rollout, replace_pod, start_rollout
@@ -104,3 +106,10 @@ def test_a_monitor_that_only_the_waiting_edit_selects_is_reported():
 
 def test_plan_names_what_the_configuration_may_need():
     assert "container proxy" in predict(SIDECAR, prepare=Deployed.accept, annotate=CLOSED).messages[-1]
+
+
+def test_adopted_pods_do_not_hide_a_gap():
+    """As the first reason, PodsKept would leave Reconciled True."""
+    kept = Reason("PodsKept", "Keeping the pods of shard 0")
+    gap = Reason(NEEDS_RESTART, "Shard 1 lacks a mount")
+    assert with_gap_first(Plan(reasons=(kept, gap))).reasons == (gap, kept)

@@ -1,13 +1,15 @@
-"""The Prometheus API calls that a snapshot needs, sent directly to one pod without a proxy.
+"""The Prometheus API calls of snapshots and drills, sent directly to one pod without a proxy.
 
 Certificates are not verified: they rarely include pod names, no secret is sent, and the data is read from the volume.
 """
 
 from __future__ import annotations
 
+import re
+from collections.abc import Mapping
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from typing import Any
-from urllib.parse import urlsplit
+from urllib.parse import urlencode, urlsplit
 
 import msgspec
 
@@ -17,6 +19,7 @@ from common.sdk import Failure
 
 UNREACHABLE, ADMIN_API_OFF, REFUSED = "PrometheusUnreachable", "AdminAPIOff", "SnapshotRefused"
 TIMEOUT_SECONDS = 10.0
+_UNLABELED_SAMPLE = re.compile(rb"^(\w+) (-?\d+(?:\.\d+)?(?:e[+-]\d+)?)$", re.MULTILINE)
 _NO_CLIENT_CERTIFICATE = "Snapshot Jobs have none; set spec.web.tlsConfig.clientAuthType to VerifyClientCertIfGiven"
 
 
@@ -31,10 +34,21 @@ class PrometheusClient:
 
     def version(self) -> str:
         """Return the Prometheus version. Raise Failure if the server is unavailable."""
-        status, answer = self._request("GET", "/api/v1/status/buildinfo", TIMEOUT_SECONDS)
-        if status != 200:
+        return str(self.get("/api/v1/status/buildinfo").get("version", ""))
+
+    def get(self, path: str, parameters: Mapping[str, object] | None = None, timeout: float = TIMEOUT_SECONDS) -> Any:
+        """Return the `data` of an API response. Raise Failure if the server is not ready or reports an error."""
+        status, answer = self._request("GET", f"{path}?{urlencode(parameters)}" if parameters else path, timeout)
+        if status != 200 or "data" not in answer:
             raise Failure(UNREACHABLE, f"{self.url} returned HTTP {status}: {_error_text(answer)}")
-        return str(answer["data"].get("version", ""))
+        return answer["data"]
+
+    def metrics(self) -> dict[str, float]:
+        """Return the server's own metrics that have no labels. It serves them before it is ready. Raises Failure."""
+        status, body = self._exchange("GET", "/metrics", TIMEOUT_SECONDS)
+        if status != 200:
+            raise Failure(UNREACHABLE, f"{self.url} returned HTTP {status} for /metrics")
+        return {name.decode(): float(value) for name, value in _UNLABELED_SAMPLE.findall(body)}
 
     def is_healthy(self) -> bool:
         """Whether the server is running, even if it is not ready."""
@@ -53,6 +67,13 @@ class PrometheusClient:
         return str(answer["data"]["name"])
 
     def _request(self, method: str, path: str, timeout: float) -> tuple[int, Any]:
+        status, body = self._exchange(method, path, timeout)
+        try:
+            return status, msgspec.json.decode(body)
+        except msgspec.DecodeError:
+            return status, {"error": body[:300].decode(errors="replace")}
+
+    def _exchange(self, method: str, path: str, timeout: float) -> tuple[int, bytes]:
         if self._tls is None:
             connection = HTTPConnection(self._host, self._port, timeout=timeout)
         else:
@@ -68,10 +89,7 @@ class PrometheusClient:
             raise Failure(UNREACHABLE, f"Cannot reach {self.url}: {type(error).__name__}: {error}") from None
         finally:
             connection.close()
-        try:
-            return response.status, msgspec.json.decode(body)
-        except msgspec.DecodeError:
-            return response.status, {"error": body[:300].decode(errors="replace")}
+        return response.status, body
 
 
 def _error_text(answer: object) -> str:

@@ -12,7 +12,8 @@ from common.operations.hibernation import hibernation_blocker, with_stop_blocker
 from common.operations.settings import with_operations
 from common.sdk import Apply, Gate, OperationType, Plan, Refused, Step, apply_all, with_gate
 from common.snapshot.rules import snapshot_events, snapshot_metrics
-from common.snapshot.search import IGNORED_METRIC, with_search
+from common.snapshot.search import IGNORED_METRIC
+from common.snapshot.search_rules import with_search
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
 from es_operator.objects.services import disruption_budgets, services
 from es_operator.objects.storage import storage_classes

@@ -122,6 +122,10 @@
     NoCompleteSnapshot: The destination has snapshots, but none is complete. | Restore one by name, or delete them.
     NoEarlierBackups: Every destination was read, and none had a backup. The cluster started empty.
     BackupSelected: The optional restore starts the cluster from the backup that the message names.
+    BackupsDiverged: Several clusters wrote backups at the same time, so the optional restore waits. | Set the annotation
+      `triad.dev/recover-branch` to one of the IDs in the message.
+    BackupsLeftOut: The destinations also have backups of data that this cluster did not get. | Restore them into another cluster, or
+      set the annotation `triad.dev/ignore-earlier-backups=true`.
     NotStartedEmpty: The cluster was restored or imported, or it started on existing volumes.
     EarlierBackupsExist: The cluster started empty, but its schedules point to the backups of an earlier one. | Run the
       restore command in the message, or set the annotation `triad.dev/ignore-earlier-backups=true`.
@@ -145,6 +149,8 @@
       list and delete objects.
     ObjectLocked: Object Lock or an immutability policy protects an object. On a True `SnapshotsSucceed`, the snapshot was stored and retention
       kept expired ones. | See [Object Lock](../s3.md#use-versioning-and-object-lock).
+    CoverageShrank: The newest snapshot lacks data that an earlier one has, and retention keeps that one. | Restore the data, or set the
+      annotation in the message.
     Failed: The run failed without a more specific reason. | Read the logs of the Job.
     SecretIncomplete: The Secret of the destination has no usable keys. | Add what the message names.
     InvalidSchedule: The schedule of a snapshot or drill, or its time zone, is not valid, or it is never due. | Use a value such as `0 3 * *

@@ -46,6 +46,15 @@ def grow_volumes(usages: Iterable[VolumeUsage]) -> Plan | None:
     return Plan(steps, requeue_after=GROWTH_POLL_SECONDS) if steps else None
 
 
+def recovery_volume_bytes(size: int, max_size: int, recorded: int = 0, needed: int = 0) -> int:
+    """Return the size of a recovered cluster's volumes, which is at most `max_size`, or `size` without one.
+
+    `recorded` is what the lost volumes had grown to, and `needed` is what the restore takes. Either can be unknown.
+    """
+    wanted = -(-max(recorded, needed) // MEBIBYTE) * MEBIBYTE
+    return max(size, min(wanted, max_size))
+
+
 def exhausted(usages: Iterable[VolumeUsage]) -> list[VolumeUsage]:
     """Return the nearly full volumes that should grow but cannot."""
     return [u for u in usages if u.max_size and u.nearly_full and not u.pvc.growing and not u.next_size]

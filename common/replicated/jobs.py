@@ -25,6 +25,7 @@ from common.snapshot import backups_program, catalog, entrypoint, list_program, 
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
 from common.snapshot.jobs import SECRETS_DIRECTORY
+from common.snapshot.lineage.store import hand_over_prefix
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.result import encode_with_newest
 from common.snapshot.storage import Storage
@@ -158,7 +159,7 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
             os.sync()
             staging.rename(options.data)
             os.sync()
-        catalog.hand_over_prefix(storage, options.prefix, _owner(options))
+        hand_over_prefix(storage, options.prefix, _owner(options))
         return result
 
     return entrypoint.run_restore_job(work, _PERMANENT, options.termination_log)

@@ -8,9 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
+from common.control.condition import epoch, timestamp
 from common.snapshot.api import Destination, SnapshotSchedule, StorageLocation
+from common.snapshot.coverage import RELEASE_ANNOTATION
 from common.snapshot.job_pods import KEYS_DIRECTORY
 from common.snapshot.jobs import SECRETS_DIRECTORY, SecretMount
+from common.snapshot.lineage.model import Ancestry, encode_ancestry
 
 S3_CREDENTIALS_DIRECTORY = f"{SECRETS_DIRECTORY}/s3"
 """The destination's Secret is mounted here for every provider."""
@@ -43,6 +46,25 @@ def format_args(options: Mapping[str, object]) -> list[str]:
 def without_empty(values: Mapping[str, V]) -> dict[str, V]:
     """Drop the options or labels whose value is empty or zero."""
     return {name: value for name, value in values.items() if value}
+
+
+def lineage_options(
+    annotations: Mapping[str, str], ancestry: Ancestry | None, volume_bytes: int = 0
+) -> dict[str, object]:
+    """Return what a snapshot Job needs to know about the data. Give `volume_bytes` only if the volumes have grown."""
+    return {
+        "ancestry": encode_ancestry(ancestry),
+        "volume-bytes": volume_bytes or None,
+        "released-until": _release_time(annotations.get(RELEASE_ANNOTATION, "")),
+    }
+
+
+def _release_time(text: str) -> str | None:
+    """An invalid time must not stop the backups. The warning then stays, and shows the right value."""
+    try:
+        return timestamp(epoch(text)) if text else None
+    except (ValueError, OverflowError):
+        return None
 
 
 def connection_options(location: StorageLocation) -> dict[str, str | bool | None]:

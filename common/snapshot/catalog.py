@@ -1,4 +1,4 @@
-"""The snapshots under a bucket prefix: ownership, uploads, listing, holds during a restore, and pruning."""
+"""The snapshots under a bucket prefix: uploads, listing, holds during a restore, and pruning."""
 
 from __future__ import annotations
 
@@ -16,91 +16,18 @@ from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.snapshot import failure
+from common.snapshot.coverage import WHOLE, irreplaceable, shrinkage_warning
 from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.entrypoint import UploadRequest
 from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.snapshot.lineage.graph import Lineage
+from common.snapshot.lineage.model import Inventory
+from common.snapshot.lineage.store import LINEAGE_FOLDER, branches_among, claim_prefix
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.retention import after_retention, expired
 from common.snapshot.storage import HashingStream, Storage, StoredObject, part_bytes_for
-
-OWNER_MARKER = ".owner.json"
-"""The object that records which cluster owns a prefix."""
-MAX_PREDECESSORS = 20
-
-
-class OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):
-    """The contents of the owner marker."""
-
-    predecessors: tuple[str, ...] | msgspec.UnsetType = msgspec.UNSET
-    """The UIDs of the owners that a successor presumed deleted. One that still runs takes the prefix back."""
-
-
-def claim_prefix(bucket: Storage, prefix: str, owner: Owner, former_owners: Collection[str] = ()) -> None:
-    """Record the owner of a prefix. Raise Failure, without changing anything, if another cluster owns it.
-
-    A conditional write (`If-None-Match`) decides between concurrent attempts. The record is stored with the configured
-    encryption, so a server that ignores encryption is detected before it gets any data.
-    `former_owners` has each `<UID>/<cluster ID>` that this cluster had before both changed.
-    """
-    key = f"{prefix}/{OWNER_MARKER}".lstrip("/")
-    written = msgspec.json.encode(owner)
-    found = None
-    with failure.Ignoring(failure.OBJECT_MISSING):
-        found = read_owner(bucket, key)
-    if found is None:
-        if bucket.write(key, written, only_new=True):
-            return
-        found = read_owner(bucket, key)
-    if owner.is_same(found):
-        written = msgspec.json.encode(msgspec.structs.replace(found, **msgspec.structs.asdict(owner)))
-    elif f"{found.uid}/{found.cluster_id}" in former_owners:
-        written = _successor_record(found, owner)
-    elif owner.uid not in (found.predecessors or ()):
-        problem = f"{bucket.name}/{prefix} contains snapshots of cluster {found} ({found.uid})"
-        raise Failure(failure.PREFIX_TAKEN, f"{problem}; use another prefix, or delete {key} to take this one over")
-    if bucket.lacks_encryption(key):
-        bucket.write(key, written)
-    elif msgspec.json.encode(found) != written:
-        _update_owner(bucket, key, written)
-
-
-def hand_over_prefix(bucket: Storage, prefix: str, successor: Owner) -> None:
-    """Make a new cluster the owner of the prefix that it is restored from, if the owner had its namespace and name.
-
-    A failure does not stop the restore. The cluster's first snapshot then reports that the prefix is taken.
-    """
-    key = f"{prefix}/{OWNER_MARKER}".lstrip("/")
-    try:
-        found = read_owner(bucket, key)
-        if (found.namespace, found.name) == (successor.namespace, successor.name) and found.uid != successor.uid:
-            bucket.write(key, _successor_record(found, successor))
-    except Failure as refused:
-        log.warning("Cannot take over the prefix", extra={"key": key, "error": refused.message})
-
-
-def _successor_record(found: OwnerRecord, successor: Owner) -> bytes:
-    earlier = (*(found.predecessors or ()), found.uid)[-MAX_PREDECESSORS:]
-    return msgspec.json.encode(OwnerRecord(**msgspec.structs.asdict(successor), predecessors=earlier))
-
-
-def read_owner(bucket: Storage, key: str) -> OwnerRecord:
-    """Return the owner record with this key. Raises Failure."""
-    try:
-        return msgspec.json.decode(bucket.read(key), type=OwnerRecord)
-    except msgspec.MsgspecError:
-        raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is not a valid owner record; inspect it") from None
-
-
-def _update_owner(bucket: Storage, key: str, written: bytes) -> None:
-    """A server with locks but no versions cannot overwrite the record. The old one still identifies this cluster."""
-    try:
-        bucket.write(key, written)
-    except Failure as refused:
-        if refused.reason != failure.OBJECT_LOCKED:
-            raise
-        log.warning("Cannot update the owner record", extra={"key": key, "error": refused.message})
 
 
 def write_manifest(bucket: Storage, manifest: Manifest) -> None:
@@ -132,7 +59,11 @@ class Catalog:
     def __init__(self, bucket: Storage, prefix: str, ours: Callable[[str], bool] = lambda _: True) -> None:
         """List the prefix, and keep only the keys that `ours` accepts."""
         self._bucket = bucket
-        self._index = index_objects([o for o in bucket.list_(prefix) if ours(o.key.removesuffix(MANIFEST_SUFFIX))])
+        listed = bucket.list_(prefix)
+        self._index = index_objects([o for o in listed if ours(o.key.removesuffix(MANIFEST_SUFFIX))])
+        self._records = [o for o in listed if o.key.startswith(f"{prefix.rstrip('/')}/{LINEAGE_FOLDER}")]
+        self.shrinkage = ""
+        """The warning about data that `prune` found only in older snapshots."""
         self.locked: dict[str, Lock] = {}
         """The expired snapshots that `prune` kept because of Object Lock, oldest first."""
 
@@ -155,7 +86,13 @@ class Catalog:
 
     def newest(self, owner: Owner, schedule: str, limit: int) -> list[Manifest]:
         """Return the newest complete snapshots of one schedule."""
-        return list(islice((m for m in self.good() if _belongs_to(m, owner, schedule)), limit))
+        return list(islice(filter(self.taken_by(owner, schedule), self.good()), limit))
+
+    def taken_by(self, owner: Owner, schedule: str, known: Iterable[Manifest] = ()) -> Callable[[Manifest], bool]:
+        """Return a test for the snapshots of a cluster's schedule, under any ID that `known` or a record has."""
+        records = Inventory(branches=tuple(branches_among(self._bucket, self._records)))
+        lineage = Lineage(records, owners=[owner, *(manifest.owner for manifest in known)])
+        return lambda manifest: manifest.schedule == schedule and lineage.is_same(owner, manifest.owner)
 
     def prune(
         self,
@@ -165,13 +102,24 @@ class Catalog:
         max_age: float | None,
         now: float,
         keep: Collection[str] = (),
+        released_until: float = 0.0,
     ) -> int:
-        """Delete a schedule's expired snapshots, except those with a key in `keep`. Return their number."""
-        if count is None and max_age is None:
+        """Delete a schedule's expired snapshots, and return their number.
+
+        It keeps those with a key in `keep`, and those after `released_until` that have data which the newest lacks.
+        """
+        is_unlimited = count is None and max_age is None
+        if is_unlimited and (not schedule or all(m.covers == WHOLE for m in islice(self.good(), 1))):
             return 0
-        manifests = read_manifests(self._bucket, self._index.manifests)
-        own = [(key, m) for key, m in manifests if _belongs_to(m, owner, schedule)]
+        manifests = list(read_manifests(self._bucket, self._index.manifests))
+        is_own = self.taken_by(owner, schedule, (m for _, m in manifests))
+        own = [(key, m) for key, m in manifests if is_own(m)]
         good = [m for key, m in own if self._index.is_complete(m, key)]
+        needed = irreplaceable(sorted(good, key=lambda m: m.taken, reverse=True), released_until)
+        self.shrinkage = shrinkage_warning(needed)
+        if is_unlimited:
+            return 0
+        keep = {*keep, *(piece.backup.key for piece in needed)}
         newest = max((m.taken for m in good), default=0.0)
         empty = [m for key, m in own if m.empty and key == m.key + MANIFEST_SUFFIX and m.taken < newest]
         deleted = self.delete([m for m in (*expired(good, count, max_age, now), *empty) if m.key not in keep], now)
@@ -208,6 +156,7 @@ def prune_and_list(
     max_age: float | None,
     now: float,
     keep: Collection[str] = (),
+    released_until: float = 0.0,
 ) -> tuple[int, list[Manifest], str]:
     """Apply retention, and return the number of deleted snapshots, the newest remaining ones, and a warning.
 
@@ -216,8 +165,10 @@ def prune_and_list(
     deleted, warning = 0, ""
     try:
         before = catalog()
-        deleted = before.prune(owner, schedule, count, max_age, now, keep)
-        if before.locked:
+        deleted = before.prune(owner, schedule, count, max_age, now, keep, released_until)
+        if before.shrinkage:
+            warning = before.shrinkage
+        elif before.locked:
             warning = f"{failure.OBJECT_LOCKED}: {describe_locks(before.locked)}"
     except Failure as failed:
         warning = f"{failed.reason}: {failed.message}"
@@ -259,13 +210,15 @@ def add_snapshot(
     """
     count, max_age = (request.count, request.max_age) if request.schedule else (None, None)
     catalog = partial(Catalog.directly_under, bucket, request.prefix)
-    prune = partial(prune_and_list, catalog, request.owner, request.schedule, count, max_age)
+    prune = partial(
+        prune_and_list, catalog, request.owner, request.schedule, count, max_age, released_until=request.released_until
+    )
     with prune_if_full(lambda: prune(clock())):
         bucket.keyring.recipients()  # first, so that a bad key or bucket costs the application no snapshot
-        claim_prefix(bucket, request.prefix, request.owner)
+        claim_prefix(bucket, request.prefix, request.owner, ancestry=request.ancestry)
         abort_uploads(bucket, f"{request.prefix}/", clock() - request.longest)
         manifest = upload()
-        verify_size(bucket, manifest.key, manifest.size)
+        verify_size(bucket, manifest.key, manifest.stored_size)
         write_manifest(bucket, manifest)
     log.info("Snapshot uploaded", extra={"key": manifest.key, "bytes": manifest.size})
     return manifest, *prune(clock())
@@ -287,6 +240,7 @@ def upload_object(
         owner=request.owner,
         schedule=request.schedule,
         recipients=recipients or msgspec.UNSET,
+        volume_bytes=request.volume_bytes or msgspec.UNSET,
     )
 
 
@@ -297,10 +251,6 @@ def _require_contents(chunks: Iterable[bytes]) -> Iterator[bytes]:
             failure.SNAPSHOT_EMPTY, "The application sent an empty snapshot, which was not stored; see its log"
         )
     return chain([first], rest)
-
-
-def _belongs_to(manifest: Manifest, owner: Owner, schedule: str) -> bool:
-    return owner.is_same(manifest.owner) and manifest.schedule == schedule
 
 
 MAX_CONCURRENT_READS = 8  # requests
@@ -318,7 +268,7 @@ class BucketIndex(Struct, frozen=True, kw_only=True):
         if manifest.empty:
             return False
         stored = self.objects.get(manifest.key)
-        return stored is not None and stored.size == manifest.size and at == manifest.key + MANIFEST_SUFFIX
+        return stored is not None and stored.size == manifest.stored_size and at == manifest.key + MANIFEST_SUFFIX
 
 
 def index_objects(listed: Sequence[StoredObject]) -> BucketIndex:
@@ -353,14 +303,14 @@ HOLD_SECONDS = 7 * 86400.0
 log = logging.getLogger(__name__)
 
 
-def hold_snapshot(bucket: Storage, key: str) -> None:
+def hold_snapshot(bucket: Storage, key: str, body: bytes = b"{}") -> None:
     """Protect a snapshot from the retention of all schedules. Raise Failure if it was already deleted.
 
     All members are stopped by the time they download it, so losing it then would be unrecoverable. The restore still
     proceeds if the bucket is read-only or full.
     """
     try:
-        bucket.write(key + HOLD_SUFFIX, b"{}")
+        bucket.write(key + HOLD_SUFFIX, body)
     except Failure as refused:
         log.warning("Cannot protect the snapshot from retention", extra={"key": key, "error": refused.message})
     if bucket.size(key) is None:

@@ -9,8 +9,10 @@ from contextlib import suppress
 
 import msgspec
 
-from common.snapshot.catalog import OWNER_MARKER, OwnerRecord, encode_manifest, read_manifest_at, read_owner
+from common.snapshot.catalog import encode_manifest, read_manifest_at
 from common.snapshot.failure import OBJECT_MISSING, PREFIX_TAKEN, Failure
+from common.snapshot.lineage.model import OwnerRecord
+from common.snapshot.lineage.store import OWNER_MARKER, read_owner
 from common.snapshot.listing import COMPLETE, StoredSnapshot
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from common.snapshot.report import Check

@@ -13,9 +13,11 @@ from typing import TypeVar, get_args
 import msgspec
 from msgspec import Struct
 
+from common.control.condition import epoch
 from common.control.logs import configure_logging
 from common.snapshot.api import Provider
 from common.snapshot.failure import Failure
+from common.snapshot.lineage.model import Ancestry, decode_ancestry
 from common.snapshot.manifest import Owner
 from common.snapshot.result import BaseResult, encode_with_newest, shorten
 from common.snapshot.storage import BucketConfig, bucket_config
@@ -105,6 +107,10 @@ class BaseSnapshotRequest(Struct, frozen=True, kw_only=True):
     count: int | None = None
     max_age: float | None = None
     """Seconds."""
+    ancestry: Ancestry | None = None
+    volume_bytes: int = 0
+    released_until: float = 0.0
+    """Seconds since the epoch."""
 
 
 class UploadRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
@@ -124,6 +130,15 @@ def snapshot_parser(operator: str, startup_timeout: float) -> argparse.ArgumentP
     command.add_argument("--schedule", default="", help="name of the schedule that started this Job")
     command.add_argument("--keep", dest="count", type=int, help="maximum number of the schedule's snapshots to keep")
     command.add_argument("--max-age", type=float, metavar="SECONDS", help="delete older snapshots of the schedule")
+    command.add_argument("--ancestry", type=decode_ancestry, metavar="JSON", help="where the cluster got its data")
+    command.add_argument("--volume-bytes", type=int, default=0, metavar="BYTES", help="size of the cluster's volumes")
+    command.add_argument(
+        "--released-until",
+        type=epoch,
+        default=0.0,
+        metavar="TIME",
+        help="let snapshots up to this RFC 3339 time expire, even if no newer one has their data",
+    )
     command.add_argument(
         "--patience", type=float, default=startup_timeout, metavar="SECONDS", help="how long to wait for the server"
     )

@@ -10,13 +10,26 @@ import sys
 from collections.abc import Callable, Iterator, Sequence
 
 from msgspec import Struct
+from msgspec.structs import replace
 
-from common.control.condition import epoch, timestamp
+from common.control.condition import epoch
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import OWNER_MARKER, BucketIndex, hand_over_prefix, read_manifests
+from common.snapshot.catalog import BucketIndex, read_manifests
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import PERMANENT_REASONS, Failure
-from common.snapshot.listing import COMPLETE, CORRUPT, LATEST, PROGRAM, Listing, StoredSnapshot, select, to_log
+from common.snapshot.lineage.decision import latest
+from common.snapshot.lineage.model import Inventory
+from common.snapshot.lineage.store import OWNER_MARKER, backup_folders, hand_over_prefix, read_inventory
+from common.snapshot.lineage.summary import pack
+from common.snapshot.listing import (
+    COMPLETE,
+    CORRUPT,
+    PROGRAM,
+    Listing,
+    StoredSnapshot,
+    describe_manifest,
+    to_log,
+)
 from common.snapshot.manifest import MANIFEST_SUFFIX, Owner
 from common.snapshot.result import BaseResult
 from common.snapshot.search import NewestBackup
@@ -40,10 +53,11 @@ def run_list_program(
     arguments: Sequence[str],
     read: Callable[[Storage, ListRequest], Sequence[StoredSnapshot]],
     extend: Callable[[Storage, argparse.Namespace, Listing], Listing] | None = None,
+    inventory_of: Callable[[Storage, str, Listing], Inventory] | None = None,
 ) -> int:
     """Write the listing to stdout and a failure to the termination message, and return the exit code.
 
-    `extend` adds what an application stores besides snapshots.
+    `extend` adds what an application stores besides snapshots, and `inventory_of` gives that a place in the lineage.
     """
     options = parser.parse_args(arguments)
 
@@ -56,7 +70,7 @@ def run_list_program(
         if extend is not None and not options.probe:
             listing = extend(bucket, options, listing)
         if options.newest:
-            return _report_newest(bucket, options, listing)
+            return _report_newest(bucket, options, (inventory_of or _inventory)(bucket, request.prefix, listing))
         sys.stdout.buffer.write(to_log(listing))
         sys.stdout.flush()
         return BaseResult()
@@ -64,35 +78,48 @@ def run_list_program(
     return run_restore_job(work, PERMANENT_REASONS | {NO_COMPLETE_SNAPSHOT}, options.termination_log)
 
 
-def _report_newest(bucket: Storage, options: argparse.Namespace, listing: Listing) -> NewestBackup:
-    newest = newest_backup(listing, options.prefix, options.owner_uid, options.running_since)
+def _inventory(bucket: Storage, prefix: str, listing: Listing) -> Inventory:
+    return read_inventory(bucket, prefix, listing.snapshots)
+
+
+def _report_newest(bucket: Storage, options: argparse.Namespace, inventory: Inventory) -> NewestBackup:
+    newest = search_result(inventory, options.prefix, options.owner_uid, options.running_since)
     if options.take_over:
         namespace, _, name = options.take_over.partition("/")
-        folders = {options.prefix, *(s.key.rpartition("/")[0] for s in listing.snapshots if not s.safety)}
-        for folder in sorted(folder for folder in folders if bucket.size(f"{folder}/{OWNER_MARKER}") is not None):
-            hand_over_prefix(bucket, folder, Owner(uid=options.owner_uid, namespace=namespace, name=name))
+        for folder in backup_folders(options.prefix, inventory.backups):
+            if bucket.size(f"{folder}/{OWNER_MARKER}") is not None:
+                hand_over_prefix(bucket, folder, Owner(uid=options.owner_uid, namespace=namespace, name=name))
     return newest
 
 
 def newest_backup(listing: Listing, prefix: str, owner_uid: str, running_since: str) -> NewestBackup:
-    """Return the newest state in a listing, except what a cluster that is already running has stored itself.
+    """Return the `search_result` of a listing without records."""
+    windows = [w for w in listing.windows if not running_since or epoch(w.first_time) <= epoch(running_since)]
+    ends = [
+        StoredSnapshot(name="", prefix=prefix, time=window.last_time, state=COMPLETE, timeline=window.timeline)
+        for window in windows
+    ]
+    return search_result(Inventory(backups=(*listing.snapshots, *ends)), prefix, owner_uid, running_since)
+
+
+def search_result(inventory: Inventory, prefix: str, owner_uid: str = "", running_since: str = "") -> NewestBackup:
+    """Return the summary of an inventory, except what a cluster that is already running has stored itself.
 
     Raises Failure if there are only unusable snapshots, which prove that the cluster had data.
     """
-    snapshots, windows = listing.snapshots, listing.windows
     if running_since:
-        snapshots = tuple(s for s in snapshots if s.owner_uid != owner_uid and epoch(s.time) <= epoch(running_since))
-        windows = tuple(w for w in windows if epoch(w.first_time) <= epoch(running_since))
-    snapshot, window = select(snapshots, LATEST), max(windows, key=lambda w: epoch(w.last_time), default=None)
-    timeline = window.timeline if window is not None else ""
-    if window is not None and (snapshot is None or epoch(window.last_time) >= epoch(snapshot.time)):
-        return NewestBackup(time=window.last_time, prefix=prefix, timeline=timeline)
-    if snapshot is not None:
-        return NewestBackup(time=snapshot.time, name=snapshot.name, prefix=snapshot.prefix, timeline=timeline)
-    if snapshots:
+        others = (backup for backup in inventory.backups if backup.owner_uid != owner_uid)
+        earlier = (backup for backup in others if backup.timeline or backup.taken <= epoch(running_since))
+        inventory = replace(inventory, backups=tuple(earlier))
+    if inventory == Inventory():
+        return NewestBackup()
+    summary, omitted_until = pack(inventory)
+    sources = latest(inventory).sources
+    if not sources and inventory.backups:
         message = f"No snapshot under {prefix} is complete. `triad backups` lists them; restore one, or delete them."
         raise Failure(NO_COMPLETE_SNAPSHOT, message)
-    return NewestBackup()
+    newest = NewestBackup.of(sources[0], inventory) if sources else NewestBackup()
+    return replace(newest, summary=summary, omitted_until=omitted_until)
 
 
 def list_parser(operator: str) -> argparse.ArgumentParser:
@@ -119,17 +146,4 @@ def described_snapshots(bucket: Storage, index: BucketIndex, prefix: str) -> Ite
     """Yield the snapshots that have a manifest and an object, most recently written first."""
     for at, manifest in read_manifests(bucket, index.manifests):
         if manifest.key in index.objects and at == manifest.key + MANIFEST_SUFFIX:
-            yield StoredSnapshot(
-                name=manifest.key.removeprefix(f"{prefix}/"),
-                prefix=prefix,
-                key=manifest.key,
-                time=manifest.time,
-                state=COMPLETE if index.is_complete(manifest, at) else CORRUPT,
-                owner_uid=manifest.owner.uid,
-                schedule=manifest.schedule,
-                size=manifest.size,
-                version=manifest.version,
-                revision=manifest.revision or None,
-                samples_from=timestamp(manifest.min_time / 1000) if manifest.min_time else "",
-                samples_until=timestamp(manifest.max_time / 1000) if manifest.max_time else "",
-            )
+            yield describe_manifest(manifest, prefix, COMPLETE if index.is_complete(manifest, at) else CORRUPT)

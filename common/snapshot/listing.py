@@ -10,6 +10,10 @@ from typing import TypeVar
 import msgspec
 from msgspec import Struct
 
+from common.control.condition import epoch, timestamp
+from common.snapshot.coverage import WHOLE, Coverage
+from common.snapshot.manifest import Manifest, Owner
+
 PROGRAM = "list-snapshots"
 LATEST = "latest"
 COMPLETE, PARTIAL, FAILED, CORRUPT = "Complete", "Partial", "Failed", "Corrupt"
@@ -43,6 +47,52 @@ class StoredSnapshot(Struct, frozen=True, rename="camel", kw_only=True, omit_def
     """Only for a selected snapshot."""
     empty: bool = False
     """Whether it has none of the user's data. It counts as the latest only if all others are empty too."""
+    owner: str = ""
+    """The namespace and name of the cluster that took it."""
+    cluster_id: str = ""
+    coverage: Coverage | None = None
+    """None if it holds the entire database."""
+    volume_bytes: int = 0
+    timeline: str = ""
+    """Set only for the end of a continuous backup, which has no name."""
+
+    @property
+    def writer(self) -> Owner:
+        """The cluster that took it."""
+        namespace, _, name = self.owner.partition("/")
+        return Owner(uid=self.owner_uid, namespace=namespace, name=name, cluster_id=self.cluster_id)
+
+    @property
+    def taken(self) -> float:
+        """Its time in seconds since the epoch."""
+        return epoch(self.time)
+
+    @property
+    def covers(self) -> Coverage:
+        """What it holds."""
+        return self.coverage or WHOLE
+
+
+def describe_manifest(manifest: Manifest, prefix: str, state: str = COMPLETE) -> StoredSnapshot:
+    """Return the entry of a snapshot in the listing of a prefix."""
+    return StoredSnapshot(
+        name=manifest.key.removeprefix(f"{prefix}/"),
+        prefix=prefix,
+        key=manifest.key,
+        time=manifest.time,
+        state=state,
+        owner_uid=manifest.owner.uid,
+        schedule=manifest.schedule,
+        size=manifest.size,
+        version=manifest.version,
+        revision=manifest.revision or None,
+        samples_from=timestamp(manifest.min_time / 1000) if manifest.min_time else "",
+        samples_until=timestamp(manifest.max_time / 1000) if manifest.max_time else "",
+        owner=str(manifest.owner) if manifest.owner.name else "",
+        cluster_id=manifest.owner.cluster_id,
+        coverage=None if manifest.covers == WHOLE else manifest.covers,
+        volume_bytes=manifest.volume_bytes or 0,
+    )
 
 
 class RecoverableWindow(Struct, frozen=True, rename="camel", kw_only=True):
@@ -78,7 +128,7 @@ class Listing(Struct, frozen=True, rename="camel", kw_only=True):
 
 def newest_first(snapshots: Iterable[StoredSnapshot]) -> list[StoredSnapshot]:
     """Sort snapshots by the time when they were taken."""
-    return sorted(snapshots, key=lambda s: (s.time, s.revision or 0, s.name), reverse=True)
+    return sorted(snapshots, key=lambda s: (s.taken, s.revision or 0, bool(s.timeline), s.name), reverse=True)
 
 
 def select(snapshots: Iterable[StoredSnapshot], wanted: str) -> StoredSnapshot | None:

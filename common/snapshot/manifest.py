@@ -8,6 +8,8 @@ from typing import Annotated
 
 from msgspec import UNSET, Meta, Struct, UnsetType
 
+from common.snapshot.coverage import WHOLE, Coverage, Part
+
 MANIFEST_SUFFIX = ".json"
 _EMPTY_SHA256 = hashlib.sha256().hexdigest()
 
@@ -28,6 +30,13 @@ class Owner(Struct, frozen=True, rename="camel", kw_only=True):
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"
+
+
+class IndexDigest(Struct, frozen=True, kw_only=True):
+    """The object of an incremental snapshot, which lists the files that it shares with others."""
+
+    size: int
+    sha256: str
 
 
 class Manifest(Struct, frozen=True, rename="camel", kw_only=True):
@@ -56,6 +65,26 @@ class Manifest(Struct, frozen=True, rename="camel", kw_only=True):
     """When the application had sent the snapshot, in milliseconds since the epoch; 0 if unknown."""
     recipients: tuple[str, ...] | UnsetType = UNSET
     """The public keys of an encrypted object."""
+    index: IndexDigest | UnsetType = UNSET
+    """Set for an incremental snapshot. `size` then counts all of its files, and `sha256` is empty."""
+    coverage: Coverage | UnsetType = UNSET
+    volume_bytes: int | UnsetType = UNSET
+    """The size to which the cluster's volumes had grown."""
+
+    @property
+    def stored_size(self) -> int:
+        """Bytes of the object with this key."""
+        return self.size if self.index is UNSET else self.index.size
+
+    @property
+    def covers(self) -> Coverage:
+        """Its coverage. Without a recorded one, a time series is the part that its folder names, such as `shard-0`."""
+        if self.coverage is not UNSET:
+            return self.coverage
+        if not self.max_time:
+            return WHOLE
+        folder = self.key.rpartition("/")[0].rpartition("/")[2]
+        return Coverage(parts=(Part(folder, ((self.min_time, self.max_time),)),))
 
     @property
     def empty(self) -> bool:

@@ -15,6 +15,7 @@ from common.control.verdict import failing
 from common.snapshot.addressing import virtual_host_error
 from common.snapshot.api import Destination, ScheduleWithDrill, SnapshotSchedule
 from common.snapshot.backup_volumes import volume_problem
+from common.snapshot.coverage import COVERAGE_SHRANK
 from common.snapshot.failure import OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE
 from common.snapshot.jobs import drill_name
 from common.snapshot.observation import (
@@ -69,6 +70,9 @@ def snapshot_condition(
         return Condition(SNAPSHOTS_CONDITION, "Unknown", "NoneYet", "No scheduled snapshot has been taken yet")
     taken = f"{last.key} was taken at {last.time}"
     warnings = {s.name: warning for s in active if (warning := retention_warning(snapshots.last_finished_run(s.name)))}
+    shrunk = [f"Schedule {name}: {one.note}" for name, one in warnings.items() if one.reason == COVERAGE_SHRANK]
+    if shrunk:
+        return failing(SNAPSHOTS_CONDITION, [SpecFinding(COVERAGE_SHRANK, note, error=False) for note in shrunk])
     if not warnings:
         return Condition(SNAPSHOTS_CONDITION, "True", "Verified", taken)
     message = "; ".join((taken, *(f"Schedule {name}: {warning.note}" for name, warning in warnings.items())))
@@ -80,8 +84,8 @@ def retention_warning(run: ObservedRun[T] | None) -> Event | None:
     if run is None or run.outcome is None or not run.outcome.warning:
         return None
     reason, _, message = run.outcome.warning.partition(": ")
-    if reason == OBJECT_LOCKED:
-        return Event("Warning", OBJECT_LOCKED, message)
+    if reason in (OBJECT_LOCKED, COVERAGE_SHRANK):
+        return Event("Warning", reason, message)
     return Event("Warning", "RetentionFailed", run.outcome.warning)
 
 

@@ -14,9 +14,9 @@ from msgspec import Raw, Struct
 from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
-from common.snapshot.catalog import OWNER_MARKER
 from common.snapshot.entrypoint import retry_failures
 from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR
+from common.snapshot.lineage.store import OWNER_MARKER
 from common.snapshot.list_program import ListRequest, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, FAILED, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 from common.snapshot.storage import Storage

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import claim_prefix
 from common.snapshot.failure import PREFIX_TAKEN
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
 from common.snapshot.storage import BucketConfig, Storage
 from common.workload.manifests import decode_or

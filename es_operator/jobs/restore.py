@@ -16,9 +16,9 @@ from msgspec.structs import replace
 
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import OWNER_MARKER
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import PERMANENT_REASONS
+from common.snapshot.lineage.store import OWNER_MARKER
 from common.snapshot.storage import BucketConfig, Storage
 from es_operator.api.snapshots import NO_FEATURE_STATES
 from es_operator.api.versions import Version

@@ -10,7 +10,8 @@ from common.sdk import Apply, Plan, Refused, Step
 from common.snapshot.arguments import default_destination, without_empty
 from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.snapshot.rules import delete_obsolete_drills, schedules_with_drills
-from common.snapshot.search import Application, Origin, await_search
+from common.snapshot.search import Application, Origin
+from common.snapshot.search_rules import await_search
 from common.workload.manifests import to_unstructured
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES, RestoreFrom
 from es_operator.api.v1_restore import KIND

@@ -20,7 +20,6 @@ from common.snapshot.backends import open_storage
 from common.snapshot.catalog import (
     Catalog,
     abort_uploads,
-    claim_prefix,
     prune_and_list,
     prune_if_full,
     read_manifest_at,
@@ -37,6 +36,7 @@ from common.snapshot.entrypoint import (
     snapshot_parser,
 )
 from common.snapshot.failure import PERMANENT_REASONS
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.storage import PART_BYTES, Storage, StoredObject
 from common.snapshot.termination import defer_sigterm

@@ -129,7 +129,8 @@ def _member_options(command: argparse.ArgumentParser) -> None:
 
 
 def _choose(options: argparse.Namespace) -> RestoreResult:
-    from common.snapshot.catalog import hand_over_prefix, hold_snapshot
+    from common.snapshot.catalog import hold_snapshot
+    from common.snapshot.lineage.store import hand_over_prefix
     from etcd_operator.jobs.restore_select import select_snapshot
 
     bucket = open_storage(bucket_config_from(options))

@@ -8,8 +8,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from common.sdk import Failure
-from common.snapshot.catalog import Catalog, claim_prefix
+from common.snapshot.catalog import Catalog
 from common.snapshot.failure import PREFIX_TAKEN
+from common.snapshot.lineage.store import claim_prefix
 from etcd_operator.jobs.backup import SnapshotRequest
 from etcd_operator.jobs.stream.retention import prune_segments, prune_stream_snapshots
 from etcd_operator.jobs.stream.store import Base, StreamStore, contiguous_runs

@@ -15,7 +15,7 @@ import grpc  # type: ignore[import-untyped]
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.catalog import claim_prefix
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Manifest, Owner
 from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client
 from etcd_operator.jobs.backup_source import select_member

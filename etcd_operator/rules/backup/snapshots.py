@@ -10,7 +10,8 @@ from common.snapshot.jobs import cron_job_name
 from common.snapshot.observation import SNAPSHOTS_CONDITION
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
-from common.snapshot.search import Application, Origin, with_search
+from common.snapshot.search import Application, Origin
+from common.snapshot.search_rules import with_search
 from common.workload.schedule import schedule_error
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.api.v1_stream import EtcdSchedule

@@ -15,7 +15,7 @@ from common.sdk import Action, Apply, Plan, Reason, Step, timestamp, wait
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
 from common.snapshot.manifest import Owner
-from common.snapshot.search import await_search
+from common.snapshot.search_rules import await_search
 from etcd_operator.objects.cluster import auth_config_map, members_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.objects.restore import cleanup_job, ensure_job, job_context, member_version, selection_job

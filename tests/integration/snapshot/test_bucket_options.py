@@ -13,9 +13,10 @@ import pytest
 from common.snapshot import s3 as s3_module
 from common.snapshot.api import Destination
 from common.snapshot.arguments import bucket_options, format_args
-from common.snapshot.catalog import claim_prefix, hold_snapshot
+from common.snapshot.catalog import hold_snapshot
 from common.snapshot.entrypoint import add_bucket_options, bucket_config_from
 from common.snapshot.failure import Failure
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
 from common.snapshot.s3 import Bucket, upload
 from tests.integration.snapshot.conftest import Snapshots

@@ -19,8 +19,8 @@ import pytest
 from botocore.exceptions import ClientError
 
 from common.snapshot import s3 as s3_module
-from common.snapshot.catalog import claim_prefix
 from common.snapshot.failure import Failure
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
 from common.snapshot.s3 import Bucket, upload
 from common.snapshot.storage import BucketConfig

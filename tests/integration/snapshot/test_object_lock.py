@@ -12,8 +12,9 @@ from pathlib import Path
 import boto3
 import pytest
 
-from common.snapshot.catalog import Catalog, claim_prefix, hold_snapshot, prune_and_list, write_manifest
+from common.snapshot.catalog import Catalog, hold_snapshot, prune_and_list, write_manifest
 from common.snapshot.failure import Failure
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.s3 import Bucket, upload
 from common.snapshot.storage import BucketConfig

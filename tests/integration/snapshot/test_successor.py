@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from common.snapshot.arguments import format_args
-from common.snapshot.catalog import claim_prefix
 from common.snapshot.failure import Failure
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
 from etcd_operator.jobs.restore import main
 from tests.integration.snapshot.test_bucket_options import client

@@ -9,7 +9,8 @@ from msgspec.structs import replace
 
 from common.sdk import Condition, Plan, Refused, Step, wait
 from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
-from common.snapshot.search import Application, Origin, await_search
+from common.snapshot.search import Application, Origin
+from common.snapshot.search_rules import await_search
 from common.workload.manifests import to_unstructured
 from prom_operator.api import v1, v1_restore
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker

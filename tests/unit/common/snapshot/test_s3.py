@@ -11,8 +11,9 @@ from threading import Thread
 
 import pytest
 
-from common.snapshot.catalog import claim_prefix, write_manifest
+from common.snapshot.catalog import write_manifest
 from common.snapshot.failure import Failure
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.s3 import Bucket
 from common.snapshot.storage import BucketConfig

@@ -1,0 +1,205 @@
+"""Decides where a cluster without data gets it. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from enum import Enum
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from common.control.condition import epoch
+from common.snapshot.coverage import Piece, assemble
+from common.snapshot.lineage.graph import Cluster, Lineage
+from common.snapshot.lineage.model import Ancestry, Branch, Inventory
+from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
+
+
+class Action(Enum):
+    """What the cluster does."""
+
+    START_EMPTY = "StartEmpty"
+    RESTORE = "Restore"
+    FOLLOW = "Follow"
+    WAIT = "Wait"
+
+
+class Intent(Struct, frozen=True, kw_only=True):
+    """What the spec and the annotations ask for."""
+
+    follows: str = ""
+    """The destination that a standby follows."""
+    promote: bool = False
+    chosen: str = ""
+    """An ID of the cluster whose backups the user has chosen."""
+    ignored_promotion: str = ""
+    """The time of a promotion that the user overrules."""
+
+
+class Source(Struct, frozen=True, kw_only=True):
+    """The backups of one cluster under one prefix."""
+
+    destination: str
+    newest: StoredSnapshot
+    """The newest that is known to apply. Its `prefix` is that of all."""
+    ids: Cluster
+    until: str = ""
+    """Later backups of an ancestor are not part of the data."""
+
+    def includes(self, backup: StoredSnapshot) -> bool:
+        """Whether a backup in the same destination is one of these."""
+        ids = {backup.owner_uid, backup.cluster_id} - {""}
+        is_own = bool(ids & self.ids) if self.ids else not ids
+        in_time = not self.until or epoch(backup.time) <= epoch(self.until)
+        return is_own and in_time and backup.prefix == self.newest.prefix and not backup.safety
+
+
+class Decision(Struct, frozen=True, kw_only=True):
+    """The answer. If it is to wait, the sources are those that a user's explicit restore would take."""
+
+    action: Action
+    sources: tuple[Source, ...] = ()
+    """The backups of the selected cluster and then of its ancestors, newest first."""
+    ancestry: Ancestry | None = None
+    """That of a cluster that is restored from the sources. Its time is that of the decision."""
+    left_out: tuple[Source, ...] = ()
+    """The other clusters whose data the selected one does not have."""
+    promotion: Branch | None = None
+    """The promotion that has superseded the selected cluster."""
+    unreadable: tuple[str, ...] = ()
+
+
+def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: str = "") -> Decision:
+    """Return what a cluster without data does. A destination that was not read is None, and never counts as empty.
+
+    Among equally new backups, the earlier destination wins.
+    """
+    if unreadable := tuple(name for name, inventory in destinations.items() if inventory is None):
+        return Decision(action=Action.WAIT, unreadable=unreadable)
+    read = {name: inventory for name, inventory in destinations.items() if inventory is not None}
+    lineage = Lineage(*read.values())
+    tips = _tips(lineage, lineage.backups)
+    head = _select(lineage, intent, tips, read)
+    if head is None:
+        unusable = tuple(_newest_source(lineage, tip, read) for tip in tips)
+        if intent.follows and not (unusable and intent.promote):
+            return Decision(action=Action.FOLLOW, left_out=unusable)
+        return Decision(action=Action.WAIT if lineage.backups else Action.START_EMPTY, left_out=unusable)
+
+    others = [tip for tip in tips if tip != head and not all(backup.empty for backup in lineage.backups_of(tip))]
+    sources = tuple(_line(lineage, head, read))
+    promotion = lineage.superseding(head)
+    if promotion is not None and promotion.ancestry.time == intent.ignored_promotion:
+        promotion = None
+    newest = next(backup for backup in lineage.backups_of(head) if not backup.safety)
+    decision = Decision(
+        action=Action.RESTORE,
+        sources=sources,
+        ancestry=lineage.ancestry_from(replace(sources[0].newest, time=newest.time), now),
+        left_out=tuple(_newest_source(lineage, other, read) for other in others),
+        promotion=promotion,
+    )
+    is_chosen = intent.chosen in head
+    if any(source.destination == intent.follows and source.ids == head for source in sources):
+        # Following changes nothing, but a promotion cannot be undone.
+        in_doubt = intent.promote and not is_chosen and any(_overlaps(lineage, head, other) for other in others)
+        return replace(decision, action=Action.WAIT if in_doubt else Action.FOLLOW, promotion=None)
+    diverged = not is_chosen and any(_overlaps(lineage, head, other) for other in others)
+    return replace(decision, action=Action.WAIT) if diverged or promotion is not None else decision
+
+
+def latest(inventory: Inventory, own_id: str = "", now: str = "") -> Decision:
+    """Return the decision for a restore, drill or listing that asks one destination for its latest backup.
+
+    A cluster that has backups with data there gets its own. The caller asked explicitly, so it uses the sources even if
+    the action is to wait, and reports what is left out.
+    """
+    lineage = Lineage(inventory)
+    own = select(lineage.backups_of(lineage.cluster(own_id)), LATEST) if own_id else None
+    return decide(Intent(chosen=own_id if own is not None and not own.empty else ""), {"-": inventory}, now)
+
+
+def pieces(sources: Sequence[Source], backups: Sequence[StoredSnapshot]) -> list[Piece[StoredSnapshot]]:
+    """Return what a recovery takes from each backup. A partial one counts for the parts that it has in full."""
+    usable = (b for b in backups if b.state == COMPLETE or (b.state == PARTIAL and b.coverage is not None))
+    return assemble(newest_first(b for b in usable if any(source.includes(b) for source in sources)))
+
+
+def _tips(lineage: Lineage, backups: Sequence[StoredSnapshot]) -> list[Cluster]:
+    """Return the clusters with backups that no descendant has replaced, the most recently active first."""
+    writers = dict.fromkeys(backup.writer for backup in newest_first(backups) if not backup.safety)
+    clusters = list(dict.fromkeys(map(lineage.cluster_of, writers)))
+    replaced = {
+        ancestor
+        for cluster in clusters
+        if select(lineage.backups_of(cluster), LATEST) is not None
+        for ancestor in lineage.ancestors(cluster)
+        if _replaces(lineage, cluster, ancestor)
+    }
+    return [cluster for cluster in clusters if cluster not in replaced] or clusters[:1]
+
+
+def _replaces(lineage: Lineage, cluster: Cluster, ancestor: Cluster) -> bool:
+    """Whether a cluster has a backup with an ancestor's data, and the ancestor has taken no writes since."""
+    descent = lineage.ancestors(cluster)[ancestor]
+    own = lineage.backups_of(cluster)
+    theirs = lineage.backups_of(ancestor)
+    if not theirs:
+        return True
+    if own[0].taken < theirs[0].taken and own[0].taken < descent.time:
+        return False  # it was restored in place, and lost before its next backup
+    is_idle = bool(descent.fork.revision) and theirs[0].revision == descent.fork.revision
+    return is_idle or theirs[0].taken <= max(descent.time or own[-1].taken, epoch(descent.fork.until))
+
+
+def _select(lineage: Lineage, intent: Intent, tips: Sequence[Cluster], read: Mapping[str, Inventory]) -> Cluster | None:
+    """Return the cluster whose data is wanted, or None if no backup is usable."""
+    chosen = lineage.cluster(intent.chosen)
+    if chosen and select(lineage.backups_of(chosen), LATEST) is not None:
+        # The choice may stay in Git. After the next loss, it must not bring back the same old data.
+        heirs = [tip for tip in tips if chosen in lineage.ancestors(tip)]
+        return chosen if chosen in tips else _newest(lineage, heirs) or chosen
+    if not intent.follows:
+        return _newest(lineage, tips)
+    followed = _newest(lineage, _tips(lineage, read[intent.follows].backups))
+    if followed is None:
+        return _newest(lineage, [tip for tip in tips if lineage.ancestors(tip) and lineage.superseding(tip) is None])
+    if followed in tips:
+        return followed
+    return _newest(lineage, [tip for tip in tips if followed in lineage.ancestors(tip)]) or followed
+
+
+def _newest(lineage: Lineage, clusters: Sequence[Cluster]) -> Cluster | None:
+    backup = select((backup for cluster in clusters for backup in lineage.backups_of(cluster)), LATEST)
+    return None if backup is None else lineage.cluster_of(backup.writer)
+
+
+def _overlaps(lineage: Lineage, head: Cluster, other: Cluster) -> bool:
+    """Whether another cluster still stored backups after this one had started."""
+    theirs = select(lineage.backups_of(other), LATEST)
+    started = lineage.restored_at(head) or lineage.backups_of(head)[-1].taken
+    return theirs is not None and (theirs.taken > started or head in lineage.ancestors(other))
+
+
+def _line(lineage: Lineage, head: Cluster, read: Mapping[str, Inventory]) -> Iterator[Source]:
+    yield from _sources(lineage, head, "", read)
+    for ancestor, descent in lineage.ancestors(head).items():
+        yield from _sources(lineage, ancestor, descent.fork.until, read)
+
+
+def _sources(lineage: Lineage, cluster: Cluster, until: str, read: Mapping[str, Inventory]) -> list[Source]:
+    sources = []
+    for name, inventory in read.items():
+        own = [backup for backup in inventory.backups if lineage.cluster_of(backup.writer) == cluster]
+        applying = [backup for backup in own if not until or backup.taken <= epoch(until)]
+        for prefix in dict.fromkeys(backup.prefix for backup in applying):
+            if newest := select((backup for backup in applying if backup.prefix == prefix), LATEST):
+                sources.append(Source(destination=name, newest=newest, ids=cluster, until=until))
+    return sorted(sources, key=lambda source: (not source.newest.empty, source.newest.taken), reverse=True)
+
+
+def _newest_source(lineage: Lineage, cluster: Cluster, read: Mapping[str, Inventory]) -> Source:
+    backups = lineage.backups_of(cluster)
+    newest = select(backups, LATEST) or backups[0]
+    name = next(name for name, inventory in read.items() if newest in inventory.backups)
+    return Source(destination=name, newest=newest, ids=cluster)

@@ -1,0 +1,141 @@
+"""Which IDs are one cluster, and which cluster descends from which. Pure.
+
+A recreation changes the resource's UID, and a restore can change the ID of the data. Any backup or record that has two
+IDs shows that they are the same cluster. Within a cluster, the later backup is the newer one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import pairwise
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from common.control.condition import epoch
+from common.snapshot.lineage.model import MAX_ANCESTORS, Ancestry, Branch, Fork, Inventory, OwnerRecord
+from common.snapshot.listing import StoredSnapshot, newest_first
+from common.snapshot.manifest import Owner
+
+MAX_UIDS = 3
+Cluster = frozenset[str]
+"""All known IDs of one cluster. It is empty for the backups that name no owner."""
+
+
+class Descent(NamedTuple):
+    """How a cluster descends from an earlier one."""
+
+    fork: Fork
+    time: float
+    """When it got the data, in seconds since the epoch; 0 if unknown."""
+
+
+class Lineage:
+    """The clusters that some destinations know."""
+
+    def __init__(self, *inventories: Inventory, owners: Iterable[Owner] = ()) -> None:
+        """Link the IDs in the inventories, and those of further `owners`."""
+        self.backups = newest_first(backup for inventory in inventories for backup in inventory.backups)
+        records = dict.fromkeys(branch for inventory in inventories for branch in inventory.branches)
+        named = [self._identify(branch, records) for branch in records]
+        self.branches = sorted(named, key=lambda branch: epoch(branch.ancestry.time), reverse=True)
+        self._clusters: dict[str, Cluster] = {}
+        known = (*owners, *(backup.writer for backup in self.backups), *(branch.owner for branch in self.branches))
+        self._owners = list(dict.fromkeys(known))
+        for owner in self._owners:
+            self._link((owner.uid, owner.cluster_id))
+        for branch in self.branches:
+            self._link((branch.owner.uid, *branch.former_uids))
+            for fork in branch.ancestry.forks:
+                self._link(fork.ids)
+
+    def cluster(self, *ids: str) -> Cluster:
+        """Return the cluster that has these IDs."""
+        return frozenset().union(*(self._clusters.get(one, {one}) for one in ids if one))
+
+    def cluster_of(self, owner: Owner) -> Cluster:
+        """Return the cluster of an owner that this lineage was built with."""
+        return self.cluster(owner.uid, owner.cluster_id)
+
+    def is_same(self, one: Owner, other: Owner) -> bool:
+        """Whether both are one cluster, however often it was recreated or restored in place."""
+        return one.is_same(other) or not self.cluster_of(one).isdisjoint(self.cluster_of(other))
+
+    def backups_of(self, cluster: Cluster) -> list[StoredSnapshot]:
+        """Return a cluster's backups, newest first."""
+        return [backup for backup in self.backups if self.cluster(backup.owner_uid, backup.cluster_id) == cluster]
+
+    def ancestors(self, cluster: Cluster) -> dict[Cluster, Descent]:
+        """Return the clusters whose data this one has received, the nearest first."""
+        found: dict[Cluster, Descent] = {}
+        pending = [(ancestry, epoch(ancestry.time)) for ancestry in self._ancestries(cluster)]
+        for ancestry, time in pending:
+            for fork in ancestry.forks:
+                ancestor = self.cluster(*fork.ids)
+                if ancestor == cluster or ancestor in found:
+                    continue
+                found[ancestor] = Descent(fork, time)
+                # What an ancestor restored afterwards never reached this cluster.
+                earlier = (one for one in self._ancestries(ancestor) if epoch(one.time) <= epoch(ancestry.time))
+                pending.extend((one, time) for one in earlier)
+        return found
+
+    def are_related(self, one: Cluster, other: Cluster) -> bool:
+        """Whether two clusters have data of the same origin."""
+        return not {one, *self.ancestors(one)}.isdisjoint({other, *self.ancestors(other)} - {frozenset()})
+
+    def restored_at(self, cluster: Cluster) -> float:
+        """Return when a cluster was last restored or promoted, in seconds since the epoch; 0 if unknown."""
+        return max((epoch(ancestry.time) for ancestry in self._ancestries(cluster)), default=0.0)
+
+    def superseding(self, cluster: Cluster) -> Branch | None:
+        """Return the last promotion in a cluster's lineage, unless the cluster has that data or the user ignores it."""
+        promotions = (branch for branch in self.branches if branch.ancestry.promoted)
+        last = next((one for one in promotions if self.are_related(cluster, self.cluster_of(one.owner))), None)
+        line = {cluster, *self.ancestors(cluster)}
+        if last is None or self.cluster_of(last.owner) in line:
+            return None
+        ignored = (branch.ignored_promotion for branch in self.branches if self.cluster_of(branch.owner) in line)
+        return None if last.ancestry.time in ignored else last
+
+    def ancestry_from(self, backup: StoredSnapshot, now: str) -> Ancestry:
+        """Return the ancestry of a cluster that is restored from a backup at this time."""
+        parent = self.cluster_of(backup.writer)
+        uids = dict.fromkeys(owner.uid for owner in (backup.writer, *self._owners) if owner.uid in parent)
+        nearest = Fork(tuple(uids or sorted(parent))[:MAX_UIDS], backup.time, backup.revision or 0)
+        earlier = (descent.fork for descent in self.ancestors(parent).values())
+        return Ancestry(forks=(nearest, *earlier)[:MAX_ANCESTORS], time=now)
+
+    def _ancestries(self, cluster: Cluster) -> Iterator[Ancestry]:
+        return (branch.ancestry for branch in self.branches if cluster and self.cluster_of(branch.owner) == cluster)
+
+    def _link(self, ids: Iterable[str]) -> None:
+        cluster = self.cluster(*ids)
+        self._clusters.update(dict.fromkeys(cluster, cluster))
+
+    def _identify(self, branch: Branch, records: Iterable[Branch]) -> Branch:
+        """Give a record without a UID that of the same promotion, or of the next backup under its name."""
+        if branch.owner.uid:
+            return branch
+        time = branch.ancestry.time
+        twins = (record.owner for record in records if record.ancestry.promoted and record.ancestry.time == time)
+        parent = {one for fork in branch.ancestry.forks for one in fork.ids}
+        later = (
+            b.writer for b in reversed(self.backups) if epoch(b.time) >= epoch(time) and b.cluster_id not in parent
+        )
+        namesakes = (owner for owner in (*twins, *later) if owner.uid and str(owner) == str(branch.owner))
+        return replace(branch, owner=next(namesakes, replace(branch.owner, uid=f"{branch.owner}@{time}")))
+
+
+def derived_branches(marker: OwnerRecord) -> list[Branch]:
+    """Return the restores that an owner marker implies, if they are not recorded."""
+    if marker.has_branches or not marker.predecessors:
+        return []
+    uids = (*marker.predecessors, marker.uid)
+    return [
+        Branch(
+            owner=Owner(uid=child, namespace=marker.namespace, name=marker.name),
+            ancestry=Ancestry(forks=(Fork((parent,)),)),
+        )
+        for parent, child in pairwise(uids)
+    ]

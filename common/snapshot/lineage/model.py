@@ -1,0 +1,87 @@
+"""The records of a lineage, as buckets, Job arguments and the state of clusters store them. Pure."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import msgspec
+from msgspec import Meta, Struct
+from msgspec.structs import replace
+
+from common.snapshot.listing import StoredSnapshot
+from common.snapshot.manifest import Owner
+
+MAX_ANCESTORS = 8
+"""An ancestry must fit in a termination message. Earlier ancestors follow from the records of these."""
+Time = Annotated[str, Meta(pattern=r"^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z)?$")]
+
+
+class Fork(Struct, frozen=True, array_like=True):
+    """The point up to which a cluster has the data of an earlier one."""
+
+    ids: tuple[str, ...]
+    """The UIDs that the earlier cluster's resource has had, or else the ID of its data."""
+    until: Time = ""
+    """The time of its newest backup that was used; empty if unknown."""
+    revision: int = 0
+
+
+class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):
+    """Where a cluster got its data. The cluster stores it, and passes it to every Job that writes backups."""
+
+    forks: tuple[Fork, ...] = ()
+    """The parent first."""
+    time: Time = ""
+    """When the backup was selected or the standby was promoted."""
+    promoted: bool = False
+    """Whether the cluster has taken the place of its parent, which must no longer take writes."""
+
+    def after(self, previous: Ancestry | None) -> Ancestry:
+        """Return the ancestry of a cluster that had `previous`, and was then restored in place."""
+        known = {one for fork in self.forks for one in fork.ids}
+        earlier = [fork for fork in (previous.forks if previous else ()) if known.isdisjoint(fork.ids)]
+        return replace(self, forks=(*self.forks, *earlier)[:MAX_ANCESTORS])
+
+
+class Branch(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):
+    """An immutable record about one cluster. A cluster that started empty and kept its resource has none."""
+
+    owner: Owner
+    """A promotion record of release 0.2.0 gives only the namespace and name."""
+    ancestry: Ancestry = Ancestry()
+    former_uids: tuple[str, ...] = ()
+    """The UIDs that it had before its resource was recreated."""
+    ignored_promotion: str = ""
+    """The time of a promotion despite which the user keeps this cluster in use."""
+
+
+class OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):
+    """The contents of the owner marker."""
+
+    predecessors: tuple[str, ...] | msgspec.UnsetType = msgspec.UNSET
+    """The UIDs of the owners that a successor presumed deleted. One that still runs takes the prefix back."""
+    has_branches: bool | msgspec.UnsetType = msgspec.UNSET
+    """Whether restores are recorded as branches. Otherwise, each owner counts as restored from its predecessors."""
+    reclaimed: Time | msgspec.UnsetType = msgspec.UNSET
+    """When the owner last took the prefix back."""
+
+
+class Inventory(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """What one destination holds."""
+
+    backups: tuple[StoredSnapshot, ...] = ()
+    """The end of a continuous backup is one without a name, and with a timeline."""
+    branches: tuple[Branch, ...] = ()
+
+
+def encode_ancestry(ancestry: Ancestry | None) -> str | None:
+    """Return the value of a Job's `--ancestry`, or None to omit the option."""
+    return msgspec.json.encode(ancestry).decode() if ancestry is not None and ancestry.forks else None
+
+
+def decode_ancestry(text: str) -> Ancestry | None:
+    """Return the ancestry in an option or annotation; None if it is empty or not valid."""
+    try:
+        return msgspec.json.decode(text, type=Ancestry)
+    except msgspec.MsgspecError:
+        return None

@@ -1,0 +1,70 @@
+"""Decides whether a cluster may write to a prefix. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from enum import Enum
+
+import msgspec
+from msgspec.structs import asdict, replace
+
+from common.control.condition import epoch
+from common.snapshot.lineage.graph import Lineage, derived_branches
+from common.snapshot.lineage.model import Branch, Inventory, OwnerRecord
+from common.snapshot.manifest import Owner
+
+MAX_PREDECESSORS = 20
+
+
+class Claim(Enum):
+    """On what grounds a cluster writes to a prefix."""
+
+    OWNER = "Owner"
+    RECREATED = "Recreated"
+    """It is the owner, although both its UID and the ID of its data have changed."""
+    SUCCESSOR = "Successor"
+    RETURNED = "Returned"
+    """A successor presumed it deleted."""
+
+
+def judge_claim(
+    marker: OwnerRecord, branches: Sequence[Branch], writer: Branch, former_owners: Collection[str] = ()
+) -> Claim | None:
+    """Return why a cluster may write to a prefix, or None if it may not.
+
+    A successor has the owner's namespace and name, and got data of the same lineage after the owner did. A cluster
+    with another name is a copy, and never takes the prefix.
+    """
+    owner = writer.owner
+    if owner.is_same(marker):
+        return Claim.OWNER
+    restored_in_place = bool(marker.cluster_id) and f"{owner.uid}/{marker.cluster_id}" in former_owners
+    if restored_in_place or f"{marker.uid}/{marker.cluster_id}" in former_owners:
+        return Claim.RECREATED
+    if owner.uid in (marker.predecessors or ()):
+        return Claim.RETURNED
+    if str(owner) != str(marker):
+        return None
+    lineage = Lineage(Inventory(branches=(*branches, *derived_branches(marker), writer)), owners=[marker])
+    ours = lineage.cluster_of(owner)
+    theirs = lineage.cluster_of(marker)
+    restored = lineage.restored_at(ours)
+    if marker.reclaimed and restored <= epoch(marker.reclaimed):
+        return None
+    if ours == theirs:
+        return Claim.RECREATED
+    # The owner itself has no lineage if it was lost in the middle of its recovery.
+    holders = (theirs, *map(lineage.cluster, marker.predecessors or ()))
+    is_related = any(lineage.are_related(ours, holder) for holder in holders)
+    return Claim.SUCCESSOR if is_related and restored > lineage.restored_at(theirs) else None
+
+
+def next_marker(marker: OwnerRecord, owner: Owner, claim: Claim, now: str) -> OwnerRecord:
+    """Return the marker after a claim. The branches that the previous one implies must be stored first."""
+    if claim is Claim.OWNER:
+        has_branches = True if marker.predecessors else msgspec.UNSET
+        return replace(marker, **asdict(owner), has_branches=has_branches)
+    if claim is Claim.RETURNED:
+        return OwnerRecord(**asdict(owner), reclaimed=now)
+    predecessors = (*(marker.predecessors or ()), marker.uid)[-MAX_PREDECESSORS:]
+    return OwnerRecord(**asdict(owner), predecessors=predecessors, has_branches=True)

@@ -21,6 +21,8 @@
     FieldsNotActedOn: Set to `True` when the spec has fields that have no effect. The message lists them.
     ValuesPlausible: Set to `False` when the spec has an [implausible value](../cli/input.md#implausible-values).
     SnapshotsSucceed: Whether the scheduled snapshots work. Only resources with a schedule have it.
+    CopiesSucceed: Whether the [scheduled copies](../cli/verify-copy-download.md#copy-on-a-schedule) work. Only resources
+      with a copy have it.
     DrillFailed: For etcd and Elasticsearch, `True` when the last restore drill failed. Only clusters with a drill have
       it.
     EarlierBackupsIgnored: Set to `True` when a new cluster started empty although the data of an earlier one exists. It
@@ -139,7 +141,7 @@
     Starting: The snapshot Job is being created.
     Running: The snapshot Job is running.
     Restoring: The snapshot is being restored.
-    NoneYet: No snapshot or drill has finished yet.
+    NoneYet: No snapshot, copy or drill has finished yet.
     Verified: The snapshot was stored and verified.
     Restored: The restore or drill succeeded.
     SnapshotTaken: A snapshot was stored (event).
@@ -186,6 +188,11 @@
     VolumeMissing: The PVC of the destination does not exist or is being deleted. | Create it.
     VolumeNotShared: Several pods need the PVC of the destination at once, but it is not `ReadWriteMany`. | See
       [volumes](../backup-volumes.md).
+    InvalidCopy: A scheduled copy cannot work as specified. An existing CronJob keeps its earlier settings. | Change the
+      field that the message names.
+    CopySuspended: A scheduled copy is suspended together with the snapshots, for example by hibernation. | If it lasts,
+      resume or unpause the cluster.
+    BackupCopyFailed: A scheduled copy failed (event). | The message gives the cause.
     CopyDiffers: An object of a copy differs from its original. | Verify both, and delete the damaged one.
     DownloadInterrupted: The `triad` command did not receive the whole file. | Run it again.
     VirtualHostUnusable: "`pathStyle: false` is set with an IP address, or with HTTPS and dots in the bucket name. | Set

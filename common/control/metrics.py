@@ -45,11 +45,17 @@ _CLUSTER_METRIC_HELP = {
     "snapshot_last_success_timestamp_seconds": "Unix time of the last successful snapshot.",
     "snapshot_age_seconds": "Age of the last successful snapshot in seconds.",
     "snapshot_size_bytes": "Size of the last successful snapshot in bytes.",
+    "copy_last_success_timestamp_seconds": "Unix time of the last successful run of the least recent scheduled copy.",
+    "copy_age_seconds": "Seconds since the last successful run of the least recent scheduled copy.",
+    "copy_failing": "1 while a scheduled copy is invalid or its last run has failed, and otherwise 0.",
     "cluster_hibernated": "1 while a cluster is hibernated. It then has no other metrics.",
     "volume_usage_ratio": "Usage of the fullest data volume, as a share of the size that it can grow to.",
     "earlier_backups_ignored": "1 if a cluster started empty although an earlier one left backups or ECK's PVCs.",
 }
-_AGE_OF = {"snapshot_age_seconds": "snapshot_last_success_timestamp_seconds"}
+_AGE_OF = {
+    "snapshot_age_seconds": "snapshot_last_success_timestamp_seconds",
+    "copy_age_seconds": "copy_last_success_timestamp_seconds",
+}
 """Ages change without a reconcile, so they are computed from these timestamps at scrape time."""
 
 

@@ -33,7 +33,7 @@ _CONTAINER_PATHS = {
     JOB.kind: ("spec", "template", "spec", "containers"),
     POD.kind: ("spec", "containers"),
 }
-_PRUNING_CONTAINERS = ("snapshot", "stream")
+_PRUNING_CONTAINERS = ("snapshot", "stream", "backups")
 
 BackupLimits = Mapping[str, int | None]
 """The value of each retention flag of a backup program. None is no limit."""

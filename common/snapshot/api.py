@@ -269,6 +269,36 @@ class Retention(Struct, rename="camel", frozen=True, kw_only=True):
         return None if self.max_age is None else round(duration_seconds(go_duration(self.max_age)) or 0)
 
 
+class CopySchedule(Struct, rename="camel", frozen=True, kw_only=True):
+    """A second copy of all backups in the schedule's destination, with a retention of its own."""
+
+    destination: Destination
+    schedule: Annotated[
+        CronSchedule, doc("When to copy the new backups, such as @hourly, in the schedule's time zone.")
+    ]
+    suspend: Annotated[bool, doc("Stop copying.")] = False
+    retention: Retention = Retention()
+
+    def readable(self, source: Destination) -> Destination:
+        """Return the destination with the keys that decrypt it. Backups are copied as they are stored."""
+        return msgspec.structs.replace(self.destination, client_encryption=source.client_encryption)
+
+
+class CopyStatus(Struct, rename="camel", frozen=True, kw_only=True):
+    """State of a scheduled copy."""
+
+    schedule: Annotated[str, doc("Name of the schedule whose backups are copied.")] = ""
+    destination: Annotated[str, doc("URL of the copy.")] = ""
+    last_run_time: Annotated[str, doc("Time when the last run ended (RFC 3339).")] = ""
+    last_success_time: Annotated[str, doc("Time when the last successful run ended (RFC 3339).")] = ""
+    newest_snapshot_time: Annotated[str, doc("Time of the newest snapshot that the copy had then (RFC 3339).")] = ""
+    reason: Annotated[str, doc("Why the last run failed. Empty if it succeeded.")] = ""
+    message: Annotated[str, doc("Details of the failure, or why retention kept an expired snapshot.")] = ""
+
+
+CopyStatuses = Annotated[list[CopyStatus], doc("State of each scheduled copy.")]
+
+
 class SnapshotSchedule(Struct, rename="camel", frozen=True, kw_only=True):
     """A schedule of snapshots."""
 
@@ -278,6 +308,7 @@ class SnapshotSchedule(Struct, rename="camel", frozen=True, kw_only=True):
     destination: Destination
     retention: Retention = Retention()
     time_zone: TimeZone = None
+    copy: CopySchedule | None = None
 
 
 class ScheduleWithDrill(SnapshotSchedule, rename="camel", frozen=True, kw_only=True):

@@ -23,6 +23,7 @@ SECRETS_DIRECTORY = "/var/run/triad"
 MAX_CRON_JOB_NAME_LENGTH = 52
 MAX_JOB_NAME_LENGTH = 63
 _SNAPSHOT, _STREAM, _DRILL = "-snapshot-", "-stream-", "-drill"
+_COPY = "-copy-"
 _TEMPLATES = Templates("common.snapshot")
 
 
@@ -90,6 +91,12 @@ def drill_name(cluster: str, schedule: str) -> str:
 def stream_name(cluster: str, schedule: str) -> str:
     """Return the name of the Deployment that runs a schedule's continuous backup."""
     return _schedule_name(cluster, schedule, f"{cluster} stream {schedule}", infix=_STREAM)
+
+
+def copy_name(cluster: str, schedule: str) -> str:
+    """Return the name of the CronJob that copies a schedule's backups."""
+    alone = _SNAPSHOT not in f"{cluster}{_COPY}{schedule}"
+    return _schedule_name(cluster, schedule, f"{cluster} copy {schedule}", alone=alone, infix=_COPY)
 
 
 def _schedule_name(cluster: str, schedule: str, exact: str, *, alone: bool = True, infix: str = _SNAPSHOT) -> str:

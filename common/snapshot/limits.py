@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 
 from common.control.retained import COUNT_FLAG, MAX_AGE_FLAG, BackupLimits
 from common.snapshot.api import Retention, SnapshotSchedule
+from common.snapshot.copies.observation import COPY_LABEL
 from common.snapshot.observation import SCHEDULE_LABEL
 
 
@@ -16,5 +17,7 @@ def backup_limits(retention: Retention) -> BackupLimits:
 
 def schedule_limits(schedules: Iterable[SnapshotSchedule]) -> Callable[[Mapping[str, str]], BackupLimits | None]:
     """Return the `Retained.backups` of a cluster with these schedules."""
+    schedules = list(schedules)
     limits = {schedule.name: backup_limits(schedule.retention) for schedule in schedules}
-    return lambda labels: limits.get(labels.get(SCHEDULE_LABEL, ""))
+    copies = {schedule.name: backup_limits(schedule.copy.retention) for schedule in schedules if schedule.copy}
+    return lambda labels: copies.get(labels.get(COPY_LABEL, "")) or limits.get(labels.get(SCHEDULE_LABEL, ""))

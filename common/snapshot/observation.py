@@ -15,6 +15,7 @@ from common.operations.gate import Gate
 from common.resources.renamed import RenamedFields
 from common.snapshot.api import Destination
 from common.snapshot.backup_volumes import ClaimState
+from common.snapshot.copies.observation import ObservedCopies
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult
 
 SCHEDULE_LABEL = "triad.dev/schedule"
@@ -132,6 +133,7 @@ class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass
     """The destinations' PVCs by name, as far as they are known."""
     image: str = ""
     """The image that the Jobs run."""
+    copies: ObservedCopies = ObservedCopies()
 
     def missing_secret(self, destination: Destination) -> str:
         """Return the name of a Secret of the destination that does not exist, or an empty string."""

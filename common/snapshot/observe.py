@@ -137,7 +137,7 @@ async def with_destinations(
     lookup: Lookup | None = None,
 ) -> ObservedSnapshots[T]:
     """Add the keys of the destinations' Secrets, and the state of their PVCs and those of the restores' `sources`."""
-    destinations = list(destinations)
+    destinations = [*destinations, *(copy.spec.destination for copy in snapshots.copies.desired)]
     secrets = {name for to in destinations for name in to.secret_names}
     found = {name: keys for name in secrets if (keys := await world.secret_keys(namespace, name)) is not None}
     volumes = await observe_volumes(namespace, (*destinations, *sources), world, lookup)

@@ -6,6 +6,8 @@ from typing import Literal
 
 from msgspec import Struct
 
+from common.snapshot.result import BaseResult
+
 PROGRAM = "backups"
 DOWNLOAD_PORT = 8471
 FRAME_HEADER_BYTES = 4
@@ -32,3 +34,12 @@ class Report(Struct, frozen=True, rename="camel", kw_only=True):
     """The bytes that were copied or sent."""
     sha256: str = ""
     """The digest of a download."""
+
+
+class CopyResult(BaseResult, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
+    """The termination message of a scheduled copy."""
+
+    newest: str = ""
+    """The time of the newest snapshot in the copy; empty if there is none yet."""
+    warning: str = ""
+    """Why retention kept an expired snapshot."""

@@ -103,7 +103,7 @@ def schedule_finding(
         return finding(INVALID_SCHEDULE, f"{schedule.schedule!r} is invalid: {problem}", "schedule")
     if schedule.suspend:
         return None
-    for reason, problem, field in _destination_problems(snapshots, schedule.destination, sharers):
+    for reason, problem, field in destination_problems(snapshots, schedule.destination, sharers):
         return finding(reason, problem, f"destination.{field}")
     if is_never_due(schedule.schedule):  # only a warning, because it is a common way to run a CronJob on demand
         problem = f"{schedule.schedule!r} never runs, because the month has no such day. Correct it, or set suspend"
@@ -111,7 +111,7 @@ def schedule_finding(
     return None
 
 
-def _destination_problems(
+def destination_problems(
     snapshots: ObservedSnapshots[T], to: Destination, sharers: str
 ) -> Iterator[tuple[str, str, str]]:
     """Yield the reason, the message and the field of each problem."""

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
+from msgspec.structs import replace
+
 from common.control import inventory
 from common.control.condition import epoch
 from common.control.key import Key
@@ -13,8 +15,9 @@ from common.kube.json_types import JsonMapping
 from common.kube.objects import Job, Pod
 from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
-from common.snapshot.api import SnapshotSchedule
+from common.snapshot.api import CopySchedule, SnapshotSchedule
 from common.snapshot.arguments import key_prefix
+from common.snapshot.copies.observation import COPY_SUFFIX
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.observe import job_image, job_start_error, termination_result
 from common.snapshot.restore import CREATED_BY_RESTORE
@@ -58,10 +61,26 @@ def schedule_locations(
     pod_template: JsonMapping,
     settings: JobSettings,
 ) -> Iterator[Location]:
-    """Yield the locations of the schedules in a cluster's own spec."""
+    """Yield the locations of the schedules in a cluster's own spec, and then those of their copies."""
+    copies: list[Location] = []
     for schedule in schedules:
         prefix = key_prefix(schedule.destination, key.namespace, key.name)
-        yield Location(schedule.name, schedule.destination, prefix, pod_labels, pod_template, settings)
+        location = Location(schedule.name, schedule.destination, prefix, pod_labels, pod_template, settings)
+        yield location
+        if schedule.copy is not None:
+            copies.append(copy_location(key, location, schedule.copy))
+    yield from copies
+
+
+def copy_location(key: Key, original: Location, copy: CopySchedule) -> Location:
+    """Return the location of a schedule's second copy."""
+    return replace(
+        original,
+        schedule=original.schedule + COPY_SUFFIX,
+        destination=copy.readable(original.destination),
+        prefix=key_prefix(copy.destination, key.namespace, key.name),
+        role="copy",
+    )
 
 
 def _has_earlier_objects(key: Key, resource: CustomResource, world: World) -> bool:

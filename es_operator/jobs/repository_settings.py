@@ -47,6 +47,17 @@ async def settings_for_nodes(snapshots: SnapshotClient, settings: Mapping[str, s
     return adapted
 
 
+def with_fixed_paths(settings: Mapping[str, str], version: Version) -> Mapping[str, str]:
+    """Keep the shards of new indices below the base path. OpenSearch 3 would spread them over the whole bucket.
+
+    A repository records the layout of each index, so those that it already has stay readable.
+    """
+    hashes_paths = version.is_opensearch and version.major >= 3
+    if hashes_paths and settings.get("readonly") != "true":
+        return {**settings, "shard_path_type": "FIXED"}
+    return settings
+
+
 def aws_endpoint(region: str) -> str:
     """Return the S3 endpoint of an AWS region."""
     return f"https://s3.{region}.amazonaws.com{'.cn' if region.startswith('cn-') else ''}"

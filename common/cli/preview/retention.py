@@ -12,11 +12,11 @@ def retention_losses(
     kind: str, name: str, before: Sequence[SnapshotSchedule], after: Sequence[SnapshotSchedule]
 ) -> Iterator[DataLoss]:
     """Yield a loss for each schedule that keeps fewer of its existing snapshots than before."""
-    previous = {_series(schedule): schedule.retention for schedule in before}
-    for schedule in after:
-        old = previous.get(_series(schedule))
-        if old is not None and (expired := newly_expired(old, schedule.retention)):
-            yield DataLoss(kind, name, f"The next run of schedule {schedule.name} deletes its snapshots {expired}")
+    previous = dict(_policies(before))
+    for series, retention in _policies(after):
+        old = previous.get(series)
+        if old is not None and (expired := newly_expired(old, retention)):
+            yield DataLoss(kind, name, f"The next run of {series[0]} deletes its snapshots {expired}")
 
 
 def newly_expired(before: Retention, after: Retention) -> str:
@@ -28,5 +28,10 @@ def newly_expired(before: Retention, after: Retention) -> str:
     return " or ".join(text for old, new, text in limits if new is not None and (old is None or new < old))
 
 
-def _series(schedule: SnapshotSchedule) -> tuple[str, str, str | None]:
-    return schedule.name, schedule.destination.url(), schedule.destination.prefix
+def _policies(schedules: Sequence[SnapshotSchedule]) -> Iterator[tuple[tuple[str, str, str | None], Retention]]:
+    """Yield each retention policy with the subject and the location of its snapshots."""
+    for schedule in schedules:
+        subject = f"schedule {schedule.name}"
+        yield (subject, schedule.destination.url(), schedule.destination.prefix), schedule.retention
+        if (copy := schedule.copy) is not None:
+            yield (f"the copy of {subject}", copy.destination.url(), copy.destination.prefix), copy.retention

@@ -1,0 +1,134 @@
+"""Reads the CronJobs and Jobs of scheduled copies from the caches."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+import msgspec
+from msgspec.structs import replace
+
+from common.control.condition import epoch
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.json_types import JsonDict
+from common.kube.objects import Job, ObjectMeta
+from common.kube.resource import CRON_JOB, JOB, POD, SECRET
+from common.resources.kind import CustomResource
+from common.snapshot.api import CopyStatus, SnapshotSchedule
+from common.snapshot.arguments import key_prefix
+from common.snapshot.copies.objects import DESTINATION_ANNOTATION
+from common.snapshot.copies.observation import (
+    COPY_APPLICATION,
+    COPY_LABEL,
+    CopyCronJob,
+    CopyPod,
+    CopyRun,
+    DesiredCopy,
+    ObservedCopies,
+)
+from common.snapshot.observation import ObservedSnapshots, T
+from common.snapshot.observe import JOB_NAME, RESULT_LOST, job_start_error, termination_result
+from common.snapshot.report import CopyResult
+from common.snapshot.result import decode_result
+from common.workload import names
+from common.workload.manifests import owner_reference
+from common.workload.payload import decode_spec
+
+
+def with_copies(
+    snapshots: ObservedSnapshots[T],
+    resource: CustomResource,
+    world: World,
+    schedules: Sequence[SnapshotSchedule],
+    pod: CopyPod,
+    *,
+    cluster: str = "",
+    path: str = "spec.snapshots[{}]",
+) -> ObservedSnapshots[T]:
+    """Add the copies of these schedules. Call it before `with_destinations`, which then also reads theirs.
+
+    `cluster` is the name in the default prefix, if it is not the resource's. `path` gives the field of an index.
+    """
+    meta = resource.metadata
+    key = Key(resource.kind.key, meta.namespace, meta.name)
+    cluster = cluster or key.name
+    cron_jobs = tuple(_cron_jobs(key, world))
+    desired = tuple(
+        DesiredCopy(
+            name=schedule.name,
+            field=f"{path.format(index)}.copy",
+            spec=schedule.copy,
+            time_zone=schedule.time_zone,
+            source=schedule.destination,
+            prefix=key_prefix(schedule.destination, key.namespace, cluster),
+            target_prefix=key_prefix(schedule.copy.destination, key.namespace, cluster),
+            pod=pod,
+        )
+        for index, schedule in enumerate(schedules)
+        if schedule.copy is not None
+    )
+    if not desired and not cron_jobs:
+        return snapshots
+    runs = (_observe_run(key, job, world) for job in world.owned(key, JOB) if _is_copy(job.metadata))
+    copies = ObservedCopies(
+        key=key,
+        owner=owner_reference(resource.kind.resource, meta),
+        annotations=meta.annotations,
+        now=world.now,
+        desired=desired,
+        originals=tuple(s.destination.address(key_prefix(s.destination, key.namespace, cluster)) for s in schedules),
+        cron_jobs=cron_jobs,
+        runs=tuple(sorted(runs, key=lambda run: (run.started, run.name))),
+        reported=_reported(resource),
+    )
+    secrets = (copy.spec.destination.secret_name for copy in desired)
+    missing = (name for name in secrets if name and _is_missing(key.namespace, name, world))
+    return replace(snapshots, copies=copies, missing_secrets=(*snapshots.missing_secrets, *missing))
+
+
+def _is_copy(meta: ObjectMeta) -> bool:
+    return meta.labels.get(names.APPLICATION) == COPY_APPLICATION
+
+
+def _is_missing(namespace: str, secret: str, world: World) -> bool:
+    """An operator can have one cache for its own Secrets, and another for the user's."""
+    stores = (store for resource, store in world.stores.items() if resource.kind == SECRET.kind)
+    return not world.offline and all(store.get(namespace, secret) is None for store in stores)
+
+
+def _cron_jobs(key: Key, world: World) -> Iterator[CopyCronJob]:
+    for found in world.owned(key, CRON_JOB):
+        meta = found.metadata
+        if _is_copy(meta):
+            suspended = bool(decode_spec(found, JsonDict).get("suspend"))
+            yield CopyCronJob(
+                name=meta.name, uid=meta.uid, schedule=meta.labels.get(COPY_LABEL, ""), suspended=suspended
+            )
+
+
+def _observe_run(key: Key, job: Job, world: World) -> CopyRun:
+    meta = job.metadata
+    pods = [pod for pod in world.owned(key, POD) if pod.metadata.labels.get(JOB_NAME) == meta.name]
+    run = CopyRun(
+        name=meta.name,
+        schedule=meta.labels.get(COPY_LABEL, ""),
+        url=meta.annotations.get(DESTINATION_ANNOTATION, ""),
+        started=epoch(job.status.start_time or meta.creation_timestamp),
+    )
+    end = job.end
+    if end is None:
+        return replace(run, start_error=job_start_error(job, pods))
+    run = replace(run, ended=epoch(job.status.completion_time or end.last_transition_time) or run.started)
+    result = termination_result(pods, lambda message: decode_result(message, CopyResult))
+    if end.type == "Complete":
+        return run if result is None or result.reason else replace(run, newest=result.newest, message=result.warning)
+    if result is not None and result.reason:
+        return replace(run, reason=result.reason, message=result.message)
+    return replace(run, reason=end.reason or RESULT_LOST, message=end.message)
+
+
+def _reported(resource: CustomResource) -> tuple[CopyStatus, ...]:
+    try:
+        return msgspec.convert(resource.status.get("copies") or (), tuple[CopyStatus, ...])
+    except msgspec.ValidationError:
+        return ()  # not written by this operator

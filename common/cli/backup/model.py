@@ -14,7 +14,7 @@ from common.cli.applications import Application, ClusterKind
 from common.cli.clusters import Cluster
 from common.manifests.document import Document
 from common.resources.kind import CustomResource, Kind
-from common.snapshot.api import Destination
+from common.snapshot.api import CopySchedule, Destination
 from common.snapshot.arguments import key_prefix
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.listing import RecoveryPoint, StoredSnapshot
@@ -76,6 +76,7 @@ class Place:
     """When its resource was created, unless that is only a manifest."""
     continuous: bool = False
     """Whether its schedule also streams every revision."""
+    copy: CopySchedule | None = None
 
 
 @dataclass(frozen=True)
@@ -133,7 +134,13 @@ class Backup(ABC):
     def own_places(self, api: Api, subject: Subject) -> list[Place]:
         """Return the destinations that are not in a resource of SNAPSHOT_KIND."""
         return [
-            Place(one.destination, f"schedule {one.name}", one.name, continuous=getattr(one, "continuous", False))
+            Place(
+                one.destination,
+                f"schedule {one.name}",
+                one.name,
+                continuous=getattr(one, "continuous", False),
+                copy=one.copy,
+            )
             for one in (self.hub_spec(subject.resource).snapshots if subject.resource else ())
         ]
 

@@ -16,6 +16,7 @@ from common.kube.errors import Forbidden
 from common.kube.resource import PVC, SECRET, Resource
 from common.resources.decode import decode_spec, format_validation_error
 from common.snapshot.api import Destination
+from common.snapshot.copies.observation import COPY_SUFFIX
 from common.snapshot.job_settings import JobSettings
 
 
@@ -47,7 +48,8 @@ def place_of(subject: Subject, resource: Object) -> Place | None:
         return None
     schedule = name if getattr(spec, "schedule", None) else ""
     jobs, created = getattr(spec, "jobs", JobSettings()), str(resource["metadata"].get("creationTimestamp") or "")
-    return Place(spec.destination, f"{kind.resource.kind} {name}", schedule, name, jobs, created=created)
+    copy = getattr(spec, "copy", None)
+    return Place(spec.destination, f"{kind.resource.kind} {name}", schedule, name, jobs, created=created, copy=copy)
 
 
 def snapshot_resources(api: Api, subject: Subject) -> list[Object]:
@@ -69,6 +71,22 @@ def live_and_manifests(api: Api, subject: Subject, kind: Resource) -> list[Objec
     return [resource for resource in found if isinstance(resource.get("spec"), dict)]
 
 
+def copy_places(places: Sequence[Place]) -> list[Place]:
+    """Return the destinations of the schedules' second copies."""
+    return [
+        replace(
+            place,
+            destination=place.copy.readable(place.destination),
+            origin=f"the copy of {place.origin}",
+            schedule=place.schedule + COPY_SUFFIX,
+            writable=False,
+            copy=None,
+        )
+        for place in places
+        if place.copy is not None
+    ]
+
+
 def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFlags) -> Place:
     """Return the destination of the flags, of the schedule, or of the latest snapshot resource."""
     if flags.fields.keys() & set(Destination.exactly_one_of):
@@ -76,7 +94,7 @@ def choose_place(subject: Subject, places: Sequence[Place], flags: DestinationFl
     schedules = [place for place in places if place.schedule]
     names = " or ".join(place.schedule for place in schedules)
     if flags.schedule:
-        places = [place for place in schedules if place.schedule == flags.schedule]
+        places = [place for place in (*schedules, *copy_places(schedules)) if place.schedule == flags.schedule]
         if not places:
             raise CommandError(f"{subject} has no schedule {flags.schedule}." + f" Use {names}." * bool(names))
     elif len({url_of(subject, place) for place in schedules}) > 1:

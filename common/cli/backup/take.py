@@ -26,6 +26,8 @@ def take_snapshot(
     own = require_elasticsearch(subject, without_empty({"indices": list(indices)}))
     places = [place for place in find_places(api, subject) if place.writable]
     place = choose_place(subject, places, flags)
+    if not place.writable:
+        raise CommandError(f"Snapshots cannot be written to {place.origin}. Choose the schedule itself.")
     spec = {subject.application.cluster_field: subject.name, **subject.feature.snapshot_fields(subject, place), **own}
     if not _is_implicit(subject, place, places):
         spec["destination"] = destination_fields(place.destination)

@@ -49,10 +49,6 @@ class Coverage(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
     missing: tuple[str, ...] = ()
     """The names in the scope that it lacks although nobody deleted them."""
 
-    def shows_deleted(self, name: str) -> bool:
-        """Whether this backup proves that a part no longer existed."""
-        return in_scope(name, self.scope) and name not in self.missing and all(p.name != name for p in self.parts)
-
 
 WHOLE = Coverage(parts=(Part("data"),))
 """The coverage of a backup that always holds the entire database."""
@@ -83,7 +79,7 @@ class Piece(Struct, Generic[B], frozen=True):
 def assemble(newest_first: Iterable[B]) -> list[Piece[B]]:
     """Return each part from the newest backup that has it, except what a later backup shows to be deleted."""
     pieces: list[Piece[B]] = []
-    newer: list[Coverage] = []
+    scopes: set[tuple[tuple[str, ...], tuple[str, ...]]] = set()
     settled: set[str] = set()
     series: dict[str, Part] = {}
     for backup in newest_first:
@@ -92,7 +88,7 @@ def assemble(newest_first: Iterable[B]) -> list[Piece[B]]:
         for part in coverage.parts:
             if part.name in settled:
                 continue
-            if any(later.shows_deleted(part.name) for later in newer):
+            if part.name not in series and any(_expects(part.name, *scope) for scope in scopes):
                 settled.add(part.name)
             elif not part.ranges:
                 settled.add(part.name)
@@ -106,9 +102,15 @@ def assemble(newest_first: Iterable[B]) -> list[Piece[B]]:
                 needed.append(replace(part, ranges=gaps))
         if needed:
             pieces.append(Piece(backup, tuple(needed)))
-        if coverage.scope:
-            newer.append(coverage)
+        scopes.add((coverage.scope, coverage.missing))
+        absent = series.keys() - {part.name for part in coverage.parts}
+        settled.update(name for name in absent if _expects(name, coverage.scope, coverage.missing))
     return pieces
+
+
+def _expects(name: str, scope: Iterable[str], missing: Iterable[str]) -> bool:
+    """Whether a backup that lacks a part proves that it was deleted."""
+    return in_scope(name, scope) and name not in missing
 
 
 def irreplaceable(newest_first: Sequence[B], released_until: float = 0.0) -> list[Piece[B]]:

@@ -15,15 +15,23 @@ from msgspec.structs import replace
 from common.control.condition import epoch
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import BucketIndex, read_manifests
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
+from common.snapshot.entrypoint import (
+    add_bucket_options,
+    add_termination_log_option,
+    bucket_config_from,
+    request_from,
+    run_restore_job,
+)
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.model import Inventory
+from common.snapshot.lineage.preview import with_left_out, with_recovery, without_part_names
 from common.snapshot.lineage.store import OWNER_MARKER, backup_folders, hand_over_prefix, read_inventory
 from common.snapshot.lineage.summary import pack
 from common.snapshot.listing import (
     COMPLETE,
     CORRUPT,
+    LATEST,
     PROGRAM,
     Listing,
     StoredSnapshot,
@@ -61,17 +69,30 @@ def run_list_program(
     """
     options = parser.parse_args(arguments)
 
-    def work() -> BaseResult:
-        request = request_from(ListRequest, options)
-        bucket = open_storage(request.place)
+    def list_(bucket: Storage, selected: str) -> Listing:
+        query = argparse.Namespace(**vars(options) | {"select": selected})
+        listing = Listing(snapshots=tuple(read(bucket, request_from(ListRequest, query))))
+        return listing if extend is None else extend(bucket, query, listing)
+
+    def inventory(bucket: Storage, listing: Listing) -> Inventory:
+        return (inventory_of or _inventory)(bucket, options.prefix, listing)
+
+    def report(bucket: Storage) -> Listing:
         if options.probe:
-            bucket.list_(f"{request.prefix}/.".lstrip("/"))
-        listing = Listing(snapshots=() if options.probe else tuple(read(bucket, request)))
-        if extend is not None and not options.probe:
-            listing = extend(bucket, options, listing)
+            bucket.list_(f"{options.prefix}/.".lstrip("/"))
+            return Listing()
+        listing = list_(bucket, options.select)
+        if listing.target is not None:
+            return listing
+        if options.select == LATEST:
+            return with_left_out(listing, inventory(bucket, list_(bucket, "")))
+        return listing if options.select else with_recovery(listing, inventory(bucket, listing), options.owner_uid)
+
+    def work() -> BaseResult:
+        bucket = open_storage(bucket_config_from(options))
         if options.newest:
-            return _report_newest(bucket, options, (inventory_of or _inventory)(bucket, request.prefix, listing))
-        sys.stdout.buffer.write(to_log(listing))
+            return _report_newest(bucket, options, inventory(bucket, list_(bucket, options.select)))
+        sys.stdout.buffer.write(to_log(without_part_names(report(bucket))))
         sys.stdout.flush()
         return BaseResult()
 

@@ -53,6 +53,8 @@ class StoredSnapshot(Struct, frozen=True, rename="camel", kw_only=True, omit_def
     coverage: Coverage | None = None
     """None if it holds the entire database."""
     volume_bytes: int = 0
+    group_volume_bytes: tuple[tuple[str, int], ...] = ()
+    """The largest volume of each node set, where their sizes can differ."""
     timeline: str = ""
     """Set only for the end of a continuous backup, which has no name."""
 
@@ -115,6 +117,15 @@ class RecoveryPoint(Struct, frozen=True, rename="camel", kw_only=True):
     warning: str = ""
 
 
+class RecoveredParts(Struct, frozen=True, rename="camel", kw_only=True):
+    """What a recovery takes from one snapshot."""
+
+    snapshot: str
+    prefix: str
+    time: str
+    parts: tuple[str, ...]
+
+
 class Listing(Struct, frozen=True, rename="camel", kw_only=True):
     """The result of the Job."""
 
@@ -124,6 +135,10 @@ class Listing(Struct, frozen=True, rename="camel", kw_only=True):
     """Newest first."""
     target: RecoveryPoint | None = None
     """Only if a target was requested. `snapshots` then has only the snapshot from which the replay starts."""
+    recovery: tuple[RecoveredParts, ...] = ()
+    """Newest first. It is empty if every backup holds the entire database."""
+    left_out: tuple[str, ...] = ()
+    """The data in the destination that a recovery, or the latest snapshot if that was selected, does not have."""
 
 
 def newest_first(snapshots: Iterable[StoredSnapshot]) -> list[StoredSnapshot]:

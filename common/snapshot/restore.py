@@ -13,6 +13,13 @@ from common.workload.manifests import owner_reference, to_unstructured
 
 CREATED_BY_RESTORE = "triad.dev/restore-uid"
 """The annotation that holds the UID of the restore that created a cluster."""
+SKIP_INITIAL_RESTORE = "triad.dev/skip-initial-restore"
+"""Its value is the resource's UID, so that a copy in Git does not skip the next recovery too."""
+
+
+def skips_initial_restore(cluster: ObjectMeta) -> bool:
+    """Whether the user wants a new cluster to serve clients without its data."""
+    return cluster.annotations.get(SKIP_INITIAL_RESTORE) == cluster.uid != ""
 
 
 class CreateCluster(Call, frozen=True):

@@ -189,11 +189,15 @@ def snapshot_status(snapshots: ObservedSnapshots[T]) -> dict[str, object]:
 
 
 def snapshot_metrics(snapshots: ObservedSnapshots[T]) -> Mapping[str, float]:
-    """Return the time and size of the newest snapshot as metrics."""
+    """Return the time and size of the newest snapshot, and whether it lacks data, as metrics."""
     last = snapshots.last
     if last is None:
         return {}
-    return {"snapshot_last_success_timestamp_seconds": epoch(last.time), "snapshot_size_bytes": float(last.size)}
+    metrics = {"snapshot_last_success_timestamp_seconds": epoch(last.time), "snapshot_size_bytes": float(last.size)}
+    warnings = (retention_warning(snapshots.last_finished_run(one.schedule)) for one in snapshots.schedules)
+    if any(warning is not None and warning.reason == COVERAGE_SHRANK for warning in warnings):
+        metrics["snapshot_coverage_shrank"] = 1.0
+    return metrics
 
 
 SNAPSHOT_RETRY_SECONDS = 300.0

@@ -14,12 +14,23 @@ from common.cli.backup.model import Subject, destination_fields
 from common.cli.backup.places import choose_place, find_places, url_of
 from common.cli.terminal import Line, Part, Styled
 from common.control.condition import epoch
-from common.snapshot.listing import COMPLETE, RecoverableWindow, StoredSnapshot
+from common.control.outcome import format_names
+from common.snapshot.arguments import without_empty
+from common.snapshot.listing import COMPLETE, RecoverableWindow, RecoveredParts, StoredSnapshot
+
+
+def _scope(snapshot: StoredSnapshot) -> str | None:
+    """Return the patterns of the indices that a snapshot was asked for. A shard's name already says what it covers."""
+    if snapshot.coverage is None or snapshot.shard is not None:
+        return None
+    return ",".join(snapshot.coverage.scope) or None
+
 
 _DETAILS: dict[str, Callable[[StoredSnapshot], object]] = {
     "SIZE": lambda s: None if s.size is None else units.size(s.size),
     "REVISION": lambda s: s.revision,
     "INDICES": lambda s: s.index_count,
+    "COVERS": _scope,
     "SAMPLES FROM": lambda s: s.samples_from or None,
     "VERSION": lambda s: s.version or None,
     "SCHEDULE": lambda s: s.schedule or None,
@@ -39,13 +50,18 @@ def list_snapshots(
     snapshots, windows = listing.snapshots, listing.windows
     if output:
         data = {"destination": destination_fields(place.destination), "snapshots": msgspec.to_builtins(snapshots)}
-        terminal.write_data(data | ({"windows": msgspec.to_builtins(windows)} if windows else {}), output)
+        optional = {"windows": windows, "recovery": listing.recovery, "leftOut": listing.left_out}
+        terminal.write_data(data | msgspec.to_builtins(without_empty(optional)), output)
     elif snapshots:
         terminal.show(snapshot_table(snapshots, api.now()))
         if windows:
             terminal.show(
                 [[""], [f"Recoverable with `triad restore {subject.argument} --to`:"], *window_table(windows)]
             )
+        if len(listing.recovery) > 1:
+            terminal.show([[""], ["A recovery takes:"], *recovery_table(listing.recovery)])
+        for left_out in listing.left_out:
+            terminal.note(f"A recovery leaves out {left_out}")
     else:
         terminal.note(f"No snapshots of {subject} found.")
     others = {url_of(subject, other): other.origin for other in reversed(places)}
@@ -65,8 +81,14 @@ def snapshot_table(snapshots: Sequence[StoredSnapshot], now: float) -> list[Line
         details = ("-" if (value := read(one)) is None else str(value) for read in columns.values())
         return [one.name, one.time, units.duration(now - epoch(one.time)), state, *details]
 
-    optional = ("TAKEN", "VERSION", "SAMPLES FROM", "SCHEDULE", "INDICES", "SIZE")
+    optional = ("TAKEN", "VERSION", "SAMPLES FROM", "COVERS", "SCHEDULE", "INDICES", "SIZE")
     return terminal.table(("NAME", "TAKEN", "AGE", "STATE", *columns), map(row, reversed(snapshots)), optional=optional)
+
+
+def recovery_table(recovery: Sequence[RecoveredParts]) -> list[Line]:
+    """Return a table of the parts that a recovery takes from each snapshot, with the newest last."""
+    rows = ([one.snapshot, one.time, format_names(one.parts)] for one in reversed(recovery))
+    return terminal.table(("SNAPSHOT", "TAKEN", "DATA"), rows, optional=("TAKEN",))
 
 
 def window_table(windows: Sequence[RecoverableWindow]) -> list[Line]:

@@ -62,6 +62,7 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     validate(api, kind, manifest)
     rows = [*_describe_point(request), *describe_snapshots(request), *_describe_target(api, subject, target)]
     rows += subject.feature.restore_effects(api, request)
+    rows += (("Leaves out", data) for data in found.left_out)
     if found.target is not None and found.target.warning:
         rows.append(("Warning", found.target.warning))
     terminal.show(terminal.table((), ([terminal.Styled(f"{a}:", "bold"), b] for a, b in rows), prose=True), stderr=True)
@@ -115,13 +116,16 @@ def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> tuple[Place, Li
     place = choose_place(subject, places, flags.destination)
     url = url_of(subject, place)
     terminal.note(f"Reading {url} (from {place.origin})")
-    snapshots = read_bucket(api, subject, place, select=wanted, image=flags.image).snapshots
+    listing = read_bucket(api, subject, place, select=wanted, image=flags.image)
+    snapshots = listing.snapshots
     if not snapshots:
         what = "no complete snapshot" if wanted == LATEST else f"no snapshot {wanted}"
         raise CommandError(f"There is {what} in {url}. `triad backups {subject.argument}` lists the snapshots.")
     if broken := [snapshot for snapshot in snapshots if snapshot.state not in (COMPLETE, PARTIAL)]:
         raise CommandError(f"Snapshot {broken[0].name} is {broken[0].state}. Select another one with --from.")
-    return place, Listing(snapshots=snapshots)
+    others = {url_of(subject, other) for other in places if wanted == LATEST and other.schedule} - {url}
+    unread = (f"whatever is only in {other}, which was not read" for other in sorted(others))
+    return place, Listing(snapshots=snapshots, left_out=(*listing.left_out, *unread))
 
 
 def _describe_point(request: RestoreRequest) -> list[Row]:

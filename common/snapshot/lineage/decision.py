@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.snapshot.coverage import Piece, assemble
-from common.snapshot.lineage.graph import Cluster, Lineage
+from common.snapshot.lineage.graph import Cluster, Descent, Lineage
 from common.snapshot.lineage.model import Ancestry, Branch, Inventory
 from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 
@@ -133,17 +133,14 @@ def _tips(lineage: Lineage, backups: Sequence[StoredSnapshot]) -> list[Cluster]:
         ancestor
         for cluster in clusters
         if select(lineage.backups_of(cluster), LATEST) is not None
-        for ancestor in lineage.ancestors(cluster)
-        if _replaces(lineage, cluster, ancestor)
+        for ancestor, descent in lineage.ancestors(cluster).items()
+        if _replaces(lineage.backups_of(cluster), lineage.backups_of(ancestor), descent)
     }
     return [cluster for cluster in clusters if cluster not in replaced] or clusters[:1]
 
 
-def _replaces(lineage: Lineage, cluster: Cluster, ancestor: Cluster) -> bool:
+def _replaces(own: Sequence[StoredSnapshot], theirs: Sequence[StoredSnapshot], descent: Descent) -> bool:
     """Whether a cluster has a backup with an ancestor's data, and the ancestor has taken no writes since."""
-    descent = lineage.ancestors(cluster)[ancestor]
-    own = lineage.backups_of(cluster)
-    theirs = lineage.backups_of(ancestor)
     if not theirs:
         return True
     if own[0].taken < theirs[0].taken and own[0].taken < descent.time:

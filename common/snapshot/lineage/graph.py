@@ -6,14 +6,15 @@ IDs shows that they are the same cluster. Within a cluster, the later backup is 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Iterable
 from itertools import pairwise
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.snapshot.lineage.model import MAX_ANCESTORS, Ancestry, Branch, Fork, Inventory, OwnerRecord
+from common.snapshot.lineage.model import Ancestry, Branch, Fork, Inventory, OwnerRecord
 from common.snapshot.listing import StoredSnapshot, newest_first
 from common.snapshot.manifest import Owner
 
@@ -48,6 +49,12 @@ class Lineage:
             self._link((branch.owner.uid, *branch.former_uids))
             for fork in branch.ancestry.forks:
                 self._link(fork.ids)
+        self._backups: dict[Cluster, list[StoredSnapshot]] = defaultdict(list)
+        for backup in self.backups:
+            self._backups[self.cluster_of(backup.writer)].append(backup)
+        self._ancestries: dict[Cluster, list[Ancestry]] = defaultdict(list)
+        for branch in self.branches:
+            self._ancestries[self.cluster_of(branch.owner)].append(branch.ancestry)
 
     def cluster(self, *ids: str) -> Cluster:
         """Return the cluster that has these IDs."""
@@ -63,12 +70,12 @@ class Lineage:
 
     def backups_of(self, cluster: Cluster) -> list[StoredSnapshot]:
         """Return a cluster's backups, newest first."""
-        return [backup for backup in self.backups if self.cluster(backup.owner_uid, backup.cluster_id) == cluster]
+        return self._backups[cluster]
 
     def ancestors(self, cluster: Cluster) -> dict[Cluster, Descent]:
         """Return the clusters whose data this one has received, the nearest first."""
         found: dict[Cluster, Descent] = {}
-        pending = [(ancestry, epoch(ancestry.time)) for ancestry in self._ancestries(cluster)]
+        pending = [(ancestry, epoch(ancestry.time)) for ancestry in self._ancestries[cluster]]
         for ancestry, time in pending:
             for fork in ancestry.forks:
                 ancestor = self.cluster(*fork.ids)
@@ -76,7 +83,7 @@ class Lineage:
                     continue
                 found[ancestor] = Descent(fork, time)
                 # What an ancestor restored afterwards never reached this cluster.
-                earlier = (one for one in self._ancestries(ancestor) if epoch(one.time) <= epoch(ancestry.time))
+                earlier = (one for one in self._ancestries[ancestor] if epoch(one.time) <= epoch(ancestry.time))
                 pending.extend((one, time) for one in earlier)
         return found
 
@@ -86,7 +93,7 @@ class Lineage:
 
     def restored_at(self, cluster: Cluster) -> float:
         """Return when a cluster was last restored or promoted, in seconds since the epoch; 0 if unknown."""
-        return max((epoch(ancestry.time) for ancestry in self._ancestries(cluster)), default=0.0)
+        return max((epoch(ancestry.time) for ancestry in self._ancestries[cluster]), default=0.0)
 
     def superseding(self, cluster: Cluster) -> Branch | None:
         """Return the last promotion in a cluster's lineage, unless the cluster has that data or the user ignores it."""
@@ -103,11 +110,8 @@ class Lineage:
         parent = self.cluster_of(backup.writer)
         uids = dict.fromkeys(owner.uid for owner in (backup.writer, *self._owners) if owner.uid in parent)
         nearest = Fork(tuple(uids or sorted(parent))[:MAX_UIDS], backup.time, backup.revision or 0)
-        earlier = (descent.fork for descent in self.ancestors(parent).values())
-        return Ancestry(forks=(nearest, *earlier)[:MAX_ANCESTORS], time=now)
-
-    def _ancestries(self, cluster: Cluster) -> Iterator[Ancestry]:
-        return (branch.ancestry for branch in self.branches if cluster and self.cluster_of(branch.owner) == cluster)
+        earlier = tuple(descent.fork for descent in self.ancestors(parent).values())
+        return Ancestry(forks=(nearest,), time=now).after(Ancestry(forks=earlier))
 
     def _link(self, ids: Iterable[str]) -> None:
         cluster = self.cluster(*ids)

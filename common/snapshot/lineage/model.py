@@ -37,10 +37,11 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
     """Whether the cluster has taken the place of its parent, which must no longer take writes."""
 
     def after(self, previous: Ancestry | None) -> Ancestry:
-        """Return the ancestry of a cluster that had `previous`, and was then restored in place."""
+        """Add the ancestors that the data had before, such as those of a cluster that is restored in place."""
         known = {one for fork in self.forks for one in fork.ids}
         earlier = [fork for fork in (previous.forks if previous else ()) if known.isdisjoint(fork.ids)]
-        return replace(self, forks=(*self.forks, *earlier)[:MAX_ANCESTORS])
+        recent = sorted((*self.forks[1:], *earlier), key=lambda fork: fork.until, reverse=True)
+        return replace(self, forks=(*self.forks[:1], *recent)[:MAX_ANCESTORS])
 
 
 class Branch(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):

@@ -38,8 +38,7 @@ def judge_claim(
     owner = writer.owner
     if owner.is_same(marker):
         return Claim.OWNER
-    restored_in_place = bool(marker.cluster_id) and f"{owner.uid}/{marker.cluster_id}" in former_owners
-    if restored_in_place or f"{marker.uid}/{marker.cluster_id}" in former_owners:
+    if _was_owner(marker, owner, former_owners):
         return Claim.RECREATED
     if owner.uid in (marker.predecessors or ()):
         return Claim.RETURNED
@@ -56,7 +55,16 @@ def judge_claim(
     # The owner itself has no lineage if it was lost in the middle of its recovery.
     holders = (theirs, *map(lineage.cluster, marker.predecessors or ()))
     is_related = any(lineage.are_related(ours, holder) for holder in holders)
-    return Claim.SUCCESSOR if is_related and restored > lineage.restored_at(theirs) else None
+    return Claim.SUCCESSOR if is_related and restored >= lineage.restored_at(theirs) else None
+
+
+def _was_owner(marker: OwnerRecord, owner: Owner, former_owners: Collection[str]) -> bool:
+    if f"{marker.uid}/{marker.cluster_id}" in former_owners:
+        return True
+    if marker.cluster_id:
+        return f"{owner.uid}/{marker.cluster_id}" in former_owners
+    # The prefix was handed over before the data had an ID.
+    return bool(marker.predecessors) and any(former.startswith(f"{marker.uid}/") for former in former_owners)
 
 
 def next_marker(marker: OwnerRecord, owner: Owner, claim: Claim, now: str) -> OwnerRecord:

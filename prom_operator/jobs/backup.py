@@ -17,6 +17,7 @@ from common.snapshot.backends import open_storage
 from common.snapshot.catalog import add_snapshot, upload_object
 from common.snapshot.entrypoint import (
     UploadRequest,
+    bucket_config_from,
     owner_from,
     request_from,
     retry_failures,
@@ -29,6 +30,8 @@ from common.snapshot.result import encode_with_newest
 from common.snapshot.storage import Storage
 from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
 from prom_operator.jobs.archive import block_files, pack, read_blocks
+from prom_operator.jobs.replica_choice import add_replica_options, leave_to_other_replica
+from prom_operator.jobs.shard_identity import shard_owner
 from prom_operator.jobs.volume import WRONG_VOLUME, remove_leftovers, temporary_snapshot, volume_id
 from prom_operator.server.observation.job_results import SnapshotResult, summarize
 
@@ -108,9 +111,12 @@ def while_healthy(
 def main(arguments: Sequence[str]) -> int:
     """Run the snapshot command and return its exit code."""
     options = parser().parse_args(arguments)
+    if (code := leave_to_other_replica(options)) is not None:
+        return code
 
     def work() -> bytes:
         owner = owner_from(options, volume_id(options.data, options.volume_uid))
+        owner = shard_owner(open_storage(bucket_config_from(options)), options.prefix, owner, options.peer_volume_uid)
         result, newest = take_snapshot(request_from(SnapshotRequest, options, owner=owner), timeout=options.patience)
         return encode_with_newest(result, [summarize(manifest) for manifest in newest])
 
@@ -129,4 +135,5 @@ def parser() -> argparse.ArgumentParser:
     # A pod's name is its Job's name plus a suffix.
     command.add_argument("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job")
     command.add_argument("--longest", type=float, default=3600.0, metavar="SECONDS", help="deadline of the Job")
+    add_replica_options(command)
     return command

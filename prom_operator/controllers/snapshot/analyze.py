@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from functools import partial
 
 import msgspec
 
@@ -26,7 +27,7 @@ from common.sdk import (
     admitted_steps,
     timestamp,
 )
-from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
+from common.snapshot.jobs import JobTemplate, build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (
     FINAL_PHASES,
     final_condition,
@@ -50,7 +51,14 @@ from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.snapshot.objects import snapshot_task
-from prom_operator.controllers.snapshot.observation import SnapshotObservation, SnapshotRun, SnapshotSource
+from prom_operator.controllers.snapshot.observation import (
+    FALLBACK,
+    FOLLOW_UP,
+    SnapshotObservation,
+    SnapshotRun,
+    SnapshotSource,
+)
+from prom_operator.controllers.snapshot.replicas import delete_spent_jobs, due_follow_up, fallbacks, follow_up_name
 
 POSSIBLE, SUCCEEDED = "Possible", "Succeeded"
 PROMETHEUS_MISSING = "PrometheusMissing"
@@ -94,8 +102,9 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
         return Plan(status=observed.status, conditions=_final_conditions(observed.status))
     runs = {run.name: run for run in observed.snapshots.runs if not run.schedule}
     sources = (source for source in observed.sources if not _was_added(observed, source))
-    desired = {on_demand_job_name(observed.meta, f"promsnap-{s.replica.shard}"): s for s in sources}
+    desired = {_job_name(observed, source): source for source in sources}
     cleanup = delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set())
+    cleanup += tuple(delete_spent_jobs(observed))
     if runs and runs.keys() >= desired.keys():
         return msgspec.structs.replace(_report_runs(observed, tuple(runs.values())), steps=cleanup)
     if (reason := blocker(observed)) is not None:
@@ -110,10 +119,22 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
     operation = run_operation(OperationType.SNAPSHOT, observed.meta)
     if (reason := waiting_reason(observed.gate, operation, server.name)) is not None:
         return _pending(reason, cleanup)
-    tasks = {name: snapshot_task(s, observed.meta, observed.spec) for name, s in desired.items() if name not in runs}
+    tasks = {name: _on_demand_task(observed, name, s) for name, s in desired.items() if name not in runs}
     steps = (Step(Apply(build_job(name, task)), "Taking an on-demand snapshot") for name, task in tasks.items())
     admitted = admitted_steps(steps, server, operation)
     return _pending(Reason(STARTING, "Creating the snapshot Jobs"), (*cleanup, *admitted))
+
+
+def _job_name(observed: SnapshotObservation, source: SnapshotSource) -> str:
+    first = on_demand_job_name(observed.meta, f"promsnap-{source.replica.shard}")
+    referred = first in observed.jobs and observed.jobs[first].fuller is not None
+    return follow_up_name(first) if referred or follow_up_name(first) in observed.jobs else first
+
+
+def _on_demand_task(observed: SnapshotObservation, name: str, source: SnapshotSource) -> JobTemplate:
+    if name in map(follow_up_name, observed.jobs):
+        return snapshot_task(observed, source)
+    return snapshot_task(observed, source, (source, *(other for other in source.others if not other.down)))
 
 
 def _was_added(observed: SnapshotObservation, source: SnapshotSource) -> bool:
@@ -139,15 +160,13 @@ def _with_possible(plan: Plan) -> Plan:
 
 
 def _scheduled(observed: SnapshotObservation) -> Plan:
-    """Apply one CronJob per shard."""
+    """Apply the CronJobs of each shard."""
     reason = blocker(observed)
     schedules = [_schedule(observed, source) for source in observed.sources]
     condition = snapshot_condition(observed.snapshots, schedules, observed.now, "spec")
     if reason is not None:
         conditions = [condition] if condition is not None and observed.snapshots.schedules else []
         return _blocked(observed, reason, *conditions)
-    names = {cron_job_name(observed.key.name, shard_name(s.replica.shard)): s for s in observed.sources}
-    steps = (Step(Apply(_cron_job(observed, *item)), "Applying the snapshot schedule") for item in names.items())
     awaited = next(filter(None, (_awaited(observed, source) for source in observed.sources)), None)
     waiting = "" if awaited is None else f"The schedule is suspended for {awaited.description}"
     if waiting and condition is not None and condition.status == "True":
@@ -155,7 +174,7 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
         condition = Condition(condition.type, "Unknown", code, f"{waiting}. {condition.message}")
     problem = condition.message if condition is not None and condition.status == "False" else waiting
     return Plan(
-        steps=(*steps, *delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set(names))),
+        steps=tuple(_schedule_steps(observed)),
         conditions=(_possible(), *([condition] if condition is not None else [])),
         status={
             "phase": "Scheduled",
@@ -178,11 +197,30 @@ def _awaited(observed: SnapshotObservation, source: SnapshotSource) -> Operation
     return _WAITING_EDIT if observed.edit_waits and just_ended else source.interruption
 
 
-def _cron_job(observed: SnapshotObservation, name: str, source: SnapshotSource) -> Manifest:
+def _schedule_steps(observed: SnapshotObservation) -> Iterator[Step]:
+    cron_jobs = [manifest for source in observed.sources for manifest in _cron_jobs(observed, source)]
+    yield from (Step(Apply(manifest), "Applying the snapshot schedule") for manifest in cron_jobs)
+    names = {manifest["metadata"]["name"] for manifest in cron_jobs}
+    yield from delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, names)
+    yield from delete_spent_jobs(observed)
+    for source in observed.sources:
+        if (name := due_follow_up(observed, source)) and _awaited(observed, source) is None:
+            job = build_job(name, snapshot_task(observed, source, role=FOLLOW_UP))
+            yield Step(Apply(job), f"Taking the snapshot of {source.replica.pod} instead")
+
+
+def _cron_jobs(observed: SnapshotObservation, source: SnapshotSource) -> Iterator[Manifest]:
+    """A replica whose CronJob is suspended is no peer of the others, which would leave the snapshot to it."""
     spec = observed.spec
-    task = snapshot_task(source, observed.meta, spec)
+    build = partial(build_cron_job, schedule=spec.schedule or "", time_zone=spec.time_zone)
     suspend = spec.suspend or _awaited(observed, source) is not None
-    return build_cron_job(name, task, spec.schedule or "", suspend=suspend, time_zone=spec.time_zone)
+    others = fallbacks(observed, source)
+    peers = [source, *(other for other in others.values() if other.mountable)]
+    name = cron_job_name(observed.key.name, shard_name(source.replica.shard))
+    yield build(name, snapshot_task(observed, source, peers), suspend=suspend)
+    for name, other in others.items():
+        task = snapshot_task(observed, other, peers if other.mountable else [*peers, other], FALLBACK)
+        yield build(name, task, suspend=suspend or not other.mountable)
 
 
 def _schedule(observed: SnapshotObservation, source: SnapshotSource) -> SnapshotSchedule:

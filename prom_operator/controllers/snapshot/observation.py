@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from msgspec import Struct
 
 from common.sdk import Gate, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
@@ -9,6 +11,12 @@ from common.snapshot.observation import OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.prometheus.objects.replica import Replica
+
+SOURCE_LABEL = "triad.dev/source"
+"""The replica that a Job reads, such as `shard-0-replica-1`."""
+ROLE_LABEL = "triad.dev/snapshot-role"
+FALLBACK = "fallback"
+FOLLOW_UP = "follow-up"
 
 SnapshotRun = ObservedRun[SnapshotInfo]
 
@@ -24,9 +32,36 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     """The UID of the replica's PVC."""
     volume_created: float | None = None
     """When that PVC was created, in seconds since the epoch."""
+    volume_bytes: int = 0
+    volume_terminating: bool = False
     image: str
     interruption: Operation | None = None
     """What has stopped the pod, or is about to."""
+    down: bool = False
+    """It is not worth waiting for, if another replica runs."""
+    has_node: bool = False
+    others: tuple[SnapshotSource, ...] = ()
+    """The other replicas of the shard. Set only in the chosen one."""
+
+    @property
+    def mountable(self) -> bool:
+        """Whether a Job can expect to get its volume."""
+        return self.interruption is None and not self.volume_terminating
+
+
+class JobSource(Struct, frozen=True, kw_only=True):
+    """The replica that a Job or CronJob reads."""
+
+    shard: int
+    """-1 if it is unknown."""
+    replica: int
+    created: float
+    """When the Job was created, in seconds since the epoch."""
+    fallback: bool = False
+    """It takes a snapshot only if the chosen replica is down or has less history."""
+    follow_up: bool = False
+    fuller: int | None = None
+    """The replica that it has referred to, instead of taking a snapshot."""
 
 
 class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
@@ -38,6 +73,10 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     sources: tuple[SnapshotSource, ...] = ()
     """One per shard; empty if a Job cannot mount the volumes."""
     snapshots: Snapshots = Snapshots()
+    """Its runs are those that count."""
+    all_runs: tuple[SnapshotRun, ...] = ()
+    jobs: Mapping[str, JobSource] = {}
+    """By name, for all runs."""
     missing_secret: str = ""
     gate: Gate = Gate()
     edit_waits: bool = False

@@ -8,6 +8,7 @@ from common.sdk import timestamp
 from common.snapshot.result import BaseResult
 from common.snapshot.search import NewestBackup
 from common.testing.kubernetes.pods import ProcessExit
+from prom_operator.controllers.snapshot.observation import FALLBACK, ROLE_LABEL
 from prom_operator.jobs.backup import STARTUP_TIMEOUT_SECONDS
 from prom_operator.server.observation.job_results import RestoreResult, SnapshotResult, SnapshotSummary
 
@@ -33,6 +34,8 @@ class FakeJobs:
         return encoded((yield from program(pod)))
 
     def snapshot(self, pod):
+        if pod.labels.get(ROLE_LABEL) == FALLBACK:  # the histories count as equal, so the chosen replica has its turn
+            return SnapshotResult()
         name = urlsplit(pod.option("url")).hostname.partition(".")[0]
         deadline = self.kubernetes.now + STARTUP_TIMEOUT_SECONDS
         while (server := self.kubernetes.pods.get(name)) is None or not server.ready:

@@ -182,9 +182,9 @@ def test_hibernation_keeps_every_acknowledged_sample(replicas, bucket, triad, ki
     def await_schedule(*, suspended):
         def state():
             found = [job["spec"]["suspend"] for job in cluster.list_("batch/v1", "CronJob", namespace)]
-            return State(found == [suspended], str(found))
+            return State(found == [suspended] * 2, str(found))
 
-        eventually(state, 60, "the CronJob")
+        eventually(state, 60, "the CronJobs of both replicas")
 
     with replicas.clients():
         await_schedule(suspended=False)

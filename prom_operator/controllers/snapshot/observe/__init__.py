@@ -30,12 +30,13 @@ from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.snapshot.observation import SnapshotObservation
+from prom_operator.controllers.snapshot.observe.jobs import observe_job_sources
 from prom_operator.controllers.snapshot.observe.sources import (
     is_ready,
     observe_sources,
     running_spec,
-    source_interruptions,
 )
+from prom_operator.controllers.snapshot.replicas import counted_runs
 from prom_operator.server.names import SNAPSHOT_APPLICATION
 from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary
 from prom_operator.server.observation.operations import shard_rollout
@@ -49,13 +50,17 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
     """Return the observed state of a PrometheusSnapshot."""
     spec: PrometheusSnapshotSpec = resource.spec
     snapshots = observe_snapshot_jobs(key, resource, world, (), RESULT_FORMAT)
+    jobs = observe_job_sources(key, world)
+    counted = msgspec.structs.replace(snapshots, runs=counted_runs(snapshots.runs, jobs))
     request = SnapshotObservation(
         key=key,
         meta=resource.metadata,
         spec=spec,
         status=resource.status,
         now=world.now,
-        snapshots=await with_destinations(snapshots, key.namespace, [spec.destination], world),
+        snapshots=await with_destinations(counted, key.namespace, [spec.destination], world),
+        all_runs=snapshots.runs,
+        jobs=jobs,
         missing_secret=missing_secret(key.namespace, spec.destination, world),
     )
     server = Key(PROMETHEUS.key, key.namespace, spec.prometheus_name)
@@ -64,7 +69,9 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         return request
     prometheus = running_spec(found)
     shards = {shard.number: shard for shard in observe_shards(server, world)}
-    sources = tuple(observe_sources(server, found, prometheus, _shard_count(request, prometheus, shards), world))
+    removal_waits = spec.schedule is None or prometheus.paused
+    count = _shard_count(prometheus, shards, removal_waits=removal_waits)
+    sources = tuple(observe_sources(server, found, count, world, removal_waits=removal_waits))
     pending = spec.schedule is None and resource.status.get("phase") not in FINAL_PHASES and not world.offline
     not_ready = [
         s.replica.pod for s in sources if pending and not await is_ready(s, shards.get(s.replica.shard), world)
@@ -79,11 +86,10 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
     )
 
 
-def _shard_count(request: SnapshotObservation, prometheus: PrometheusSpec, shards: Collection[int]) -> int:
+def _shard_count(prometheus: PrometheusSpec, shards: Collection[int], *, removal_waits: bool) -> int:
     """Include the shards whose removal waits for this snapshot, or for the end of a pause."""
     desired = max(1, prometheus.shards)
     retains = (prometheus.shard_retention_policy or {}).get("whenScaled") == "Retain"
-    removal_waits = request.spec.schedule is None or prometheus.paused
     return max(desired, len(shards)) if removal_waits and not retains else desired
 
 
@@ -94,13 +100,12 @@ def live_blocker(admission: Admission, world: World) -> Operation | None:
     resource = world.resource(server)
     if blocker is not None or resource is None or admission.operation.type is not OperationType.SNAPSHOT:
         return blocker
-    interruptions = source_interruptions(server, world)
+    count = max(1, resource.spec.shards)
     for shard in observe_shards(server, world):
-        if shard.number >= max(1, resource.spec.shards):
-            interruptions.pop(f"{shard.name}-0", None)
-        elif shard.deleting or not shard.generation_observed:
+        if shard.number < count and (shard.deleting or not shard.generation_observed):
             return shard_rollout(shard.name, OperationType.RESTART)
-    return next(iter(interruptions.values()), None)
+    sources = observe_sources(server, resource, count, world, removal_waits=True)
+    return next(filter(None, (source.interruption for source in sources)), None)
 
 
 def missing_secret(namespace: str, destination: Destination, world: World) -> str:

@@ -11,12 +11,27 @@ from common.control import accepted_spec
 from common.control.condition import epoch
 from common.control.failures import FAILED
 from common.kube.errors import Forbidden
-from common.sdk import POD, PVC, CustomResource, JsonDict, Key, Manifest, Operation, OperationType, Pod, World
+from common.sdk import (
+    POD,
+    PVC,
+    CustomResource,
+    JsonDict,
+    Key,
+    Manifest,
+    Operation,
+    OperationType,
+    PersistentVolumeClaim,
+    Pod,
+    World,
+)
 from common.snapshot.observe import job_image
 from common.workload.pod_template import find_container
+from common.workload.pvc import observe_pvc
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.snapshot.observation import SnapshotSource
+from prom_operator.controllers.snapshot.observe.jobs import newest_referrals, scheduled_sources
+from prom_operator.controllers.snapshot.replicas import choose_source
 from prom_operator.server.names import SERVER
 from prom_operator.server.observation.operations import shard_rollout, volume_move
 from prom_operator.server.observation.shards import Shard
@@ -25,6 +40,8 @@ from prom_operator.server.observe.shards import observe_shards
 from prom_operator.server.observe.workload import omits_ids
 
 ADMIN_API_FLAG = "--web.enable-admin-api"
+RESTART_SECONDS = 60.0
+"""How long a snapshot waits for a new pod to be ready, before it reads another replica."""
 
 
 def running_spec(server: CustomResource) -> PrometheusSpec:
@@ -38,45 +55,80 @@ def running_spec(server: CustomResource) -> PrometheusSpec:
 
 
 def observe_sources(
-    key: Key, server: CustomResource, spec: PrometheusSpec, shards: int, world: World
+    key: Key, server: CustomResource, shards: int, world: World, *, removal_waits: bool
 ) -> Iterator[SnapshotSource]:
-    """Yield the first replica of each shard, unless a Job cannot mount the volumes."""
+    """Yield the chosen replica of each shard, unless a Job cannot mount the volumes.
+
+    If a scale-down waits for the snapshot, the replicas that it removes are candidates too.
+    """
+    spec = running_spec(server)
     if volume_blocker(key.name, spec) is not None:
         return
     # A securityContext replaces the default one, so on such a platform even older pods have no fixed IDs.
     replaced = world.assigns_uids and bool(spec.security_context)
     assigned = replaced or omits_ids(key, server, world)
-    interruptions = source_interruptions(key, world)
-    expects_pods = spec.replicas > 0 and not (world.offline or server.condition(FAILED))
+    interruptions = _interruptions(key, server, world)
+    deployed = {shard.number: shard.resumed_replicas or shard.desired for shard in observe_shards(key, world)}
+    referrals = newest_referrals(key, world)
+    scheduled = list(scheduled_sources(key, world))
     for shard in range(shards):
-        replica = Replica(key.name, spec, shard, assigned_uids=assigned)
-        pvc = world.store(PVC).get(key.namespace, replica.pvc_name)
-        if expects_pods and world.store(POD).get(key.namespace, replica.pod) is None:
-            interruptions.setdefault(replica.pod, _start_of(replica.pod))
-        yield SnapshotSource(
-            meta=server.metadata,
-            replica=replica,
-            volume_uid=pvc.metadata.uid if pvc is not None else "",
-            volume_created=epoch(pvc.metadata.creation_timestamp) if pvc is not None else None,
-            image=job_image(),
-            interruption=interruptions.get(replica.pod),
-        )
+        count = deployed.get(shard, min(server.spec.replicas, len(world.owned(key, POD))))
+        if not removal_waits:
+            count = min(count, server.spec.replicas)
+        replicas = (Replica(key.name, spec, shard, number, assigned) for number in range(max(1, count)))
+        sources = [_observe_source(replica, server, interruptions.get(replica.pod), world) for replica in replicas]
+        current = {source.replica for source in scheduled if source.shard == shard}
+        yield choose_source(sources, referrals.get(shard), current)
 
 
-def source_interruptions(key: Key, world: World) -> dict[str, Operation]:
-    """Return the operations that have stopped the first replica of a shard or are about to, by its name."""
-    server = world.resource(key)
-    rejected = server is not None and bool(server.condition(FAILED))
+def _observe_source(
+    replica: Replica, server: CustomResource, interruption: Operation | None, world: World
+) -> SnapshotSource:
+    pvc = world.store(PVC).get(server.metadata.namespace, replica.pvc_name)
+    pod: Pod | None = world.store(POD).get(server.metadata.namespace, replica.pod)
+    expects_pods = replica.spec.replicas > 0 and not (world.offline or server.condition(FAILED))
+    if pod is None and expects_pods:
+        interruption = interruption or _start_of(replica.pod)
+    return SnapshotSource(
+        meta=server.metadata,
+        replica=replica,
+        volume_uid=pvc.metadata.uid if pvc is not None else "",
+        volume_created=epoch(pvc.metadata.creation_timestamp) if pvc is not None else None,
+        volume_bytes=observe_pvc(pvc).least if pvc is not None else 0,
+        volume_terminating=pvc is not None and pvc.metadata.deletion_timestamp is not None,
+        image=job_image(),
+        interruption=interruption,
+        down=_is_down(pod, pvc, interruption, world.now),
+        has_node=pod is not None and bool(pod.spec.node_name),
+    )
+
+
+def _is_down(pod: Pod | None, pvc: PersistentVolumeClaim | None, interruption: Operation | None, now: float) -> bool:
+    """A rollout, a move and a quick restart are worth waiting for."""
+    if pvc is not None and pvc.metadata.deletion_timestamp is not None:  # no new pod can mount it
+        return interruption is None or interruption.type is not OperationType.VOLUME_MOVE
+    if pod is None or pod.metadata.deletion_timestamp is not None:
+        return interruption is None
+    if interruption == _start_of(pod.metadata.name):
+        return now > (epoch(pod.metadata.creation_timestamp) or now) + RESTART_SECONDS
+    return interruption is None and not pod.ready
+
+
+def _interruptions(key: Key, server: CustomResource, world: World) -> dict[str, Operation]:
+    """Return the operations that have stopped a replica or are about to, by its name."""
     found = {}
     for shard in observe_shards(key, world):
-        name = f"{shard.name}-0"
-        first = next((pod for pod in shard.pods if pod.ordinal == 0), None)
-        if shard.rolling and (first is None or first.outdated) and not _is_stalled(shard, pods_rejected=rejected):
-            found[name] = shard_rollout(shard.name, OperationType.RESTART)
-        elif first is not None and (first.starting or first.stopping):
-            found[name] = _start_of(name)
+        rolling = shard.rolling and not _is_stalled(shard, pods_rejected=bool(server.condition(FAILED)))
+        pods = {pod.ordinal: pod for pod in shard.pods}
+        for ordinal in range(max(1, shard.desired)):
+            name = f"{shard.name}-{ordinal}"
+            pod = pods.get(ordinal)
+            if rolling and (pod is None or pod.outdated or pod.starting):
+                found[name] = shard_rollout(shard.name, OperationType.RESTART)
+            elif pod is not None and (pod.starting or pod.stopping):
+                found[name] = _start_of(name)
     move = observe_move(key, world)
-    if move is not None and move.record.pod.endswith("-0") and (move.stops_pod or not move.pod_uid):
+    if move is not None and (move.stops_pod or not move.pod_uid):
         found[move.record.pod] = volume_move(move.record.pod, started=True)
     return found
 

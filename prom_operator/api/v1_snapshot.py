@@ -11,7 +11,15 @@ from msgspec import Struct
 
 from common.resources.fields import ObjectName, StatusMessage
 from common.sdk import Column, Destination, JobSettings, Readiness, Resource, Retention, doc
-from common.snapshot.api import CronSchedule, LastSnapshotTime, SnapshotTime, StatusBucket, TimeZone
+from common.snapshot.api import (
+    CopySchedule,
+    CopyStatuses,
+    CronSchedule,
+    LastSnapshotTime,
+    SnapshotTime,
+    StatusBucket,
+    TimeZone,
+)
 from common.snapshot.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 
@@ -25,6 +33,7 @@ class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
     retention: Retention = Retention()
     time_zone: TimeZone = None
     jobs: JobSettings = JobSettings()
+    copy: CopySchedule | None = None
 
     @property
     def cluster_name(self) -> str:
@@ -62,6 +71,7 @@ class PrometheusSnapshotStatus(BaseRunStatus, rename="camel", frozen=True):
     bucket: StatusBucket = ""
     snapshots: Annotated[list[SnapshotInfo], doc("Stored snapshots, newest first.")] = []  # noqa: RUF012
     last_snapshot_time: LastSnapshotTime = ""
+    copies: CopyStatuses = []  # noqa: RUF012
 
 
 KIND = run_kind(

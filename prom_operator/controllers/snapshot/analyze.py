@@ -27,6 +27,7 @@ from common.sdk import (
     admitted_steps,
     timestamp,
 )
+from common.snapshot.copies.rules import INVALID_COPY, copy_steps, with_copy_status
 from common.snapshot.jobs import JobTemplate, build_cron_job, build_job, cron_job_name, on_demand_job_name
 from common.snapshot.on_demand import (
     FINAL_PHASES,
@@ -70,7 +71,9 @@ _WAITING_EDIT = Operation(OperationType.RESTART, "an edit of the Prometheus")
 
 def analyze_snapshot(observed: SnapshotObservation) -> Plan:
     """Return the plan for a PrometheusSnapshot."""
-    return _on_demand(observed) if observed.spec.schedule is None else _scheduled(observed)
+    if observed.spec.schedule is None:
+        return _on_demand(observed)
+    return with_copy_status(_scheduled(observed), observed.snapshots, idle=observed.hibernated)
 
 
 def blocker(observed: SnapshotObservation) -> Reason | None:
@@ -81,6 +84,8 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
     if schedule is not None and (problem := schedule_error(schedule, observed.spec.time_zone)):
         field = "spec.timeZone" if time_zone_error(observed.spec.time_zone) else "spec.schedule"
         return Reason(INVALID_SCHEDULE, f"spec.schedule {schedule!r} is invalid: {problem}", field)
+    if schedule is None and observed.spec.copy is not None:
+        return Reason(INVALID_COPY, "spec.copy needs spec.schedule; add one, or use `triad backups copy`", "spec.copy")
     if prometheus is None:
         message = f"Prometheus {name} does not exist in this namespace or is invalid"
         return Reason(PROMETHEUS_MISSING, message, "spec.prometheusName")
@@ -104,7 +109,7 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
     sources = (source for source in observed.sources if not _was_added(observed, source))
     desired = {_job_name(observed, source): source for source in sources}
     cleanup = delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set())
-    cleanup += tuple(delete_spent_jobs(observed))
+    cleanup += (*delete_spent_jobs(observed), *copy_steps(observed.snapshots))
     if runs and runs.keys() >= desired.keys():
         return msgspec.structs.replace(_report_runs(observed, tuple(runs.values())), steps=cleanup)
     if (reason := blocker(observed)) is not None:
@@ -202,6 +207,7 @@ def _schedule_steps(observed: SnapshotObservation) -> Iterator[Step]:
     yield from (Step(Apply(manifest), "Applying the snapshot schedule") for manifest in cron_jobs)
     names = {manifest["metadata"]["name"] for manifest in cron_jobs}
     yield from delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, names)
+    yield from copy_steps(observed.snapshots, suspend=observed.hibernated or not observed.deployed)
     yield from delete_spent_jobs(observed)
     for source in observed.sources:
         if (name := due_follow_up(observed, source)) and _awaited(observed, source) is None:

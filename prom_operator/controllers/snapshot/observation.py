@@ -77,6 +77,8 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     all_runs: tuple[SnapshotRun, ...] = ()
     jobs: Mapping[str, JobSource] = {}
     """By name, for all runs."""
+    deployed: bool = False
+    """Whether the Prometheus has a StatefulSet, which it gets only after its initial restore."""
     missing_secret: str = ""
     gate: Gate = Gate()
     edit_waits: bool = False

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.control.retained import WHEN_DELETED, WHEN_SCALED
 from common.sdk import CustomResource, Key, Retained, World
+from common.snapshot.copies.observation import COPY_LABEL
 from common.snapshot.limits import backup_limits
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 
@@ -12,6 +13,7 @@ def retained(key: Key, resource: CustomResource, world: World) -> Retained:
     """Return what a resource of any kind retains. The policy also covers surplus shards and adopted StatefulSets."""
     spec = resource.spec
     if isinstance(spec, PrometheusSnapshotSpec):
-        return Retained(backups=lambda labels: backup_limits(spec.retention))
+        of_copy = backup_limits(spec.copy.retention) if spec.copy is not None else None
+        return Retained(backups=lambda labels: of_copy if COPY_LABEL in labels else backup_limits(spec.retention))
     policy = getattr(spec, "persistent_volume_claim_retention_policy", None) or {}
     return Retained(volumes=lambda name: [when for when in (WHEN_DELETED, WHEN_SCALED) if policy.get(when) != "Delete"])

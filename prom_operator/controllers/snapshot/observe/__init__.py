@@ -30,6 +30,7 @@ from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.snapshot.observation import SnapshotObservation
+from prom_operator.controllers.snapshot.observe.copies import with_copy
 from prom_operator.controllers.snapshot.observe.jobs import observe_job_sources
 from prom_operator.controllers.snapshot.observe.sources import (
     is_ready,
@@ -50,6 +51,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
     """Return the observed state of a PrometheusSnapshot."""
     spec: PrometheusSnapshotSpec = resource.spec
     snapshots = observe_snapshot_jobs(key, resource, world, (), RESULT_FORMAT)
+    snapshots = with_copy(snapshots, key, resource, world)
     jobs = observe_job_sources(key, world)
     counted = msgspec.structs.replace(snapshots, runs=counted_runs(snapshots.runs, jobs))
     request = SnapshotObservation(
@@ -80,6 +82,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         request,
         prometheus=prometheus,
         sources=sources,
+        deployed=bool(shards) or world.offline,
         not_ready=tuple(not_ready),
         gate=cached_gate(server, world),
         edit_waits=found.condition("Reconciled").get("reason") in (OPERATION_WAITS, CONFIGURATION_WAITS),

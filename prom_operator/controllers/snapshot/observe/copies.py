@@ -1,0 +1,34 @@
+"""Observes the scheduled copy of a PrometheusSnapshot."""
+
+from __future__ import annotations
+
+from common.sdk import CustomResource, Key, SnapshotSchedule, World
+from common.snapshot.copies.observation import CopyPod
+from common.snapshot.copies.observe import with_copies
+from common.workload.names import labels
+from prom_operator.api.v1 import KIND as PROMETHEUS
+from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
+from prom_operator.controllers.snapshot.observation import Snapshots
+from prom_operator.controllers.snapshot.observe.sources import observe_sources
+from prom_operator.server.names import OPERATOR, SNAPSHOT_APPLICATION
+
+
+def with_copy(snapshots: Snapshots, key: Key, resource: CustomResource, world: World) -> Snapshots:
+    """Add the copy. One Job copies all shards, and mounts no volume of the Prometheus."""
+    spec: PrometheusSnapshotSpec = resource.spec
+    name = spec.prometheus_name
+    server_key = Key(PROMETHEUS.key, key.namespace, name)
+    server = world.resource(server_key)
+    source = None
+    if spec.copy is not None and server is not None and server.spec is not None:
+        source = next(observe_sources(server_key, server, 1, world, removal_waits=False), None)
+    pod_labels = labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    pod = CopyPod("prom_operator", pod_labels, source.replica.pod_template if source else {}, spec.jobs)
+    schedule = SnapshotSchedule(
+        name=key.name,
+        schedule=spec.schedule or "",
+        destination=spec.destination,
+        time_zone=spec.time_zone,
+        copy=spec.copy,
+    )
+    return with_copies(snapshots, resource, world, [schedule] if spec.schedule else [], pod, cluster=name, path="spec")

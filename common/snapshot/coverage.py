@@ -32,7 +32,7 @@ class Part(Struct, frozen=True, rename="camel", omit_defaults=True):
     horizon: int = 0
     """The application's own retention has deleted the data before this time, in milliseconds since the epoch."""
     resolution: int = 0
-    """A range of up to this many milliseconds does not count as missing, because replicas differ by as much."""
+    """The edge of a range does not count as missing up to this many milliseconds, because replicas differ."""
 
     def __str__(self) -> str:
         if not self.ranges:
@@ -96,10 +96,12 @@ def assemble(newest_first: Iterable[B]) -> list[Piece[B]]:
             elif part.name not in series:
                 series[part.name] = part
                 needed.append(part)
-            elif gaps := _uncovered(part.ranges, series[part.name]):
+            else:
                 known = series[part.name]
-                series[part.name] = replace(known, ranges=merge_ranges((*known.ranges, *gaps)))
-                needed.append(replace(part, ranges=gaps))
+                if gaps := _uncovered(part.ranges, known):
+                    needed.append(replace(part, ranges=gaps))
+                horizon = max(known.horizon, part.horizon)
+                series[part.name] = replace(known, ranges=merge_ranges((*known.ranges, *gaps)), horizon=horizon)
         if needed:
             pieces.append(Piece(backup, tuple(needed)))
         scopes.add((coverage.scope, coverage.missing))
@@ -159,10 +161,11 @@ def _compile(pattern: str) -> re.Pattern[str]:
 
 def _uncovered(ranges: Iterable[TimeRange], known: Part) -> tuple[TimeRange, ...]:
     gaps: list[TimeRange] = []
-    for first, end in merge_ranges(ranges):
+    whole = merge_ranges(ranges)
+    for first, end in whole:
         start = max(first, known.horizon)
         for known_start, known_end in merge_ranges(known.ranges):
             gaps.append((start, min(end, known_start)))
             start = max(start, known_end)
         gaps.append((start, end))
-    return tuple((start, end) for start, end in gaps if end - start > known.resolution)
+    return tuple((start, end) for start, end in gaps if end - start > known.resolution or (start, end) in whole)

@@ -1,10 +1,11 @@
-"""The results that snapshot and restore Jobs write to their termination messages."""
+"""The results that Jobs write to their termination messages, and the sources that a restore Job is given."""
 
 from __future__ import annotations
 
 from msgspec import Struct
 
 from common.sdk import BaseResult
+from common.snapshot.lineage.model import Ancestry
 from common.snapshot.manifest import Manifest
 
 
@@ -25,6 +26,8 @@ class SnapshotResult(BaseResult, frozen=True, kw_only=True):
     bucket: str = ""
     shard: int = 0
     taken: SnapshotSummary | None = None
+    uploaded: int = 0
+    """The bytes that an incremental snapshot has added."""
     deleted: int = 0
     """The number of snapshots that retention deleted."""
     warning: str = ""
@@ -40,10 +43,48 @@ def summarize(manifest: Manifest) -> SnapshotSummary:
     )
 
 
+class RestoreSource(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):
+    """The snapshots of one Prometheus in one destination."""
+
+    place: dict[str, str | bool | None]
+    """The options with which a Job opens the destination, such as `bucket` and `s3-endpoint`."""
+    prefix: str
+    """The prefix that all shards share."""
+    ids: tuple[str, ...] = ()
+    """Its IDs in the lineage. Without any, the Job takes the latest Prometheus there, and its ancestors."""
+    until: str = ""
+    """With `ids`, the time after which its snapshots are not part of the data."""
+
+
+class RestoredPart(Struct, frozen=True, array_like=True):
+    """The samples that came from one snapshot. Their range is in milliseconds since the epoch."""
+
+    key: str
+    time: str
+    min_time: int
+    max_time: int
+
+
 class RestoreResult(BaseResult, frozen=True, kw_only=True):
     """The result of restoring one volume."""
 
     key: str = ""
-    """The snapshot that was restored."""
+    """The newest snapshot that was restored; empty if the shard has none."""
     version: str = ""
-    """The version of the server that took it."""
+    """The highest version of the servers that took the snapshots."""
+    shard: int = 0
+    parts: tuple[RestoredPart, ...] = ()
+    """Newest first, as many as fit in the message."""
+    more_parts: int = 0
+    """The number of parts that did not fit."""
+    left_out: tuple[str, ...] = ()
+    """What the backups hold and the new server does not get, and why."""
+    ancestry: Ancestry | None = None
+
+
+class DrillResult(BaseResult, frozen=True, kw_only=True):
+    """The result of one shard's restore drill."""
+
+    key: str = ""
+    note: str = ""
+    """What was checked."""

@@ -20,8 +20,9 @@ from pathlib import Path
 
 from common.sdk import Failure
 from common.snapshot import failure
-from common.snapshot.storage import HashingStream, Storage
+from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import fsync_path, remove
+from etcd_operator.jobs.background_hash import BackgroundSha256
 
 DATA_FOLDER, STANDBY_FOLDER = "data", "standby"
 SPARE_BYTES = 192 << 20
@@ -156,25 +157,32 @@ def remove_old_data(folder: Path) -> list[str]:
 def download_verified(
     bucket: Storage, key: str, sha256: str, file: Path, on_chunk: Callable[[], None] = lambda: None
 ) -> None:
-    """Write an object to a file, decrypted, if the result has the expected SHA-256. Raises Failure."""
-    part, stream = file.with_suffix(".part"), HashingStream(bucket.contents(key))
+    """Write an object to a file, decrypted, if the result has the expected SHA-256. Raises Failure.
+
+    The file is not synced, because it is only the input of the next step. After a restart, verify or replace it.
+    """
+    part = file.with_suffix(".part")
+    checksum = BackgroundSha256()
 
     def chunks() -> Iterator[bytes]:
-        for chunk in stream:
+        for chunk in bucket.contents(key):
+            checksum.update(chunk)
             on_chunk()
             yield chunk
 
-    write_file(part, chunks())
-    if stream.sha256 != sha256:
+    write_file(part, chunks(), sync=False)
+    if (found := checksum.digest().hex()) != sha256:
+        size = part.stat().st_size
         remove(part)
         message = f"{bucket.name}/{key} has changed since it was selected"
-        raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {stream.size} bytes, SHA-256 {stream.sha256}")
+        raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {size} bytes, SHA-256 {found}")
     part.rename(file)
 
 
-def write_file(file: Path, chunks: Iterable[bytes]) -> None:
-    """Write a file and sync it to the volume."""
+def write_file(file: Path, chunks: Iterable[bytes], *, sync: bool = True) -> None:
+    """Write a file, and by default sync it to the volume."""
     with file.open("wb") as out:
         out.writelines(chunks)
-        out.flush()
-        os.fsync(out.fileno())
+        if sync:
+            out.flush()
+            os.fsync(out.fileno())

@@ -7,13 +7,13 @@ Sources: bbolt internal/common (page.go, meta.go, inode.go); etcd server/storage
 
 from __future__ import annotations
 
-import hashlib
 import struct
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
 from common.sdk import Failure
 from common.snapshot.failure import CHECKSUM_MISMATCH
+from etcd_operator.jobs.background_hash import BackgroundSha256
 
 DIGEST_BYTES = 32
 STREAM_CUT = "StreamCut"
@@ -42,7 +42,7 @@ class VerifiedStream:
 
     def __init__(self, blobs: Iterable[bytes]) -> None:
         self._blobs = blobs
-        self._database = hashlib.sha256()
+        self._hash = BackgroundSha256()
         self._tail = b""
         self.size = 0
         self.sha256 = ""
@@ -54,20 +54,19 @@ class VerifiedStream:
             self.size += len(blob)
             pending = self._tail + blob if len(blob) < DIGEST_BYTES else b""
             if pending:
-                self._database.update(pending[:-DIGEST_BYTES])
+                self._hash.update(pending[:-DIGEST_BYTES])
                 self._tail = pending[-DIGEST_BYTES:]
             else:
-                self._database.update(self._tail)
-                self._database.update(memoryview(blob)[:-DIGEST_BYTES])
+                self._hash.update(self._tail)
+                self._hash.update(memoryview(blob)[:-DIGEST_BYTES])
                 self._tail = blob[-DIGEST_BYTES:]
             yield blob
-        whole = self._database.copy()
-        whole.update(self._tail)
         if self.size <= DIGEST_BYTES:
             raise Failure(STREAM_CUT, f"The snapshot ended after only {self.size} bytes")
-        if self._tail != self._database.digest():
+        if self._tail != self._hash.digest():
             raise Failure(CHECKSUM_MISMATCH, f"The snapshot's checksum does not match its {self.size} bytes")
-        self.sha256 = whole.hexdigest()
+        self._hash.update(self._tail)
+        self.sha256 = self._hash.digest().hex()
 
 
 def read_revision(read: ReadRange) -> int:

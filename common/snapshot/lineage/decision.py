@@ -32,6 +32,8 @@ class Intent(Struct, frozen=True, kw_only=True):
     promote: bool = False
     chosen: str = ""
     """An ID of the cluster whose backups the user has chosen."""
+    is_running: bool = False
+    """Whether the chosen cluster itself asks, so that its descendants are only copies."""
     ignored_promotion: str = ""
     """The time of a promotion that the user overrules."""
 
@@ -116,7 +118,8 @@ def latest(inventory: Inventory, own_id: str = "", now: str = "") -> Decision:
     """
     lineage = Lineage(inventory)
     own = select(lineage.backups_of(lineage.cluster(own_id)), LATEST) if own_id else None
-    return decide(Intent(chosen=own_id if own is not None and not own.empty else ""), {"-": inventory}, now)
+    intent = Intent(chosen=own_id, is_running=True) if own is not None and not own.empty else Intent()
+    return decide(intent, {"-": inventory}, now)
 
 
 def pieces(sources: Sequence[Source], backups: Sequence[StoredSnapshot]) -> list[Piece[StoredSnapshot]]:
@@ -155,7 +158,7 @@ def _select(lineage: Lineage, intent: Intent, tips: Sequence[Cluster], read: Map
     if chosen and select(lineage.backups_of(chosen), LATEST) is not None:
         # The choice may stay in Git. After the next loss, it must not bring back the same old data.
         heirs = [tip for tip in tips if chosen in lineage.ancestors(tip)]
-        return chosen if chosen in tips else _newest(lineage, heirs) or chosen
+        return chosen if intent.is_running or chosen in tips else _newest(lineage, heirs) or chosen
     if not intent.follows:
         return _newest(lineage, tips)
     followed = _newest(lineage, _tips(lineage, read[intent.follows].backups))

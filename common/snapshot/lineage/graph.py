@@ -45,8 +45,12 @@ class Lineage:
         self._owners = list(dict.fromkeys(known))
         for owner in self._owners:
             self._link((owner.uid, owner.cluster_id))
+        first_uids: dict[tuple[str, Ancestry], str] = {}
         for branch in self.branches:
-            self._link((branch.owner.uid, *branch.former_uids))
+            uid = branch.owner.uid
+            self._link((uid, *branch.former_uids))
+            if branch.ancestry.time:  # a recreated resource records the same restore again
+                self._link((uid, first_uids.setdefault((str(branch.owner), branch.ancestry), uid)))
             for fork in branch.ancestry.forks:
                 self._link(fork.ids)
         self._backups: dict[Cluster, list[StoredSnapshot]] = defaultdict(list)
@@ -102,6 +106,8 @@ class Lineage:
         line = {cluster, *self.ancestors(cluster)}
         if last is None or self.cluster_of(last.owner) in line:
             return None
+        if epoch(self._last_promotion(cluster)) > epoch(last.ancestry.time):
+            return None
         ignored = (branch.ignored_promotion for branch in self.branches if self.cluster_of(branch.owner) in line)
         return None if last.ancestry.time in ignored else last
 
@@ -111,7 +117,11 @@ class Lineage:
         uids = dict.fromkeys(owner.uid for owner in (backup.writer, *self._owners) if owner.uid in parent)
         nearest = Fork(tuple(uids or sorted(parent))[:MAX_UIDS], backup.time, backup.revision or 0)
         earlier = tuple(descent.fork for descent in self.ancestors(parent).values())
-        return Ancestry(forks=(nearest,), time=now).after(Ancestry(forks=earlier))
+        inherited = Ancestry(forks=earlier, earlier_promotion=self._last_promotion(parent))
+        return Ancestry(forks=(nearest,), time=now).after(inherited)
+
+    def _last_promotion(self, cluster: Cluster) -> str:
+        return max((ancestry.last_promotion for ancestry in self._ancestries[cluster]), default="")
 
     def _link(self, ids: Iterable[str]) -> None:
         cluster = self.cluster(*ids)

@@ -8,6 +8,7 @@ import msgspec
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
+from common.control.condition import epoch
 from common.snapshot.listing import StoredSnapshot
 from common.snapshot.manifest import Owner
 
@@ -35,13 +36,25 @@ class Ancestry(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
     """When the backup was selected or the standby was promoted."""
     promoted: bool = False
     """Whether the cluster has taken the place of its parent, which must no longer take writes."""
+    earlier_promotion: Time = ""
+    """The last promotion that led to this data before, whose own record a destination may lack."""
+
+    def __post_init__(self) -> None:
+        for time in (self.time, self.earlier_promotion, *(fork.until for fork in self.forks)):
+            epoch(time)  # makes the decoding of a damaged record fail
+
+    @property
+    def last_promotion(self) -> str:
+        """The time of the last promotion that led to this data, if any."""
+        return self.time if self.promoted else self.earlier_promotion
 
     def after(self, previous: Ancestry | None) -> Ancestry:
         """Add the ancestors that the data had before, such as those of a cluster that is restored in place."""
         known = {one for fork in self.forks for one in fork.ids}
         earlier = [fork for fork in (previous.forks if previous else ()) if known.isdisjoint(fork.ids)]
         recent = sorted((*self.forks[1:], *earlier), key=lambda fork: fork.until, reverse=True)
-        return replace(self, forks=(*self.forks[:1], *recent)[:MAX_ANCESTORS])
+        promotion = max(self.earlier_promotion, previous.last_promotion if previous else "")
+        return replace(self, forks=(*self.forks[:1], *recent)[:MAX_ANCESTORS], earlier_promotion=promotion)
 
 
 class Branch(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=True):

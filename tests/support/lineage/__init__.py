@@ -1,0 +1,1 @@
+"""A seeded simulation of clusters that are backed up, lost and recovered through the real lineage."""

@@ -1,0 +1,89 @@
+"""The cases in which two clusters have data. test_decision_sequences.py has those with one writer at a time."""
+
+import pytest
+from msgspec.structs import replace
+
+from common.snapshot.lineage.decision import Action, Intent, decide, latest
+from common.snapshot.lineage.graph import derived_branches
+from common.snapshot.lineage.model import Branch, OwnerRecord
+from common.snapshot.listing import CORRUPT
+from tests.support.lineage.records import at, backup, branch, holding, owner
+
+PROMOTION = branch("b", 2, "a", 1, revision=7, promoted=True, name="dr")
+BOTH_WROTE = (backup("a", 1), branch("b", 2, "a", 1), backup("a", 3), backup("b", 4))
+
+
+def answer(*own, followed=None, **intent):
+    """The action, the backup to start from, and the backups that are reported as left out."""
+    destinations = {"own": holding(*own)} | ({} if followed is None else {"primary": holding(*followed)})
+    decision = decide(Intent(follows="" if followed is None else "primary", **intent), destinations)
+    first = decision.sources[0].newest.name if decision.sources else ""
+    return decision.action, first, [source.newest.name for source in decision.left_out]
+
+
+def test_cluster_that_started_empty_does_not_hide_the_earlier_one():
+    assert answer(backup("a", 1), backup("b", 2)) == (Action.RESTORE, "b-2", ["a-1"])
+    assert answer(backup("a", 1), backup("b", 2, empty=True)) == (Action.RESTORE, "a-1", [])
+
+
+def test_user_chooses_between_branches_that_both_have_writes():
+    assert answer(*BOTH_WROTE) == (Action.WAIT, "b-4", ["a-3"])
+    assert answer(*BOTH_WROTE, chosen="typo")[0] is Action.WAIT
+    assert answer(*BOTH_WROTE, chosen="a") == (Action.RESTORE, "a-3", ["b-4"])
+    assert answer(*BOTH_WROTE, chosen="b") == (Action.RESTORE, "b-4", ["a-3"])
+
+
+def test_choice_that_stays_in_git_recovers_the_newer_data_next_time():
+    later = (branch("c", 5, "a", 3), backup("c", 6))
+    assert answer(*BOTH_WROTE, *later, chosen="a") == (Action.RESTORE, "c-6", ["b-4"])
+
+
+def test_backups_after_a_deliberate_restore_point_are_no_source():
+    decision = decide(
+        Intent(), {"own": holding(backup("a", 1), backup("a", 2), branch("b", 3, "a", 1), backup("b", 4))}
+    )
+    assert [source.newest.name for source in decision.sources] == ["b-4", "a-1"]
+
+
+def test_successor_with_only_corrupt_backups_is_named():
+    records = (backup("a", 1), branch("b", 2, "a", 1), backup("b", 3, state=CORRUPT))
+    assert answer(*records) == (Action.RESTORE, "a-1", ["b-3"])
+    assert answer(*records[1:])[0] is Action.WAIT
+
+
+def test_superseded_primary_waits_unless_the_user_overrules_the_promotion():
+    assert answer(backup("a", 1), PROMOTION)[0] is Action.WAIT
+    assert answer(backup("a", 1), PROMOTION, ignored_promotion=at(2))[0] is Action.RESTORE
+    assert answer(backup("a", 1), PROMOTION, Branch(owner=owner("a"), ignored_promotion=at(2)))[0] is Action.RESTORE
+
+
+def test_idle_old_primary_is_not_newer_than_its_promoted_standby():
+    found = answer(PROMOTION, backup("b", 3), followed=[backup("a", 9, revision=7)])
+    assert found == (Action.RESTORE, "b-3", [])
+
+
+@pytest.mark.parametrize(("promote", "action"), [(False, Action.FOLLOW), (True, Action.WAIT)])
+def test_standby_names_its_own_backup_if_the_primary_has_writes_too(promote, action):
+    found = answer(PROMOTION, backup("b", 3), followed=[backup("a", 9, revision=8)], promote=promote)
+    assert found == (action, "a-9", ["b-3"])
+
+
+def test_standby_never_starts_empty():
+    assert answer(followed=[], promote=True) == (Action.FOLLOW, "", [])
+
+
+def test_promotion_record_without_a_uid_is_linked_by_the_name():
+    released = replace(PROMOTION, owner=owner("", "dr"))
+    assert answer(backup("b", 3, owner="ns/dr"), followed=[backup("a", 1), released]) == (Action.RESTORE, "b-3", [])
+    assert answer(backup("a", 1), released)[0] is Action.WAIT
+
+
+def test_owner_marker_of_a_release_without_records_gives_the_ancestry():
+    derived = derived_branches(OwnerRecord(uid="c", predecessors=("a", "b")))
+    assert answer(backup("a", 1), backup("c", 3), *derived) == (Action.RESTORE, "c-3", [])
+
+
+def test_running_cluster_gets_its_own_latest_backup_and_not_that_of_its_copy():
+    inventory = holding(backup("a", 1), branch("b", 2, "a", 1), backup("b", 3))
+    assert latest(inventory, "a").sources[0].newest.name == "a-1"
+    assert latest(inventory, "new").sources[0].newest.name == "b-3"

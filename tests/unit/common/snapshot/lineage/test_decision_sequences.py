@@ -1,0 +1,32 @@
+"""After any sequence of backups, losses, restores and promotions, the same manifest brings back all saved data."""
+
+import os
+from collections import Counter
+
+import pytest
+
+from tests.support.lineage.databases import KeyValueStore, SearchEngine, TimeSeriesStore
+from tests.support.lineage.sites import Sites
+
+SEEDS = int(os.environ.get("LINEAGE_SEEDS", "60"))
+STEPS = 40
+EVERYWHERE = {"loss", "loss during a recovery", "interruption", "recreation", "refused copy"}
+REACHED = {
+    KeyValueStore: {"promotion", "failback", "promoted, then lost", "old primary returns", "restore in place"},
+    SearchEngine: {"recovery from several backups"},
+    TimeSeriesStore: {"recovery from several backups", "kept for its coverage"},
+}
+
+
+@pytest.mark.parametrize("model", REACHED)
+def test_recovery_has_all_that_was_backed_up(model):
+    done = Counter()
+    for seed in range(SEEDS):
+        sites = Sites(seed, model)
+        try:
+            sites.run(STEPS)
+        except Exception as error:
+            error.add_note(f"Seed {seed}, tick {sites.tick}")
+            raise
+        done += sites.done
+    assert done.keys() >= EVERYWHERE | REACHED[model]

@@ -146,6 +146,7 @@ nav:
           - Google Cloud: google-cloud.md
           - Volumes: backup-volumes.md
           - Encrypt backups: encryption.md
+          - Recover a lost cluster: disaster-recovery.md
           - Configure Jobs: jobs.md
       - Secure:
           - Give teams access: security.md

@@ -149,6 +149,11 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     promote: bool = False
     """Whether a standby is to be promoted."""
 
+    @property
+    def followed(self) -> str:
+        """The name of the location that a standby follows, or an empty string."""
+        return next((name for name, location in self.locations.items() if location.role == "followed"), "")
+
     @cached_property
     def inventories(self) -> dict[str, Inventory | None]:
         """What each location holds, or None until it has been read."""
@@ -161,7 +166,7 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         if not self.locations:
             return Decision(action=Action.WAIT)
         intent = Intent(
-            follows=next((name for name, location in self.locations.items() if location.role == "followed"), ""),
+            follows=self.followed,
             promote=self.promote,
             chosen=self.meta.annotations.get(messages.CHOICE_ANNOTATION, ""),
             ignored_promotion=self.meta.annotations.get(messages.IGNORE_PROMOTION, ""),

@@ -79,8 +79,10 @@ def _condition(search: BackupSearch, application: Application, *, awaited: bool,
     if reported is None and not (search.locations and (search.recent or search.jobs)):
         return None
     dismissed = search.meta.annotations.get(DISMISS_ANNOTATION) == "true"
-    if reported is not None and reported.status == "True" and reported.reason in (SELECTED, LEFT_OUT) and not dismissed:
-        return Condition(CONDITION, "True", LEFT_OUT, reported.message)
+    if reported is not None and reported.status == "True" and not dismissed:
+        was_used = reported.reason == SELECTED and (has_data or search.followed)
+        if was_used or reported.reason == LEFT_OUT:
+            return Condition(CONDITION, "True", LEFT_OUT, reported.message)
     if has_data:
         return Condition(CONDITION, "False", "NotStartedEmpty", "The cluster has restored or existing data")
     if dismissed:
@@ -107,11 +109,9 @@ def _selection(search: BackupSearch) -> Condition:
 def _unused_backups(search: BackupSearch, application: Application) -> Condition:
     """Return what a cluster that did not wait for the search has missed."""
     decision = search.decision
-    if any(location.role == "followed" for location in search.locations.values()):
+    if search.followed:
         unused = [*decision.sources[:1], *decision.left_out]
-        followed = {
-            source.ids for source in decision.sources if search.locations[source.destination].role == "followed"
-        }
+        followed = {source.ids for source in decision.sources if source.destination == search.followed}
         if unused := [source for source in unused if source.ids not in followed]:
             message = f"The cluster follows the backup of its primary. {_left_out(search, unused)}"
             return Condition(CONDITION, "True", LEFT_OUT, message)

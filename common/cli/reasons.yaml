@@ -149,6 +149,8 @@
       gives the cause.
     RetentionFailed: A snapshot was stored, but expired ones could not be deleted. | Check that the credentials may
       list and delete objects.
+    ObjectArchived: A lifecycle rule has moved an object to an offline tier. On a True `SnapshotsSucceed`, the snapshot was stored. | Rehydrate
+      the object that the message names, or delete its backup.
     ObjectLocked: Object Lock or an immutability policy protects an object. On a True `SnapshotsSucceed`, the snapshot was stored and retention
       kept expired ones. | See [Object Lock](../s3.md#use-versioning-and-object-lock).
     CoverageShrank: The newest snapshot lacks data that an earlier one has, and retention keeps that one. | Restore the data, or set the

@@ -11,6 +11,7 @@ ENDPOINT_UNREACHABLE = "EndpointUnreachable"
 STORAGE_FULL = "StorageFull"
 STORAGE_ERROR = "StorageError"
 OBJECT_MISSING = "ObjectMissing"
+OBJECT_ARCHIVED = "ObjectArchived"
 PREFIX_TAKEN = "PrefixTaken"
 CHECKSUM_MISMATCH = "ChecksumMismatch"
 SNAPSHOT_EMPTY = "SnapshotEmpty"
@@ -35,6 +36,7 @@ PERMANENT_REASONS = frozenset(
         IDENTITY_REJECTED,
         ENCRYPTION_FAILED,
         OBJECT_LOCKED,
+        OBJECT_ARCHIVED,
         VIRTUAL_HOST_UNUSABLE,
         KEY_MISSING,
         KEY_INVALID,
@@ -50,6 +52,15 @@ class Failure(Exception):
         super().__init__(f"{reason}: {message}")
         self.reason = reason
         self.message = message
+
+
+class Unavailable(Failure):
+    """A storage request that may succeed later. It says nothing about the object."""
+
+    def __init__(self, reason: str, message: str, *, connected: bool = True) -> None:
+        super().__init__(reason, message)
+        self.connected = connected
+        """False if the failure is what a wrong endpoint would give."""
 
 
 class Ignoring(AbstractContextManager[None]):

@@ -18,7 +18,11 @@ from common.snapshot.object_lock import Lock
 
 CONNECT_SECONDS = 5
 READ_SECONDS = 60
+"""How long a request may make no progress. Its total time has no limit."""
 MAX_ATTEMPTS = 3
+"""The attempts of a request for which the retry policy has no time."""
+MAX_CONNECTIONS = 32
+"""Connections that are kept open: enough for 16 threads that each download and upload."""
 PART_BYTES = 8 << 20
 """S3 and Google allow 10,000 parts of at least 5 MiB. This permits 78 GiB, ten times etcd's recommended maximum."""
 MAX_PARTS = 9000
@@ -71,10 +75,15 @@ class StoredObject(Struct, frozen=True):
     size: int
     modified: float
     """Seconds since the epoch."""
+    archived: bool = False
+    """Whether it is in an offline tier, from which it must be rehydrated before it can be read."""
 
 
 class Storage(ABC):
-    """Objects by key. A write is atomic, and is listed once it has returned. Every error is a Failure."""
+    """Objects by key. A write is atomic, and is listed once it has returned. Threads may share a Storage.
+
+    Every error is a Failure, and only the reason ObjectMissing shows that an object does not exist.
+    """
 
     def __init__(self, config: BucketConfig) -> None:
         self.name = config.bucket
@@ -106,7 +115,7 @@ class Storage(ABC):
 
     @abstractmethod
     def upload(self, key: str, chunks: Iterable[bytes], part_bytes: int = PART_BYTES) -> int:
-        """Write a stream and return its size in bytes. Any error or signal leaves the key unchanged."""
+        """Write a stream and return its size in bytes. No error or signal leaves a partial object."""
 
     @abstractmethod
     def delete(self, key: str) -> None:
@@ -129,6 +138,9 @@ class Storage(ABC):
     def lock(self, key: str, now: float) -> Lock | None:
         """Return the lock that protects an object, if the service reveals it before a deletion."""
         return None
+
+    def extend_lock(self, key: str, lock: Lock) -> None:  # noqa: B027 - optional
+        """Retain an object for as long as a lock that `lock` has returned for another one."""
 
     def delete_unless_locked(self, key: str, now: float) -> Lock | None:
         """Delete an object if it exists, or else return the lock that protects it."""

@@ -293,7 +293,7 @@ class CopyStatus(Struct, rename="camel", frozen=True, kw_only=True):
     last_success_time: Annotated[str, doc("Time when the last successful run ended (RFC 3339).")] = ""
     newest_snapshot_time: Annotated[str, doc("Time of the newest snapshot that the copy had then (RFC 3339).")] = ""
     reason: Annotated[str, doc("Why the last run failed. Empty if it succeeded.")] = ""
-    message: Annotated[str, doc("Details of the failure, or why retention kept an expired snapshot.")] = ""
+    message: Annotated[str, doc("Details of the failure, or the warning of a successful run.")] = ""
 
 
 CopyStatuses = Annotated[list[CopyStatus], doc("State of each scheduled copy.")]

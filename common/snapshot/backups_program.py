@@ -1,4 +1,4 @@
-"""The `backups` command, which `triad backups verify`, `copy` and `download` run in a Job."""
+"""The `backups` command, which scheduled copies and `triad backups verify`, `copy` and `download` run in a Job."""
 
 from __future__ import annotations
 
@@ -14,18 +14,27 @@ from typing import NamedTuple
 
 import msgspec
 
+from common.control.condition import epoch
 from common.snapshot.backends import open_storage
+from common.snapshot.copies.retention import CopyRetention
 from common.snapshot.copying import Copier
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
-from common.snapshot.failure import PERMANENT_REASONS, Failure
+from common.snapshot.entrypoint import (
+    MAX_MESSAGE_LENGTH,
+    add_bucket_options,
+    add_termination_log_option,
+    request_from,
+    run_restore_job,
+)
+from common.snapshot.failure import PERMANENT_REASONS, STORAGE_FULL, Failure
 from common.snapshot.list_program import ListRequest
 from common.snapshot.listing import LATEST, StoredSnapshot, select, to_log
-from common.snapshot.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Check, Report
-from common.snapshot.result import BaseResult
+from common.snapshot.report import CHECKS_SKIPPED, DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Check, CopyResult, Report
+from common.snapshot.result import BaseResult, shorten
 from common.snapshot.storage import BucketConfig, HashingStream, Storage
 from common.snapshot.verification import check_manifests, check_snapshots, checked_contents
 
 SNAPSHOT_MISSING, DOWNLOAD_INTERRUPTED = "SnapshotMissing", "DownloadInterrupted"
+COPY_INCOMPLETE = "CopyIncomplete"
 CLIENT_SECONDS = 300.0
 """How long a download waits for the `triad` command to connect, or to take more data."""
 _TOKEN_BYTES = 32
@@ -47,12 +56,15 @@ class BackupFormat(NamedTuple):
     verify: Callable[[Storage, ListRequest, Sequence[StoredSnapshot], bool], Iterable[Check]] = verify_folder
     """Checks these snapshots and what belongs to them. With the flag, they are all that the prefix has."""
     copy: Callable[[Copier, Sequence[StoredSnapshot]], Iterable[Check]] = Copier.snapshots
+    """Copies and verifies what the target lacks, and applies its retention."""
     contents: Callable[[Storage, StoredSnapshot], Iterable[bytes]] = lambda at, one: checked_contents(at, one.key)
     """Yields the file that the application's own tool reads. Raises Failure unless it is intact."""
+    collect: Callable[[Storage, str], str] = lambda storage, prefix: ""
+    """Deletes the shared objects that no snapshot of a copy needs after its retention, and returns a warning."""
 
 
 def _parser(operator: str) -> argparse.ArgumentParser:
-    """Return the parser for the options that common/cli/backup/transfers.py passes."""
+    """Return the parser for the options that common/cli/backup/transfers.py and copies/objects.py pass."""
     command = argparse.ArgumentParser(prog=f"{operator} {PROGRAM}", description="Verify, copy or download backups.")
     add = command.add_argument
     add("--action", required=True, choices=("verify", "copy", "download"), help="what to do")
@@ -62,6 +74,16 @@ def _parser(operator: str) -> argparse.ArgumentParser:
     add("--owner-uid", default="", help="UID of the cluster, if it exists")
     add("--target", default="", metavar="JSON", help="the destination of a copy")
     add("--target-prefix", default="", help="key prefix of a copy")
+    add("--scheduled", action="store_true", help="report a copy in the JSON result, and fail if a check fails")
+    add("--keep", dest="count", type=int, help="maximum number of each schedule's snapshots in the copy")
+    add("--max-age", type=float, metavar="SECONDS", help="delete a copy's snapshots this much older than its newest")
+    add(
+        "--released-until",
+        type=epoch,
+        default=0.0,
+        metavar="TIME",
+        help="let irreplaceable snapshots expire until then",
+    )
     add("--token-sha256", default="", metavar="DIGEST", help="digest of the token that a download's client must send")
     add("--port", type=int, default=DOWNLOAD_PORT, help="loopback port of a download (default: %(default)s)")
     add_termination_log_option(command)
@@ -74,12 +96,14 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
 
     def work() -> BaseResult:
         request = request_from(ListRequest, options)
-        storage = _open_apart(request.place)
+        storage = open_apart(request.place)
         snapshots = backups.list_(storage, request)
+        if options.action == "copy" and options.scheduled:
+            return _scheduled_copy(backups, _copier(storage, request, options), snapshots, options)
         if options.action == "verify":
             report = Report(checks=tuple(backups.verify(storage, request, snapshots, not request.select)))
         elif options.action == "copy" and snapshots:
-            report = _copy(backups, storage, request, snapshots, options)
+            report = _copy(backups, _copier(storage, request, options), snapshots)
         else:
             report = _download(backups, storage, select(snapshots, request.select or LATEST), snapshots, options)
         if not report.checks:
@@ -92,7 +116,7 @@ def run_backups_program(operator: str, backups: BackupFormat, arguments: Sequenc
     return run_restore_job(work, PERMANENT_REASONS, options.termination_log)
 
 
-def _open_apart(config: BucketConfig) -> Storage:
+def open_apart(config: BucketConfig) -> Storage:
     """Open a destination, and undo the variables with which S3's client finds its Secret, as a copy has two."""
     environment = dict(os.environ)
     try:
@@ -103,24 +127,60 @@ def _open_apart(config: BucketConfig) -> Storage:
         os.environ.update(environment)
 
 
-def _copy(
-    backups: BackupFormat,
-    source: Storage,
-    request: ListRequest,
-    snapshots: Sequence[StoredSnapshot],
-    options: argparse.Namespace,
-) -> Report:
+def _target(options: argparse.Namespace) -> BucketConfig:
     config = msgspec.json.decode(options.target, type=BucketConfig)
-    config = msgspec.structs.replace(config, encryption_keys=request.place.encryption_keys)
-    copier = Copier(source, request.prefix, _open_apart(config), options.target_prefix)
-    copier.claim()
-    checks = list(backups.copy(copier, snapshots))
-    at_target = ListRequest(place=config, prefix=options.target_prefix)
-    copies = [one for one in backups.list_(copier.target, at_target) if {one.key, one.prefix} & copier.keys]
-    checks += backups.verify(copier.target, at_target, copies, False)
-    unlisted = copier.keys - {name for one in copies for name in (one.key, one.prefix)}
-    checks += (Check(key, "Failed", "The copy is not listed; check its manifest") for key in sorted(unlisted))
-    return Report(checks=tuple(checks), copied=copier.copied, present=copier.present, size=copier.size)
+    return msgspec.structs.replace(config, encryption_keys=options.encryption_keys)
+
+
+def _copier(source: Storage, request: ListRequest, options: argparse.Namespace) -> Copier:
+    retention = request_from(CopyRetention, options)
+    return Copier(source, request.prefix, open_apart(_target(options)), options.target_prefix, retention)
+
+
+def _copy(
+    backups: BackupFormat, copier: Copier, snapshots: Sequence[StoredSnapshot], *, scheduled: bool = False
+) -> Report:
+    copier.claim(scheduled=scheduled)
+    try:
+        checks = list(backups.copy(copier, snapshots))
+    except Failure as failed:
+        if failed.reason == STORAGE_FULL:
+            _collect(backups, copier)
+        raise
+    finally:
+        copier.stopped = True
+    if all(check.result != "Failed" for check in checks):
+        copier.marker.set_verified()
+    _collect(backups, copier)
+    return Report(checks=(*copier.passed, *checks), copied=copier.copied, present=copier.present, size=copier.size)
+
+
+def _collect(backups: BackupFormat, copier: Copier) -> None:
+    with copier.cleaning_up():
+        if copier.retention.is_limited and (warning := backups.collect(copier.target, copier.target_prefix)):
+            copier.warnings.append(warning)
+
+
+def _scheduled_copy(
+    backups: BackupFormat, copier: Copier, snapshots: Sequence[StoredSnapshot], options: argparse.Namespace
+) -> CopyResult:
+    """A source without snapshots is new if the copy has none either. Otherwise it has lost them."""
+    checks = _copy(backups, copier, snapshots, scheduled=True).checks if snapshots else ()
+    if failed := [check for check in checks if check.result == "Failed"]:
+        raise Failure(COPY_INCOMPLETE, f"{len(failed)} of {len(checks)} checks failed. {_describe(failed)}")
+    copies = backups.list_(copier.target, ListRequest(place=_target(options), prefix=copier.target_prefix))
+    if copies and not snapshots:
+        problem = f"{copier.source.name}/{copier.prefix} no longer has snapshots"
+        raise Failure(SNAPSHOT_MISSING, f"{problem}. The copy keeps its {len(copies)}; take a snapshot")
+    warnings = list(copier.warnings)
+    if skipped := [check for check in checks if check.result == "Skipped"]:
+        warnings.insert(0, f"{CHECKS_SKIPPED}: {_describe(skipped)}")
+    newest = select(copies, LATEST)
+    return CopyResult(newest=newest.time if newest else "", warning=shorten("; ".join(warnings), MAX_MESSAGE_LENGTH))
+
+
+def _describe(checks: Iterable[Check]) -> str:
+    return "; ".join(f"{check.name}: {check.message}" for check in checks)
 
 
 def _download(

@@ -1,133 +1,235 @@
-"""Copies backups to another destination. It adds objects only to a prefix that it has claimed, and deletes none."""
+"""Copies snapshots to another destination, and applies that copy's retention.
+
+A manifest is written only after its snapshot was read back and verified. So a run skips the snapshots that have one,
+and verifies whatever a killed run has left.
+"""
 
 from __future__ import annotations
 
 import logging
 import time
-from collections.abc import Iterable, Iterator
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from functools import partial
 
-import msgspec
+from msgspec.structs import replace
 
-from common.snapshot.catalog import encode_manifest, read_manifest_at
-from common.snapshot.failure import OBJECT_MISSING, PREFIX_TAKEN, Failure
-from common.snapshot.lineage.model import OwnerRecord
-from common.snapshot.lineage.store import OWNER_MARKER, read_owner
-from common.snapshot.listing import COMPLETE, StoredSnapshot
+from common.snapshot import failure
+from common.snapshot.catalog import Catalog, encode_manifest, read_manifest_at
+from common.snapshot.copies.marker import COPY_MARKER as COPY_MARKER
+from common.snapshot.copies.retention import CopyRetention
+from common.snapshot.copies.writer import COPY_DIFFERS as COPY_DIFFERS
+from common.snapshot.copies.writer import CopyWriter
+from common.snapshot.failure import Failure
+from common.snapshot.lineage.graph import Lineage
+from common.snapshot.lineage.model import Inventory
+from common.snapshot.listing import COMPLETE, StoredSnapshot, describe_manifest
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
+from common.snapshot.object_lock import describe_locks
+from common.snapshot.parallel import MAX_SNAPSHOTS, in_parallel
 from common.snapshot.report import Check
-from common.snapshot.storage import PART_BYTES, Storage, part_bytes_for
+from common.snapshot.storage import Storage
+from common.snapshot.verification import Contents, check_contents, failed_check, shows_damage
 
 log = logging.getLogger(__name__)
-COPY_MARKER = ".copy.json"
-"""The object that records of which source a prefix is the copy."""
-COPY_DIFFERS = "CopyDiffers"
+VERIFIED_EARLIER = "verified by an earlier run"
+Transfer = Callable[["Copier", StoredSnapshot, Manifest | None], Check]
+"""Copies the objects of a snapshot, and verifies them in the target. Raises Failure."""
+Expiry = Callable[[Sequence[StoredSnapshot]], set[str]]
+"""Returns the expired keys among snapshots that have the target's keys."""
 
 
-class Copier:
-    """One run from a prefix to another. Its methods take the source's keys, and raise Failure."""
+def transfer_archive(
+    copier: Copier, snapshot: StoredSnapshot, manifest: Manifest | None, inspect: Contents | None = None
+) -> Check:
+    """Copy and verify a snapshot that is one object."""
+    if not copier.object(snapshot.key, snapshot.size or 0):
+        raise Failure(failure.OBJECT_MISSING, f"{snapshot.key} was deleted meanwhile")
+    return Check(snapshot.name, "OK", check_contents(copier.target, copier.moved(snapshot.key), manifest, inspect))
 
-    def __init__(self, source: Storage, prefix: str, target: Storage, target_prefix: str) -> None:
-        self.source, self.prefix, self.target, self.target_prefix = source, prefix, target, target_prefix
-        self.copied = self.present = self.size = 0
+
+class Copier(CopyWriter):
+    """One run from a prefix to another."""
+
+    def __init__(
+        self, source: Storage, prefix: str, target: Storage, target_prefix: str, retention: CopyRetention | None = None
+    ) -> None:
+        super().__init__(source, prefix, target, target_prefix)
+        self.retention = retention or CopyRetention()
         self.keys: set[str] = set()
-        """The target's keys of the source's snapshots. Older ones in the target are not verified again."""
-
-    def moved(self, key: str) -> str:
-        """Return the target's key for a key or folder of the source."""
-        return (self.target_prefix + (key.removeprefix(self.prefix) if self.prefix else f"/{key}")).strip("/")
-
-    def claim(self) -> None:
-        """Mark an empty prefix as this source's copy, or check that it already is."""
-        folder = f"{self.target_prefix}/".lstrip("/")
-        key, body = folder + COPY_MARKER, msgspec.json.encode({"source": f"{self.source.name}/{self.prefix}"})
-        if self.target.size(key) is None and next(self.target.scan(folder), None) is None:
-            self.target.write(key, body, only_new=True)
-        if self.target.size(key) is None or self.target.read(key) != body:
-            problem = f"{self.target.name}/{folder} has objects that are not a copy of {self.source.name}/{self.prefix}"
-            raise Failure(PREFIX_TAKEN, f"{problem}; copy to an empty prefix")
-
-    def owner(self, folder: str) -> None:
-        """Copy a folder's owner record, unless a cluster that was restored from the copy now writes there."""
-        key = f"{folder}/{OWNER_MARKER}".lstrip("/")
-        ours, theirs = _owner(self.source, key), _owner(self.target, self.moved(key))
-        if theirs is not None and not (ours and (ours.is_same(theirs) or theirs.uid in (ours.predecessors or ()))):
-            problem = f"Cluster {theirs} ({theirs.uid}) has taken over {self.target.name}/{self.moved(folder)}"
-            raise Failure(PREFIX_TAKEN, f"{problem}; copy to an empty prefix")
-        if ours is not None and (theirs is None or theirs.uid != ours.uid):
-            self.target.write(self.moved(key), msgspec.json.encode(ours))
-
-    def object(self, key: str, size: int, target_key: str = "") -> bool:
-        """Copy an object as it is stored, unless the target has it. Return False if it was deleted meanwhile."""
-        target_key = target_key or self.moved(key)
-        found = self.target.size(target_key)
-        if found == size:
-            self.present += 1
-            return True
-        # A smaller one was copied while Elasticsearch was writing it. Legacy keys can lie next to the claimed prefix.
-        if found is not None and (found > size or not target_key.startswith(f"{self.target_prefix}/")):
-            raise self._differs(target_key)
-        if size >= PART_BYTES:
-            log.info("Copying", extra={"key": key, "bytes": size})
-        try:
-            self.size += self.target.upload(target_key, self.source.stream(key), part_bytes_for(size))
-        except Failure as failed:
-            if self._is_complete(target_key, size):  # a simultaneous copy finished first, and aborted this upload
-                self.present += 1
-                return True
-            if failed.reason != OBJECT_MISSING or self.source.size(key) is not None:
-                raise
-            return False
-        if size >= PART_BYTES:
-            self._abort_other_uploads(target_key)
-        self.copied += 1
-        return True
-
-    def record(self, key: str, body: bytes) -> None:
-        """Write a small object, unless the target has it."""
-        key = self.moved(key)
-        if self.target.size(key) is None and self.target.write(key, body, only_new=True):
-            self.copied += 1
-        elif self.target.read(key) == body:
-            self.present += 1
-        else:
-            raise self._differs(key)
+        """The target's keys of the source's snapshots that it has."""
+        self.passed: list[Check] = []
+        """The checks of those snapshots."""
+        self.warnings: list[str] = []
+        """Why retention kept something that has expired."""
 
     def manifest(self, manifest: Manifest) -> Manifest:
         """Return a manifest as the target has it."""
-        return msgspec.structs.replace(manifest, key=self.moved(manifest.key))
+        return replace(manifest, key=self.moved(manifest.key))
 
-    def snapshots(self, newest_first: Iterable[StoredSnapshot]) -> Iterator[Check]:
-        """Copy snapshots, each before its manifest. Yield a check for each one that is corrupt."""
-        snapshots = list(newest_first)[::-1]
-        for folder in sorted({snapshot.key.rpartition("/")[0] for snapshot in snapshots}):
-            if folder.startswith(self.prefix):
-                self.owner(folder)
-        for snapshot in snapshots:
-            manifest = read_manifest_at(self.source, snapshot.key + MANIFEST_SUFFIX)
+    def expired(self, snapshots: Sequence[StoredSnapshot]) -> set[str]:
+        """Return the keys that the copy's retention does not keep."""
+        return self.retention.expired(snapshots, self._lineage(snapshots)) if self.retention.is_limited else set()
+
+    def deletable(self, copies: Sequence[StoredSnapshot], newest: StoredSnapshot) -> set[str]:
+        """Return the keys of the cluster that took the source's newest snapshot. A predecessor's never expire."""
+        lineage = self._lineage([*copies, newest])
+        return {one.key for one in copies if lineage.is_same(one.writer, newest.writer)}
+
+    @contextmanager
+    def cleaning_up(self) -> Iterator[None]:
+        """Turn a failure of retention into a warning, because the backups are stored by then."""
+        try:
+            yield
+        except Failure as failed:
+            log.warning("Retention failed", extra={"reason": failed.reason, "error": failed.message})
+            self.warnings.append(str(failed))
+
+    def snapshots(
+        self,
+        newest_first: Iterable[StoredSnapshot],
+        transfer: Transfer = transfer_archive,
+        shares_objects: Callable[[StoredSnapshot], bool] = lambda _: False,
+        expired: Expiry | None = None,
+        incomplete: Collection[str] = (),
+    ) -> Iterator[Check]:
+        """Copy snapshots and apply retention. Yield a check for each one that could not be copied.
+
+        `incomplete` has the keys in the target that have a manifest, but lack a shared object.
+        """
+        originals = {self.moved(snapshot.key): snapshot for snapshot in newest_first}
+        folders = {self.prefix, *(_folder(snapshot.key) for snapshot in originals.values())}
+        manifests: dict[str, Manifest] = {}
+        for folder in sorted(folder for folder in folders if folder.startswith(self.prefix)):
+            self.owner(folder)
+            manifests |= {found.key: found for found in Catalog.directly_under(self.target, self.moved(folder)).good()}
+        run = _SnapshotRun(self, originals, manifests, expired or self.expired, incomplete)
+        try:
+            yield from run.copy(transfer, shares_objects)
+        except Failure as failed:
+            if failed.reason == failure.STORAGE_FULL:  # a lower retention must be able to make room
+                run.prune()
+            raise
+        run.prune()
+
+    def _lineage(self, snapshots: Sequence[StoredSnapshot]) -> Lineage:
+        return Lineage(Inventory(backups=tuple(snapshots), branches=tuple(self.branches)))
+
+
+class _SnapshotRun:
+    """The snapshots of both sides, by the target's keys."""
+
+    def __init__(
+        self,
+        copier: Copier,
+        originals: dict[str, StoredSnapshot],
+        manifests: dict[str, Manifest],
+        expired: Expiry,
+        incomplete: Collection[str],
+    ) -> None:
+        self._copier = copier
+        self._originals = originals
+        self._expired = expired
+        self._listed = set(manifests)
+        doubtful = {*incomplete, *(() if copier.marker.verified else originals)}
+        self._verified = {key: one for key, one in manifests.items() if key not in doubtful}
+
+    def copy(self, transfer: Transfer, shares_objects: Callable[[StoredSnapshot], bool]) -> Iterator[Check]:
+        copier = self._copier
+        pending = {}
+        for key, snapshot in self._originals.items():
+            if key in self._verified:
+                copier.keys.add(key)
             if snapshot.state != COMPLETE:
                 yield Check(snapshot.name, "Failed", "Not copied: the original does not have the size in its manifest")
-            elif self.object(snapshot.key, snapshot.size or 0):
-                self.keys.add(self.moved(snapshot.key))
-                if manifest is not None:
-                    self.record(snapshot.key + MANIFEST_SUFFIX, encode_manifest(self.manifest(manifest)))
+            elif key in self._verified:
+                copier.count(present=2)
+                copier.passed.append(Check(snapshot.name, "OK", VERIFIED_EARLIER))
+            else:
+                pending[key] = replace(snapshot, key=key)
+        # If a snapshot fails, an older one that it would have displaced is due in the next pass.
+        while due := self._due(pending.values()):
+            for batch in _batches([self._originals[pending.pop(key).key] for key in due], shares_objects):
+                for check in filter(None, in_parallel(partial(self._copy_one, transfer), batch, MAX_SNAPSHOTS)):
+                    if check.result == "OK":
+                        copier.passed.append(check)
+                    else:
+                        yield check
 
-    def _is_complete(self, key: str, size: int) -> bool:
-        with suppress(Failure):  # the upload's own error says more
-            return self.target.size(key) == size
-        return False
+    def prune(self) -> None:
+        copier = self._copier
+        if not copier.retention.is_limited or not self._originals:
+            return
+        copies = self._copies()
+        expired = self._expired(copies) & copier.deletable(copies, next(iter(self._originals.values())))
+        copier.keys -= expired
+        with copier.cleaning_up():
+            for folder in sorted({_folder(key) for key in self._verified}):
+                catalog = Catalog.directly_under(copier.target, folder)
+                catalog.delete([self._verified[key] for key in sorted(expired) if _folder(key) == folder], time.time())
+                if catalog.locked:
+                    copier.warnings.append(f"{failure.OBJECT_LOCKED}: {describe_locks(catalog.locked)}")
 
-    def _abort_other_uploads(self, key: str) -> None:
-        """Discard the parts of killed runs. A running upload looks the same, so the object must be complete first."""
-        with suppress(Failure):  # not every server lists uploads
-            for found, upload in self.target.unfinished(key, time.time()):
-                if found == key:
-                    self.target.abort(key, upload)
+    def _copies(self) -> list[StoredSnapshot]:
+        return [describe_manifest(one, self._copier.target_prefix) for one in self._verified.values()]
 
-    def _differs(self, key: str) -> Failure:
-        remedy = "verify both, and delete the copy if the original is intact"
-        return Failure(COPY_DIFFERS, f"{self.target.name}/{key} differs from its original; {remedy}")
+    def _due(self, pending: Collection[StoredSnapshot]) -> list[str]:
+        skipped = self._expired([*self._copies(), *pending]) - self._listed
+        return [snapshot.key for snapshot in pending if snapshot.key not in skipped]
+
+    def _copy_one(self, transfer: Transfer, snapshot: StoredSnapshot) -> Check | None:
+        """Return None if the source's retention has deleted the snapshot meanwhile."""
+        copier = self._copier
+        key = copier.moved(snapshot.key)
+        try:
+            check = self._transfer_and_list(transfer, snapshot, key)
+        except Failure as failed:
+            if failed.reason == failure.OBJECT_MISSING and copier.source.size(snapshot.key) is None:
+                return None
+            if shows_damage(failed) and failed.reason != COPY_DIFFERS and key not in self._listed:
+                copier.discard(key)
+            return failed_check(snapshot.name, failed)
+        if check.result == "OK":
+            copier.keys.add(key)
+        return check
+
+    def _transfer_and_list(self, transfer: Transfer, snapshot: StoredSnapshot, key: str) -> Check:
+        copier = self._copier
+        manifest = read_manifest_at(copier.source, snapshot.key + MANIFEST_SUFFIX)
+        if manifest is None:
+            return self._transfer_legacy(transfer, snapshot, key)
+        if copier.target.size(key) != manifest.stored_size and copier.target.size(key + MANIFEST_SUFFIX) is not None:
+            copier.discard(key + MANIFEST_SUFFIX)  # it would vouch for the object before that is verified
+        check = transfer(copier, snapshot, manifest)
+        if check.result == "OK":
+            if key not in self._listed:
+                copier.record(snapshot.key + MANIFEST_SUFFIX, encode_manifest(copier.manifest(manifest)))
+            self._verified[key] = copier.manifest(manifest)
+        return check
+
+    def _transfer_legacy(self, transfer: Transfer, snapshot: StoredSnapshot, key: str) -> Check:
+        """The backups of coreos/etcd-operator have no manifest, so the marker says which are verified."""
+        copier = self._copier
+        if snapshot.owner_uid:
+            raise Failure(failure.OBJECT_MISSING, f"The manifest of {snapshot.key} was deleted meanwhile")
+        if copier.marker.checkpoint(key) == (snapshot.size,) and copier.target.size(key) == snapshot.size:
+            copier.count(present=1)
+            return Check(snapshot.name, "OK", VERIFIED_EARLIER)
+        copier.marker.set_checkpoint(key)
+        check = transfer(copier, snapshot, None)
+        copier.marker.set_checkpoint(key, snapshot.size or 0)
+        return check
 
 
-def _owner(storage: Storage, key: str) -> OwnerRecord | None:
-    return None if storage.size(key) is None else read_owner(storage, key)
+def _batches(
+    newest_first: Sequence[StoredSnapshot], shares_objects: Callable[[StoredSnapshot], bool]
+) -> Iterator[list[StoredSnapshot]]:
+    """Yield the snapshots that may be copied at once. The newest of each shard does not share the link with others."""
+    newest = {_folder(one.key): one.key for one in reversed(newest_first) if not one.safety}.values()
+    for wave in ([s for s in newest_first if s.key in newest], [s for s in newest_first if s.key not in newest]):
+        yield from ([one] for one in wave if shares_objects(one))
+        yield [one for one in wave if not shares_objects(one)]
+
+
+def _folder(key: str) -> str:
+    return key.rpartition("/")[0]

@@ -9,6 +9,7 @@ from msgspec import Struct
 from common.snapshot.result import BaseResult
 
 PROGRAM = "backups"
+CHECKS_SKIPPED = "ChecksSkipped"
 DOWNLOAD_PORT = 8471
 FRAME_HEADER_BYTES = 4
 """A download is a series of frames, each with its length first. An empty one ends it."""
@@ -42,4 +43,4 @@ class CopyResult(BaseResult, frozen=True, omit_defaults=True, rename="camel", kw
     newest: str = ""
     """The time of the newest snapshot in the copy; empty if there is none yet."""
     warning: str = ""
-    """Why retention kept an expired snapshot."""
+    """What was skipped, or why retention kept an expired snapshot. It starts with a reason."""

@@ -11,18 +11,38 @@ from common.snapshot.encryption import SUFFIX
 from common.snapshot.failure import Failure
 from common.snapshot.listing import StoredSnapshot
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
+from common.snapshot.parallel import MAX_SNAPSHOTS, in_parallel
 from common.snapshot.report import Check
 from common.snapshot.storage import HashingStream, Storage, StoredObject
 
 Contents = Callable[[Iterable[bytes]], Iterable[bytes]]
 """Passes a snapshot's plaintext through, and raises Failure if its own format shows damage."""
-_MANIFEST = re.compile(r".*\.(db|tar)(\.age)?\.json")
-_STORAGE_FAILURES = (failure.ENDPOINT_UNREACHABLE, failure.ACCESS_DENIED, failure.BUCKET_MISSING)
+_MANIFEST = re.compile(r".*\.(db|tar|blocks)(\.age)?\.json")
+OBJECT_ARCHIVED = "ObjectArchived"
+_KEY_FAILURES = frozenset({failure.KEY_MISSING, failure.KEY_INVALID})
+_STORAGE_FAILURES = (failure.PERMANENT_REASONS - _KEY_FAILURES) | {
+    failure.ENDPOINT_UNREACHABLE,
+    OBJECT_ARCHIVED,
+    failure.STORAGE_ERROR,
+    failure.STORAGE_FULL,
+    failure.TOKEN_EXPIRED,
+    failure.VOLUME_ERROR,
+    failure.VOLUME_TOO_SMALL,
+}
 
 
 def checked_contents(storage: Storage, key: str, inspect: Contents | None = None) -> Iterator[bytes]:
     """Yield a snapshot's plaintext. Raises Failure, at the latest after the last chunk, unless it is intact."""
-    manifest: Manifest | None = read_manifest_at(storage, key + MANIFEST_SUFFIX)
+    yield from _contents(storage, key, read_manifest_at(storage, key + MANIFEST_SUFFIX), inspect)
+
+
+def check_contents(storage: Storage, key: str, manifest: Manifest | None, inspect: Contents | None = None) -> str:
+    """Read a snapshot, and return the details for its check. Raises Failure unless it is intact."""
+    size = sum(map(len, _contents(storage, key, manifest, inspect)))
+    return f"{size} bytes, decrypted" if key.endswith(SUFFIX) else f"{size} bytes"
+
+
+def _contents(storage: Storage, key: str, manifest: Manifest | None, inspect: Contents | None) -> Iterator[bytes]:
     hashed = HashingStream(storage.contents(key))
     yield from inspect(hashed) if inspect else hashed
     if manifest is not None and hashed.sha256 != manifest.sha256:
@@ -35,16 +55,17 @@ def check_snapshots(
     storage: Storage, snapshots: Iterable[StoredSnapshot], inspect: Contents | None = None
 ) -> Iterator[Check]:
     """Yield the result for each snapshot. Raises Failure only if the storage cannot be read."""
-    for snapshot in snapshots:
+
+    def check(snapshot: StoredSnapshot) -> Check:
         try:
-            size = sum(map(len, checked_contents(storage, snapshot.key, inspect)))
+            manifest = read_manifest_at(storage, snapshot.key + MANIFEST_SUFFIX)
+            return Check(snapshot.name, "OK", check_contents(storage, snapshot.key, manifest, inspect))
         except Failure as failed:
             if failed.reason == failure.OBJECT_MISSING:
-                yield Check(snapshot.name, "Skipped", "It was deleted during the check")
-            else:
-                yield failed_check(snapshot.name, failed)
-        else:
-            yield Check(snapshot.name, "OK", f"{size} bytes" + ", decrypted" * snapshot.key.endswith(SUFFIX))
+                return Check(snapshot.name, "Skipped", "It was deleted during the check")
+            return failed_check(snapshot.name, failed)
+
+    return in_parallel(check, snapshots, MAX_SNAPSHOTS)
 
 
 def check_manifests(
@@ -62,6 +83,13 @@ def check_manifests(
 
 def failed_check(name: str, failed: Failure) -> Check:
     """Return the check of a damaged backup. Raises the failure if it says nothing about the backup."""
+    if failed.reason == OBJECT_ARCHIVED:
+        return Check(name, "Skipped", str(failed))
     if failed.reason in _STORAGE_FAILURES:
         raise failed
     return Check(name, "Failed", str(failed))
+
+
+def shows_damage(failed: Failure) -> bool:
+    """Whether a failure proves that bytes which were read are wrong."""
+    return failed.reason not in {*_STORAGE_FAILURES, *_KEY_FAILURES, failure.OBJECT_MISSING}

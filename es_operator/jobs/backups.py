@@ -7,21 +7,25 @@ the same include all that this generation refers to. Source: Elasticsearch, repo
 from __future__ import annotations
 
 import tarfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 
 from common.sdk import Failure
 from common.snapshot.backups_program import BackupFormat, run_backups_program
-from common.snapshot.copying import COPY_DIFFERS, Copier
-from common.snapshot.failure import CHECKSUM_MISMATCH
+from common.snapshot.copying import Copier
+from common.snapshot.failure import CHECKSUM_MISMATCH, Ignoring
 from common.snapshot.list_program import ListRequest
 from common.snapshot.listing import COMPLETE, StoredSnapshot
 from common.snapshot.report import Check
 from common.snapshot.storage import Storage
 from es_operator.jobs.listing import read_snapshots
-from es_operator.jobs.repository_files import RepositoryFiles, newest_generation
-from es_operator.jobs.restore import INDEX_LATEST_BLOB
+from es_operator.jobs.repository_blobs import part_name
+from es_operator.jobs.repository_copy import RepositoryCopy
+from es_operator.jobs.repository_files import REPOSITORY_CHANGED, RepositoryFiles, index_folder
+from es_operator.jobs.repository_index import RepositoryIndex, merge
 
+MAX_PASSES = 5
+"""How often a copy starts, if snapshots are taken or deleted meanwhile. Each pass adds only what is missing."""
 _TAR_BLOCK_BYTES = 512
 
 
@@ -39,20 +43,18 @@ def verify(storage: Storage, request: ListRequest, snapshots: Sequence[StoredSna
 
 
 def copy(copier: Copier, snapshots: Sequence[StoredSnapshot]) -> list[Check]:
-    """Copy each repository with its index last. The newest is written last, by which a restore recognizes it."""
-    for path in reversed(dict.fromkeys(snapshot.prefix for snapshot in snapshots)):
-        files, moved = RepositoryFiles(copier.source, path), copier.moved(path)
-        copier.owner(path)
-        if newest_generation(copier.target, moved) > files.generation:
-            problem = f"The repository in {copier.target.name}/{moved} is newer than its original"
-            raise Failure(COPY_DIFFERS, f"{problem}; copy to an empty prefix")
-        for stored in files.blobs:
-            copier.object(stored.key, stored.size)
-        files.require_unchanged()
-        copier.record(files.index_key, files.index)
-        copier.target.write(f"{moved}/{INDEX_LATEST_BLOB}".lstrip("/"), files.generation.to_bytes(8, "big"))
-        copier.keys.add(moved)
-    return []
+    """Copy each repository, the one with the newest snapshot first."""
+    paths = dict.fromkeys(snapshot.prefix for snapshot in snapshots)
+    if copier.prefix not in paths:
+        copier.owner(copier.prefix)
+    return [check for path in paths for check in RepositoryCopy(copier, path, snapshots[0]).run()]
+
+
+def _copy_until_unchanged(copier: Copier, snapshots: Sequence[StoredSnapshot]) -> list[Check]:
+    for _ in range(MAX_PASSES - 1):
+        with Ignoring(REPOSITORY_CHANGED):
+            return copy(copier, snapshots)
+    return copy(copier, snapshots)
 
 
 def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
@@ -61,18 +63,29 @@ def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
     if damaged := next((check for check in files.check() if check.result == "Failed"), None):
         files.require_unchanged()
         raise Failure(CHECKSUM_MISMATCH, f"{damaged.name}: {damaged.message}")
-    for key, size in (*((blob.key, blob.size) for blob in files.blobs), (files.index_key, len(files.index))):
-        member = tarfile.TarInfo(key.removeprefix(files.folder))
-        member.size, member.mode = size, 0o644
-        yield member.tobuf(tarfile.GNU_FORMAT)
-        for chunk in storage.stream(key):
-            size -= len(chunk)
-            yield chunk
-        if size:
-            raise files.changed()
-        yield bytes(-member.size % _TAR_BLOCK_BYTES)
+    for folder in files.folders():
+        for name, parts in folder.files.items():
+            for part in parts:
+                path = index_folder(folder.index) + part_name(name, part)
+                yield from _tar_member(files, path, part.size, storage.stream(part.key))
+    index = merge(files.index, RepositoryIndex(), files.index.snapshots, {})
+    yield from _tar_member(files, f"index-{files.generation}", len(index), [index])
     files.require_unchanged()
     yield bytes(2 * _TAR_BLOCK_BYTES)
 
 
-main = partial(run_backups_program, "es-operator", BackupFormat(read_snapshots, verify, copy, contents))
+def _tar_member(files: RepositoryFiles, name: str, size: int, chunks: Iterable[bytes]) -> Iterator[bytes]:
+    member = tarfile.TarInfo(name)
+    member.size = size
+    yield member.tobuf(tarfile.GNU_FORMAT)
+    for chunk in chunks:
+        size -= len(chunk)
+        yield chunk
+    if size:
+        raise files.changed()
+    yield bytes(-member.size % _TAR_BLOCK_BYTES)
+
+
+main = partial(
+    run_backups_program, "es-operator", BackupFormat(read_snapshots, verify, _copy_until_unchanged, contents)
+)

@@ -15,6 +15,7 @@ from common.snapshot.copies.objects import copy_cron_job, identity_conflict
 from common.snapshot.copies.observation import COPIES_CONDITION, CopyRun, DesiredCopy, ObservedCopies
 from common.snapshot.failure import OBJECT_LOCKED
 from common.snapshot.observation import ObservedSnapshots, T
+from common.snapshot.report import CHECKS_SKIPPED
 from common.snapshot.rules import INVALID_SCHEDULE, STUCK_SECONDS, destination_problems
 from common.workload.schedule import is_never_due, schedule_error
 
@@ -148,7 +149,8 @@ def _progress(copies: ObservedCopies, active: Sequence[CopyStatus]) -> Condition
     warnings = [status.message for status in active if status.message]
     reason = "Verified"
     if warnings:
-        reason = OBJECT_LOCKED if warnings[0].startswith(OBJECT_LOCKED) else "RetentionFailed"
+        cause = warnings[0].partition(":")[0]
+        reason = cause if cause in (OBJECT_LOCKED, CHECKS_SKIPPED) else "RetentionFailed"
     return Condition(COPIES_CONDITION, "True", reason, "; ".join((*notes, *warnings))[:MAX_MESSAGE_LENGTH])
 
 

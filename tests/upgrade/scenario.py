@@ -84,6 +84,7 @@ class Scenario:
     def record(self):
         self.old_cron_jobs = {name: self.cron_job(name) for name in (*self.tours, "etcd-drill")}
         self.old_workloads = {name: self.workload(name) for name in self.applications}
+        self.old_endpoints = {name: self.endpoints(name) for name in self.tours}
         self.old_owners = self.owners()
 
     def _create_with_snapshots(self, name):
@@ -138,6 +139,15 @@ class Scenario:
                 for pod in application.pods()
                 for one in pod["status"].get("containerStatuses", ())
             },
+        }
+
+    def endpoints(self, name):
+        """The EndpointSlices of an application's pods. Any change of one raises its generation."""
+        pods = {pod["metadata"]["name"] for pod in self.applications[name].pods()}
+        return {
+            one["metadata"]["name"]: (one["metadata"]["generation"], one["endpoints"])
+            for one in self.cluster.list_("discovery.k8s.io/v1", "EndpointSlice", self.namespace)
+            if any(endpoint.get("targetRef", {}).get("name") in pods for endpoint in one["endpoints"] or ())
         }
 
     def await_reconcile(self, name):

@@ -23,6 +23,15 @@ def test_the_new_operator_reconciles_and_the_data_is_intact(upgraded, name):
     assert conditions["Available"] == "True"
 
 
+@pytest.mark.parametrize("name", APPLICATIONS)
+def test_no_endpoint_was_dropped_even_briefly(upgraded, name):
+    upgraded.await_reconcile(name)
+    before = upgraded.old_endpoints[name]
+    after = upgraded.endpoints(name)
+    assert before
+    assert {slice_: after.get(slice_) for slice_ in before} == before
+
+
 @both_images
 @pytest.mark.parametrize("name", APPLICATIONS)
 def test_a_cron_job_as_the_release_stored_it_takes_a_snapshot(upgraded, name, image):

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from common.control.admission import OperationType as Type
 from common.operations import table
 from common.testing.conformance.violations import INVARIANTS
+from tests.chaos.histories.actions import LOSSES
 from tests.chaos.histories.timeline import Edit, Frame, Pod, Status, Volume
 
 LAG_SECONDS = 20.0
@@ -39,7 +40,27 @@ class Reading(NamedTuple):
     began: float
     items: frozenset[int]
     restore: str = ""
-    """The restore whose copy was read. Otherwise it was the cluster itself, while it reported that it is ready."""
+    """The restore whose copy was read. Otherwise it was the cluster itself, while it was ready or recovering."""
+
+
+class Backup(NamedTuple):
+    """A backup that was reported as complete."""
+
+    part: str
+    until: float
+    """It has the items of that part that were acknowledged before this time."""
+
+
+class Loss(NamedTuple):
+    """The destruction of the cluster with all its volumes."""
+
+    began: float
+    ended: float
+
+
+def part_of(writer: str) -> str:
+    """A writer to several replicas is named after them all, and its part after the first."""
+    return writer.partition("+")[0]
 
 
 @dataclass
@@ -58,6 +79,8 @@ class Evidence:
     restores_in_place: bool = False
     reported_backups: frozenset[str] = frozenset()
     stored_backups: frozenset[str] = frozenset()
+    backups: set[Backup] = field(default_factory=set)
+    losses: list[Loss] = field(default_factory=list)
     stall: str = ""
     """What the cluster lacked when it stopped making progress."""
 
@@ -70,14 +93,25 @@ class Evidence:
         times = {restore: self.reached(restore, "Restoring", "Succeeded") for restore in self.sources}
         return {restore: at for restore, at in times.items() if self.restores_in_place and at < math.inf}
 
+    def unsaved(self, reading: Reading) -> Iterator[tuple[float, float]]:
+        """Yield the period that no backup covered at each loss before a reading."""
+        part = part_of(reading.writer)
+        is_shard = any(part in frame.spec.members for frame in self.frames)
+        for loss in (loss for loss in self.losses if loss.began < reading.began):
+            saved = [backup.until for backup in self.backups if backup.part == part and backup.until < loss.began]
+            since = (frame for frame in self.frames if loss.began <= frame.at <= reading.began)
+            is_left_out = is_shard and any(part not in frame.spec.members for frame in since)
+            yield 0.0 if is_left_out else max(saved, default=0.0), loss.ended
+
 
 def lost_writes(evidence: Evidence) -> Iterator[str]:
-    """A restore gives up the writes since its snapshot was requested, and no others."""
-    given_up = [(evidence.requested[evidence.sources[name]], at) for name, at in evidence.rollbacks().items()]
+    """A restore gives up the writes since its snapshot was requested, and a loss those since the last backup."""
+    rolled_back = [(evidence.requested[evidence.sources[name]], at) for name, at in evidence.rollbacks().items()]
     if not evidence.stall and not any(reading.items for reading in evidence.readings):
         yield "no write was read back"
     for reading in evidence.readings:
         until = evidence.requested[evidence.sources[reading.restore]] if reading.restore else reading.began
+        given_up = [*rolled_back, *evidence.unsaved(reading)]
         lost = [
             (item, at)
             for item, at in enumerate(evidence.writes[reading.writer])
@@ -142,7 +176,8 @@ def false_greens(evidence: Evidence) -> Iterator[str]:
     found: dict[str, float] = {}
     ends = [*(frame.at for frame in evidence.frames[1:]), evidence.ended]
     for frame, end in zip(evidence.frames, ends, strict=False):
-        unexplained = [one for one in frame.differences() if frame.status.ready and not _explains(frame.status, one[0])]
+        is_ready = frame.status.ready and not frame.lost
+        unexplained = [one for one in frame.differences() if is_ready and not _explains(frame.status, one[0])]
         since = {difference: since.get(difference, frame.at) for difference in unexplained}
         for (aspect, text), began in since.items():
             asserted = isinstance(frame.change.subject, Status) and aspect not in ("missing", "hibernation")
@@ -164,6 +199,8 @@ def _ineffective_restore(evidence: Evidence) -> Iterator[str]:
     if not rollbacks:
         return
     restore = max(rollbacks, key=rollbacks.get)
+    if any(loss.ended > rollbacks[restore] for loss in evidence.losses):
+        return  # the newest backup may be from before the restore
     taken = evidence.reached(evidence.sources[restore], "Succeeded")
     for reading in (one for one in evidence.readings[-1:] if one.began > evidence.reached(restore, "Succeeded")):
         spans = enumerate(pairwise(evidence.writes[reading.writer]), 1)
@@ -224,6 +261,8 @@ def unpredicted_effects(evidence: Evidence) -> Iterator[str]:
 
 def _is_unknown(frame: Frame) -> bool:
     """An unknown effect permits any, until a later plan covers all pending work. Those of a restore or pause do not."""
+    if any(edit.action in (*LOSSES, "lose-disk") for edit in frame.edits):
+        return True  # a plan does not read the backups or the disks
     for edit in reversed(frame.edits):
         if edit.prediction and (edit.prediction.unknown or edit.action not in ("restore", "pause")):
             return edit.prediction.unknown
@@ -242,11 +281,13 @@ def stopped_pods(frames: Sequence[Frame]) -> Iterator[tuple[Frame, Pod]]:
             served.add(pod.uid)
         if pod.deleted and pod.uid in served:
             ignored.add(pod.uid)
-            yield frame, pod
+            if not frame.lost:
+                yield frame, pod
 
 
 def deleted_volumes(frames: Sequence[Frame]) -> Iterator[tuple[Frame, Volume]]:
-    """Yield the deletion of each PVC that holds backups, or on which a member has served."""
+    """Yield the deletion of each PVC that holds backups, or on which a member has served, unless it was lost."""
+    lost = {frame.edits[-1].lost_volume for frame in frames}
     used = set()
     for frame in frames:
         serving = {name for name, pod in frame.pods.items() if pod.ready}
@@ -254,7 +295,8 @@ def deleted_volumes(frames: Sequence[Frame]) -> Iterator[tuple[Frame, Volume]]:
         volume = frame.change.subject
         if isinstance(volume, Volume) and volume.deleted and volume.uid in used:
             used.remove(volume.uid)
-            yield frame, volume
+            if not frame.lost and volume.uid not in lost:
+                yield frame, volume
 
 
 CHECKS = {1: lost_writes, 2: wrong_deletions, 3: overlaps, 4: false_greens, 5: stalls, 6: unpredicted_effects}

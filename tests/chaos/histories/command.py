@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 
 from deploy.install.cluster import Cluster
 from deploy.install.kubeconfig import ROOT, kubeconfig
-from tests.chaos.histories.actions import PROFILES
+from tests.chaos.histories.actions import ALL_PROFILES
 from tests.chaos.histories.checks import deleted_volumes, stopped_pods
 from tests.chaos.histories.sequence import MIN_ACTIONS, History, draw, parse
 from tests.chaos.histories.testbed import Result, Testbed
@@ -21,6 +21,7 @@ from tests.chaos.histories.timeline import Edit
 from tests.chaos.node import Node
 
 COUNTS = ("elasticsearch=3", "etcd=12", "prometheus=6", "postgres=3")
+RECOVERY_COUNTS = ("elasticsearch-recovery=1", "etcd-recovery=3", "prometheus-recovery=2", "postgres-recovery=2")
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -47,7 +48,7 @@ def main(arguments: Sequence[str]) -> int:
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser("python -m tests.chaos histories", description=__doc__)
     seed = os.environ.get("SEED") or secrets.randbelow(10**6)
-    parser.add_argument("counts", nargs="*", default=COUNTS, metavar="APPLICATION[=COUNT]")
+    parser.add_argument("counts", nargs="*", default=COUNTS + RECOVERY_COUNTS, metavar="APPLICATION[=COUNT]")
     parser.add_argument("--seed", type=int, default=seed, help="the first seed of each application (SEED)")
     parser.add_argument("--actions", type=int, default=MIN_ACTIONS, help="the number of actions in a history")
     parser.add_argument("--parallel", type=int, default=4, help="the number of histories that run at once")
@@ -62,8 +63,8 @@ def select(counts: Sequence[str], first_seed: int, actions: int) -> dict[str, Hi
     for entry in counts:
         application, _, text = entry.partition("=")
         count = int(text or 1) if (text or "1").isdecimal() else 0
-        if application not in PROFILES or not count:
-            raise ValueError(f"cannot draw {entry}; name one of {', '.join(PROFILES)} and a count, such as etcd=3")
+        if application not in ALL_PROFILES or not count:
+            raise ValueError(f"cannot draw {entry}; name one of {', '.join(ALL_PROFILES)} and a count, such as etcd=3")
         drawn += [(number / count, application, first_seed + number) for number in range(count)]
     return {f"{application}-{seed}": draw(application, seed, actions) for _, application, seed in sorted(drawn)}
 
@@ -100,6 +101,9 @@ def report(name: str, history: History, result: Result) -> str:
         "plans": len(plans),
         "unknown-plans": sum(plan.unknown for plan in plans),
     }
+    if history.recovers:
+        counts["losses"] = len(evidence.losses)
+        counts["recovery-points"] = len(evidence.backups)
     verdict = "FAILED" if result.failures else "passed"
     lines = [f"{name} {verdict} in {evidence.ended:.0f} s: {' '.join(f'{k}={v}' for k, v in counts.items())}"]
     if result.failures:

@@ -22,6 +22,7 @@ class Destination:
         self._cluster = cluster
         self._namespace = namespace
         self._bucket = None if "volume" in options else Bucket(cluster, namespace)
+        self._key = str(x25519.Identity.generate())
         self.spec: dict[str, Any] = (
             self._bucket.destination() if self._bucket else {"volume": {"claimName": BACKUP_PVC}}
         )
@@ -29,14 +30,22 @@ class Destination:
             self.spec["clientEncryption"] = {"secretName": KEY_SECRET}
 
     def create(self) -> None:
-        key = {"key.txt": str(x25519.Identity.generate())}
-        self._cluster.apply(manifest("Secret", KEY_SECRET, stringData=key), self._namespace)
         if self._bucket:
             self._bucket.create()
-            self._bucket.give_access(self._cluster, self._namespace)
         else:
             spec = {"accessModes": ["ReadWriteMany"], "resources": {"requests": {"storage": "2Gi"}}}
             self._cluster.apply(manifest("PersistentVolumeClaim", BACKUP_PVC, spec=spec), self._namespace)
+        self.give_access()
+
+    def give_access(self) -> None:
+        """Create the Secrets, which the user keeps outside the namespace."""
+        self._cluster.apply(manifest("Secret", KEY_SECRET, stringData={"key.txt": self._key}), self._namespace)
+        if self._bucket:
+            self._bucket.give_access(self._cluster, self._namespace)
+
+    def under(self, folder: str) -> dict[str, Any]:
+        """Return the destination with a prefix. A cluster's default one has its name as the folder."""
+        return {**self.spec, "prefix": f"{self._namespace}/{folder}"}
 
     def remove(self) -> None:
         if self._bucket:

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import asyncio
 from concurrent.futures import Future
+from contextlib import suppress
 
 from tests.chaos.histories.applications.application import Application
 from tests.chaos.histories.checks import Reading
 from tests.chaos.writer import REQUEST_SECONDS, Writer
 
 WRITE_PAUSE_SECONDS = 0.2
+FIRST_ANSWERS = 3
 
 
 class Load:
@@ -20,6 +22,8 @@ class Load:
         self._loop = loop
         self._stop = asyncio.Event()
         self._running: list[Future[None]] = []
+        self._awaited_answers: dict[str, int] = {}
+        self.first_answers: list[Reading] = []
         self.writers: dict[str, Writer] = {}
 
     def start(self, names: list[str]) -> None:
@@ -28,6 +32,11 @@ class Load:
             writer = self.writers[name] = self._application.client(name)
             writer.pause = WRITE_PAUSE_SECONDS
             self._running.append(asyncio.run_coroutine_threadsafe(self._write(writer), self._loop))
+            self._running.append(asyncio.run_coroutine_threadsafe(self._retry_reads(name), self._loop))
+
+    def await_answers(self) -> None:
+        """Retry reading until a recovering cluster answers, whatever its status says."""
+        self._awaited_answers = dict.fromkeys(self.writers, FIRST_ANSWERS)
 
     def stop(self) -> None:
         self._loop.call_soon_threadsafe(self._stop.set)
@@ -44,6 +53,16 @@ class Load:
         began = self._application.recorder.now()
         reading = asyncio.run_coroutine_threadsafe(_read(self._application.client(writer, restore)), self._loop)
         return Reading(writer, began, frozenset(reading.result()), restore)
+
+    async def _retry_reads(self, writer: str) -> None:
+        while not self._stop.is_set():
+            if self._awaited_answers.get(writer):
+                began = self._application.recorder.now()
+                with suppress(Exception):  # each client has its own errors
+                    items = await _read(self._application.client(writer))
+                    self.first_answers.append(Reading(writer, began, frozenset(items)))
+                    self._awaited_answers[writer] -= 1
+            await asyncio.sleep(WRITE_PAUSE_SECONDS)
 
     async def _write(self, writer: Writer) -> None:
         try:

@@ -6,8 +6,10 @@ import threading
 from collections import Counter
 
 from deploy.install.waiting import TIMEOUT_FACTOR
+from tests.chaos.histories.actions import LOSSES, SCHEDULES
 from tests.chaos.histories.applications.application import Application
-from tests.chaos.histories.checks import Evidence
+from tests.chaos.histories.checks import Backup, Evidence
+from tests.chaos.histories.disasters import run_schedule
 from tests.chaos.histories.load import Load
 from tests.chaos.histories.sequence import SETTLE, History, pause_seconds
 from tests.chaos.histories.timeline import QUIET_SECONDS, Frame
@@ -51,6 +53,7 @@ class Player:
             if self._user.desired.hibernated:
                 self._step(SETTLE)
                 self._step("resume")
+            self._step("promote")
             self._settle(QUIET_SECONDS)
         except Stalled as stall:
             evidence.stall = str(stall)
@@ -59,6 +62,8 @@ class Player:
             evidence.frames = self._recorder.frames()
             evidence.ended = self._recorder.now()
             evidence.writes = self._load.writes()
+            evidence.readings[:0] = self._load.first_answers
+            evidence.backups |= self._application.recovery_points
         evidence.reported_backups = frozenset(self._application.reported_backups)
         if evidence.reported_backups:
             evidence.stored_backups = frozenset(self._application.stored_backups())
@@ -71,16 +76,36 @@ class Player:
             end = self._recorder.now() + seconds
             while self._recorder.now() < end:
                 self._tick()
-        else:
-            self._user.do(step)
+        elif self._user.can(step):
+            self._act(step)
             self._has_read = False
+
+    def _act(self, action: str) -> None:
+        if action in SCHEDULES:
+            self._back_up(SCHEDULES[action])
+            return
+        if action == "lose-disk":
+            self._settle(BRIEF_QUIET_SECONDS)  # otherwise the disk could have the only copy
+        if action in ("fail-over", "fail-back"):
+            self._back_up(SCHEDULES["backup"])  # a standby needs something to follow
+        self._user.do(action)
+        if action in LOSSES:
+            self._load.await_answers()
+
+    def _back_up(self, schedule: str) -> None:
+        self._settle(BRIEF_QUIET_SECONDS)
+        began = self._recorder.now()
+        if failed := run_schedule(self._application, schedule):
+            raise Stalled(f"the schedule {schedule} does not work: Job {failed[0]} failed")
+        parts = self._application.covered_parts(schedule, self._user.desired)
+        self._evidence.backups.update(Backup(part, began) for part in parts)
 
     def _tick(self) -> Frame:
         self._user.send_runs()
         if self._cancelled.wait(TICK_SECONDS):
             raise InterruptedError("the run was cancelled")
         frame = self._recorder.frames()[-1]
-        if not frame.status.ready or frame.spec.hibernated:
+        if not frame.status.ready or frame.spec.hibernated or frame.spec.standby:
             self._has_read = False
         elif not self._has_read:
             self._has_read = not self._read(copies=[])
@@ -117,8 +142,10 @@ class Player:
 
     def _unserved(self, frame: Frame, since: float) -> list[str]:
         """Return what the clients of a settled cluster lack."""
-        if frame.spec.hibernated:
+        if frame.spec.hibernated or frame.spec.standby:
             return []
+        if problem := self._application.backup_problem(self._user.desired):
+            return [problem]
         if self._user.rotated_ca and self._user.rotated_ca == self._user.current_ca():
             return ["the CA has not been rotated"]
         writes = self._load.writes()

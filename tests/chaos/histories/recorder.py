@@ -25,6 +25,7 @@ class Recorder:
         self.cluster = cluster
         self.namespace = namespace
         self.began = time.monotonic()
+        self.epoch = time.time()
         self._objects: dict[tuple[str, str], dict[str, Any]] = {}
         self._changes: list[tuple[int, Change]] = []
         self._frames: list[Frame] = []

@@ -6,7 +6,7 @@ import random
 import re
 from dataclasses import dataclass, replace
 
-from tests.chaos.histories.actions import PROFILES, UNDOING, Desired, after
+from tests.chaos.histories.actions import ALL_PROFILES, RECOVERY_SUFFIX, UNDOING, Desired, after
 
 MIN_ACTIONS = 8
 PAUSES_SECONDS = (0, 0, 1, 3, 6, 12)
@@ -23,8 +23,16 @@ WEIGHTS = {
     "open-window": 3.0,
     "orphan": 0.5,
     "delete-pod": 0.5,
+    "lose": 4.0,
+    "second-backup": 3.0,
+    "lose-disk": 2.0,
+    "fail-over": 8.0,
+    "promote": 12.0,
+    "fail-back": 8.0,
 }
 """The others have 1. Little happens in a stopped cluster, so those states end soon."""
+FINAL_RECOVERY = ("resume", "promote", "second-backup", "lose")
+"""Whatever came before, the backups must still work and bring the data back."""
 
 
 @dataclass(frozen=True)
@@ -32,6 +40,7 @@ class History:
     """A new cluster, and what follows its creation."""
 
     application: str
+    """The name of its profile."""
     size: int
     options: tuple[str, ...]
     steps: tuple[str, ...] = ()
@@ -41,13 +50,17 @@ class History:
         return " ".join((self.application, f"size={self.size}", *self.options, "create", *self.steps))
 
     @property
+    def recovers(self) -> bool:
+        return self.application.endswith(RECOVERY_SUFFIX)
+
+    @property
     def actions(self) -> list[str]:
-        return [step for step in self.steps if step in PROFILES[self.application].actions]
+        return [step for step in self.steps if step in ALL_PROFILES[self.application].actions]
 
     @property
     def initial(self) -> Desired:
         """An application without the option `tls` always has TLS, and one without `auth` has users with its TLS."""
-        offered = PROFILES[self.application].options
+        offered = ALL_PROFILES[self.application].options
         tls = "tls" in self.options or "tls" not in offered
         return Desired(
             self.size,
@@ -55,6 +68,7 @@ class History:
             auth="auth" in self.options if "auth" in offered else tls,
             upgraded="upgrade" not in self.steps,
             window_closed="window" in self.options,
+            continuous="continuous" in self.options,
         )
 
 
@@ -66,11 +80,13 @@ def pause_seconds(step: str) -> int | None:
 def draw(application: str, seed: int, actions: int = MIN_ACTIONS) -> History:
     """Return the history of a seed. Each of its actions has an effect."""
     chance = random.Random(f"{application} {seed}")
-    profile = PROFILES[application]
+    profile = ALL_PROFILES[application]
     options = tuple(option for option in profile.options if chance.random() < 0.5)
     history = History(application, chance.choice(profile.first_sizes), options)
     desired = replace(history.initial, upgraded=False)
     steps = [SETTLE] if chance.random() < SETTLES_FIRST else []
+    if history.recovers:
+        steps = ["backup"]
     for _ in range(actions):
         possible = [action for action in profile.actions if after(action, desired, profile)]
         # Each repetition is less likely than the one before, so that a history has more different pairs.
@@ -80,17 +96,21 @@ def draw(application: str, seed: int, actions: int = MIN_ACTIONS) -> History:
         steps.append(action)
         if seconds := chance.choice(PAUSES_SECONDS) * profile.pace:
             steps.append(f"{seconds}s")
+    for action in FINAL_RECOVERY if history.recovers else ():
+        if changed := after(action, desired, profile):
+            desired = changed
+            steps.append(action)
     return replace(history, steps=tuple(steps))
 
 
 def parse(text: str) -> History:
     """Read the text of a history. Raises ValueError."""
     match = re.fullmatch(r"(\S+) size=([1-9])(.*?) create( .*|)", " ".join(text.split()))
-    if match is None or match[1] not in PROFILES:
+    if match is None or match[1] not in ALL_PROFILES:
         example = "etcd size=3 tls create settle snapshot 3s hibernate"
-        raise ValueError(f"a history starts with one of {', '.join(PROFILES)}, as in '{example}'")
+        raise ValueError(f"a history starts with one of {', '.join(ALL_PROFILES)}, as in '{example}'")
     history = History(match[1], int(match[2]), tuple(match[3].split()), tuple(match[4].split()))
-    profile = PROFILES[history.application]
+    profile = ALL_PROFILES[history.application]
     for option in history.options:
         if option not in profile.options:
             raise ValueError(f"{history.application} has no option {option}; choose from {', '.join(profile.options)}")

@@ -17,7 +17,7 @@ from deploy.install.cluster import Cluster
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import Installation, operators
-from tests.chaos.histories.actions import CLASSES
+from tests.chaos.histories.actions import CLASSES, RECOVERY_SUFFIX
 from tests.chaos.histories.applications import APPLICATIONS
 from tests.chaos.histories.applications.application import PASSWORD_MANIFEST, Application
 from tests.chaos.histories.applications.postgres import EXAMPLE
@@ -58,7 +58,7 @@ class Testbed:
     def install(self, applications: Iterable[str]) -> None:
         """Load the images, and start the operators of the working tree."""
         cluster = self._cluster
-        needed = [APPLICATIONS[name] for name in sorted(set(applications))]
+        needed = [APPLICATIONS[name] for name in sorted({one.removesuffix(RECOVERY_SUFFIX) for one in applications})]
         make_images(cluster.kubeconfig, "operators", *(image for one in needed for image in one.images))
         standard = cluster.get("storage.k8s.io/v1", "StorageClass", None, CLASSES[0])
         cluster.apply({**standard, "metadata": {"name": CLASSES[1]}})
@@ -97,7 +97,8 @@ class Testbed:
         recorder = Recorder(cluster, namespace)
         with self._lock:  # boto3 cannot create clients in several threads at once
             destination = Destination(cluster, namespace, history.options)
-        application = APPLICATIONS[history.application](history.options, recorder, destination, scratch)
+        application_type = APPLICATIONS[history.application.removesuffix(RECOVERY_SUFFIX)]
+        application = application_type(history.options, recorder, destination, scratch, recovers=history.recovers)
         cluster.apply(manifest("Namespace", namespace))
         cleanup.callback(destination.remove)
         cleanup.callback(cluster.delete, "v1", "Namespace", None, namespace)
@@ -110,9 +111,8 @@ class Testbed:
 
 def _write_timeline(folder: Path, history: History, evidence: Evidence, recorder: Recorder) -> None:
     """Each line has the time in UTC too, which the logs use."""
-    began = time.time() - recorder.now()
     with (folder / "timeline.txt").open("w") as file:
         print(history, file=file)
         for at, subject, gone in (frame.change for frame in evidence.frames):
-            clock = time.strftime("%H:%M:%S", time.gmtime(began + at))
+            clock = time.strftime("%H:%M:%S", time.gmtime(recorder.epoch + at))
             print(f"{clock} {at:6.1f} s  {'gone: ' if gone else ''}{subject}", file=file)

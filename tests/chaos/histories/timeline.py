@@ -6,6 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
+from tests.chaos.histories.actions import LOSSES
+
 QUIET_SECONDS = 10.0
 """How long a cluster must stay settled for its edits to count as finished. An annotation changes no generation, so
 nothing else shows that the operator has seen it."""
@@ -23,6 +25,7 @@ class Spec(NamedTuple):
     retains_removed: bool = False
     """Whether a removed member keeps its PVC."""
     leader: str = ""
+    standby: bool = False
 
 
 class Prediction(NamedTuple):
@@ -43,6 +46,8 @@ class Edit(NamedTuple):
     prediction: Prediction | None = None
     deleted_pods: frozenset[str] = frozenset()
     """The UIDs of the pods that the user deleted, directly or with their resource."""
+    lost_volume: str | None = None
+    """The UID of the PVC whose disk was lost."""
 
 
 class Pod(NamedTuple):
@@ -107,6 +112,8 @@ class Frame:
     pods: Mapping[str, Pod] = field(default_factory=dict)
     volumes: Mapping[str, Volume] = field(default_factory=dict)
     runs: Mapping[str, Run] = field(default_factory=dict)
+    lost: bool = False
+    """Whether a disaster is destroying the cluster. The next edit applies it again."""
 
     @property
     def at(self) -> float:
@@ -121,6 +128,8 @@ class Frame:
         spec = self.spec
         if spec.hibernated:
             yield from (("hibernation", f"{name} exists") for name in self.pods)
+            return
+        if spec.standby:  # its pods do not run the application
             return
         pods = {name: pod for name, pod in self.pods.items() if not pod.deleted}
         yield from (("surplus", f"{name} is not in the spec") for name in sorted(pods.keys() - spec.members))
@@ -168,7 +177,7 @@ def frames_of(changes: Iterable[Change]) -> list[Frame]:
         if not frame.edits:
             continue
         frames.append(frame)
-        if frame.spec.hibernated or "Paused" in frame.status.reasons or frame.unsettled():
+        if frame.lost or frame.spec.hibernated or "Paused" in frame.status.reasons or frame.unsettled():
             settled_since = None
         elif settled_since is None or isinstance(change.subject, Edit):
             settled_since = change.at
@@ -178,7 +187,7 @@ def frames_of(changes: Iterable[Change]) -> list[Frame]:
 def _after(frame: Frame, change: Change) -> Frame:
     subject = change.subject
     if isinstance(subject, Edit):
-        return replace(frame, change=change, edits=(*frame.edits, subject))
+        return replace(frame, change=change, edits=(*frame.edits, subject), lost=subject.action in LOSSES)
     if isinstance(subject, Status):
         return replace(frame, change=change, status=Status(message="deleted") if change.gone else subject)
     collection = {Pod: "pods", Volume: "volumes", Run: "runs"}[type(subject)]

@@ -8,9 +8,10 @@ from pathlib import Path
 import yaml
 
 from deploy.install.waiting import State, eventually
-from tests.chaos.histories.actions import PROFILES, after
-from tests.chaos.histories.applications.application import NAME, Application, Json
-from tests.chaos.histories.checks import Evidence
+from tests.chaos.histories import disasters
+from tests.chaos.histories.actions import ALL_PROFILES, LOSSES, after
+from tests.chaos.histories.applications.application import Application, Json
+from tests.chaos.histories.checks import Evidence, Loss
 from tests.chaos.histories.preview import triad_plan
 from tests.chaos.histories.sequence import History
 from tests.chaos.histories.timeline import Edit, Prediction
@@ -39,7 +40,7 @@ class User:
         self.desired = history.initial
         self.rotated_ca = ""
         """The CA at the time of the last request to rotate it."""
-        self._profile = PROFILES[history.application]
+        self._profile = ALL_PROFILES[history.application]
         self._application = application
         self._recorder = application.recorder
         self._cluster = application.recorder.cluster
@@ -51,11 +52,12 @@ class User:
     def create(self) -> None:
         self._apply("create", self._application.manifests(self.desired))
 
+    def can(self, action: str) -> bool:
+        """An action that makes no sense is skipped, so that any step can be cut from a history."""
+        return after(action, self.desired, self._profile) is not None
+
     def do(self, action: str) -> None:
-        """Issue an action. One that makes no sense is skipped, so that any step can be cut from a history."""
         desired = after(action, self.desired, self._profile)
-        if desired is None:
-            return
         self.desired = desired
         if action == "snapshot":
             # It is sent after the plan of an edit that follows at once, so that both reach the operator together.
@@ -65,6 +67,10 @@ class User:
             self.send_runs()
         elif action == "delete-pod":
             self._delete_pod()
+        elif action == "lose-disk":
+            self._lose_disk()
+        elif action in LOSSES:
+            self._lose_cluster(action)
         else:
             if action == "rotate-ca":
                 self.rotated_ca = self.current_ca()
@@ -145,12 +151,34 @@ class User:
             self._note_deletion("delete-pod", listed, [pod])
             self._cluster.delete("v1", "Pod", self._namespace, pod["metadata"]["name"])
 
+    def _lose_disk(self) -> None:
+        frame = self._recorder.frames()[-1]
+        member = min(frame.spec.members - {frame.spec.leader})
+        volume = next(volume for volume in frame.volumes.values() if volume.member == member)
+        pods = frozenset({frame.pods[member].uid})
+        self._recorder.add(Edit("lose-disk", frame.spec, deleted_pods=pods, lost_volume=volume.uid), self._members())
+        self._application.emptied_members.add(member)
+        disasters.lose_disk(self._application, volume.name)
+
+    def _lose_cluster(self, action: str) -> None:
+        self._send_snapshots()
+        began = self._recorder.now()
+        self._note_deletion(action, self._members(), [])
+        if action == "wipe":
+            disasters.lose_resources(self._application)
+        else:
+            disasters.lose_namespace(self._application)
+        self._evidence.losses.append(Loss(began, self._recorder.now()))
+        self._application.emptied_members.clear()
+        self._application.site = self.desired.site
+        self.create()
+
     def _delete_resource(self, action: str) -> None:
         self._send_snapshots()
         orphan = action == "orphan"
         listed = self._members()
         self._note_deletion(action, listed, [] if orphan else listed["items"])
-        self._delete(self._application.api_version, self._application.kind, NAME, orphan=orphan)
+        self._delete(self._application.api_version, self._application.kind, self.desired.site, orphan=orphan)
 
     def _delete(self, api_version: str, kind: str, name: str, *, orphan: bool = False) -> None:
         """Wait until the object is gone, as kubectl does."""

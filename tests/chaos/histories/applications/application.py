@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import re
 from abc import ABC, abstractmethod
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
+from common.control.condition import epoch
 from common.kube.quantity import to_bytes
 from deploy.install.cluster import pod_is_ready
 from deploy.local.images.programs import BUSYBOX
-from tests.chaos.histories.actions import Desired
-from tests.chaos.histories.checks import CLASS_STAYS
+from tests.chaos.histories.actions import SCHEDULES, SITES, Desired
+from tests.chaos.histories.checks import CLASS_STAYS, Backup, part_of
 from tests.chaos.histories.destination import BACKUP_PVC, Destination
 from tests.chaos.histories.recorder import Recorder
 from tests.chaos.histories.timeline import Pod, Run, Spec, Status, Volume
@@ -21,7 +22,7 @@ from tests.chaos.writer import Writer
 from tests.e2e.recreation.destinations import manifest
 
 Json = dict[str, Any]
-NAME = "db"
+NAME = SITES[0]
 PASSWORD = "password-of-a-history"
 PASSWORD_SECRET = {"name": "password", "key": "password"}
 PASSWORD_MANIFEST = manifest("Secret", PASSWORD_SECRET["name"], stringData={PASSWORD_SECRET["key"]: PASSWORD})
@@ -30,6 +31,8 @@ SLOW_START_SECONDS = 8
 LEAP_DAY = "0 0 29 2 *"
 CLOSED_WINDOWS = [{"schedule": LEAP_DAY, "duration": "1m"}]
 RESOURCES = {"requests": {"cpu": "10m", "memory": "64Mi"}}
+REPORTED_TIME_MARGIN_SECONDS = 15.0
+"""The time in a status can be later than the moment at which the data was read."""
 
 
 class Application(ABC):
@@ -48,7 +51,17 @@ class Application(ABC):
     remedies: Mapping[str, tuple[str, ...]] = {CLASS_STAYS: ("unset-class", "settle", "set-class")}
     """The steps that the status tells the user to take, by reason."""
 
-    def __init__(self, options: tuple[str, ...], recorder: Recorder, destination: Destination, scratch: Path) -> None:
+    def __init__(
+        self,
+        options: tuple[str, ...],
+        recorder: Recorder,
+        destination: Destination,
+        scratch: Path,
+        *,
+        recovers: bool = False,
+    ) -> None:
+        self.recovers = recovers
+        self.site = NAME
         self.options = options
         self.recorder = recorder
         self.destination = destination
@@ -56,6 +69,9 @@ class Application(ABC):
         self.snapshot_kind = f"{self.kind.removesuffix('Cluster')}Snapshot"
         self.restore_kind = f"{self.kind.removesuffix('Cluster')}Restore"
         self.reported_backups: set[str] = set()
+        self.recovery_points: set[Backup] = set()
+        self.emptied_members: set[str] = set()
+        """The members that have lost their disk since the last recovery."""
 
     @abstractmethod
     def spec(self, desired: Desired) -> Json:
@@ -77,9 +93,33 @@ class Application(ABC):
         """Name the parts of the cluster that hold their own data. A snapshot covers the first."""
         return [NAME]
 
+    def covered_parts(self, schedule: str, desired: Desired) -> list[str]:
+        """Return what a run of a schedule saves."""
+        return [part_of(writer) for writer in self.writers(desired)]
+
+    def backup_problem(self, desired: Desired) -> str:
+        """Say what keeps a backup that runs all the time from working."""
+        return ""
+
+    def saved(self, resource: Json) -> Iterator[tuple[str, str]]:
+        """Yield the part and the time of each scheduled backup in a status."""
+        for entry in resource.get("status", {}).get("snapshots", ()):
+            if entry.get("schedule") in SCHEDULES.values():
+                yield from ((part, entry["time"]) for part in self.covered_parts(entry["schedule"], Desired(1)))
+
+    def schedules(self, desired: Desired) -> list[Json]:
+        """With a retention of one, a single snapshot of too little data would replace the good one."""
+        times = "* * * * *" if "schedule" in self.options else LEAP_DAY
+        regular = {"name": "regular", "schedule": times, "destination": self.destination.spec}
+        if not self.recovers:
+            return [regular]
+        elsewhere = self.destination.under(f"second-of-{desired.site}")
+        second = {"name": "second", "schedule": LEAP_DAY, "destination": elsewhere}
+        return [{**schedule, "retention": {"count": 1}} for schedule in (regular, second)]
+
     def manifests(self, desired: Desired) -> list[Json]:
         """Return what the user applies. The cluster's resource is last."""
-        resource = manifest(self.kind, NAME, self.api_version, spec=self.spec(desired))
+        resource = manifest(self.kind, desired.site, self.api_version, spec=self.spec(desired))
         resource["metadata"]["annotations"] = self.annotations(desired)
         return [resource]
 
@@ -87,16 +127,17 @@ class Application(ABC):
         return dict.fromkeys((ROTATE_CA, REMOVE_PREVIOUS_CA), str(desired.rotations)) if desired.rotations else {}
 
     def snapshot_spec(self, name: str) -> Json:
-        return {"clusterName": NAME}
+        return {"clusterName": self.site}
 
     def common_spec(self, desired: Desired) -> Json:
-        schedule = "* * * * *" if "schedule" in self.options else LEAP_DAY
+        recovery = {"restoreFrom": {"optional": True}} if self.recovers else {}
         return {
+            **recovery,
             "version": self.versions[desired.upgraded],
             "paused": desired.paused,
             "hibernated": desired.hibernated,
             "maintenanceWindows": CLOSED_WINDOWS if desired.window_closed else [],
-            "snapshots": [{"name": "regular", "schedule": schedule, "destination": self.destination.spec}],
+            "snapshots": self.schedules(desired),
         }
 
     def member_spec(self, desired: Desired) -> Json:
@@ -110,13 +151,15 @@ class Application(ABC):
         return {"podTemplate": template, "storage": storage, "resources": RESOURCES}
 
     def expected(self, desired: Desired) -> Spec:
+        stateful_set = self.stateful_set.replace(NAME, desired.site)
         return Spec(
-            members=frozenset(f"{self.stateful_set}-{ordinal}" for ordinal in range(desired.size)),
+            members=frozenset(f"{stateful_set}-{ordinal}" for ordinal in range(desired.size)),
             version=self.versions[desired.upgraded].removeprefix("v"),
             restart=str(desired.restarts),
             storage_class=desired.storage_class if desired.names_class else "",
             volume_bytes=desired.mebibytes << 20,
             hibernated=desired.hibernated,
+            standby=desired.standby,
         )
 
     def stored_backups(self) -> set[str]:
@@ -136,20 +179,30 @@ class Application(ABC):
         kind = found["kind"]
         name = found["metadata"]["name"]
         status = found.get("status", {})
-        member = re.search(rf"{self.stateful_set}(-shard-\d)?-\d$", name)
+        member = re.search(rf"({self.stateful_set}|{SITES[1]})(-shard-\d)?-\d$", name)
         if kind == "Pod":
             return _pod(found) if member and member.start() == 0 else None
         if kind == "PersistentVolumeClaim":
             return _volume(found, member[0] if member else "") if member or name == BACKUP_PVC else None
-        if kind == self.snapshot_kind or (kind, name) == (self.kind, NAME):
-            entries = [*status.get("snapshots", ()), *([status] if status.get("phase") == "Succeeded" else ())]
-            self.reported_backups.update(entry["key"] for entry in entries if entry.get("key"))
-        if (kind, name) == (self.kind, NAME):
+        is_cluster = kind == self.kind and name in SITES
+        if kind == self.snapshot_kind or is_cluster:
+            self._note_backups(found)
+        if is_cluster:
             return self.status(found)
-        if kind in (self.snapshot_kind, self.restore_kind) and "schedule" not in found["spec"]:
+        if kind in (self.snapshot_kind, self.restore_kind) and re.fullmatch(r"(snapshot|restore)-\d+", name):
             ready = conditions_of(found).get("Ready", {})
             return Run(name, status.get("phase", "Pending"), ready.get("reason", ""), ready.get("message", ""))
         return None
+
+    def _note_backups(self, resource: Json) -> None:
+        status = resource.get("status", {})
+        is_on_demand = status.get("phase") == "Succeeded" and "schedule" not in resource["spec"]
+        if is_on_demand or not self.recovers:  # otherwise retention applies
+            entries = [*status.get("snapshots", ()), *([status] if is_on_demand else ())]
+            self.reported_backups.update(entry["key"] for entry in entries if entry.get("key"))
+            return
+        for part, time in self.saved(resource):
+            self.recovery_points.add(Backup(part, epoch(time) - self.recorder.epoch - REPORTED_TIME_MARGIN_SECONDS))
 
     def status(self, resource: Json) -> Status:
         conditions = conditions_of(resource)

@@ -14,6 +14,8 @@ from tests.chaos.writer import Writer
 from tests.e2e.es.rest_client import PlainWriter, RequestError, RestClient
 
 INDEX = "items"
+ARCHIVE = "archive"
+"""A second index with its own writer, which only the regular schedule saves."""
 MAX_ITEMS = 100_000
 SETTINGS = {"number_of_shards": 2, "auto_expand_replicas": "0-1", "max_result_window": MAX_ITEMS}
 
@@ -45,6 +47,16 @@ class Elasticsearch(Application):
             spec["auth"] = {"users": [{"name": f"user-{n}", **user} for n in range(desired.users)]}
         return spec
 
+    def writers(self, desired: Desired) -> list[str]:
+        return [NAME, ARCHIVE] if self.recovers else [NAME]
+
+    def schedules(self, desired: Desired) -> list[Json]:
+        regular, *others = super().schedules(desired)
+        return [regular, *({**one, "destination": self.destination.spec, "indices": [INDEX]} for one in others)]
+
+    def covered_parts(self, schedule: str, desired: Desired) -> list[str]:
+        return self.writers(desired) if schedule == "regular" else [NAME]
+
     def restore_spec(self, name: str, snapshot: str, desired: Desired) -> Json:
         rename = {"pattern": INDEX, "replacement": name}
         return {"clusterName": NAME, "source": {"snapshotName": snapshot}, "indices": [INDEX], "rename": rename}
@@ -58,7 +70,7 @@ class Elasticsearch(Application):
         return {one["name"] for key in newest.values() for one in json.loads(self.destination.read(key))["snapshots"]}
 
     def client(self, writer: str, restore: str = "") -> Writer:
-        return IndexWriter(self._rest, restore or INDEX)
+        return IndexWriter(self._rest, restore or (ARCHIVE if writer == ARCHIVE else INDEX))
 
     def _rest(self) -> RestClient:
         address = self.recorder.address(f"{NAME}-es")
@@ -82,7 +94,7 @@ class IndexWriter(PlainWriter):
 
     async def write(self, number: int) -> None:
         await self.open()
-        if number == 0:
+        if self._session is None:  # a recovery does not restore the templates
             template = {"index_patterns": [self._index], "template": {"settings": SETTINGS}}
             await self._send("PUT", f"/_index_template/{self._index}", json.dumps(template))
         await super().write(number)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 
 import grpc
 from aetcd import rpc
@@ -14,8 +14,10 @@ from tests.chaos.histories.applications.application import (
     PASSWORD_SECRET,
     Application,
     Json,
+    conditions_of,
 )
 from tests.chaos.histories.checks import CLASS_STAYS
+from tests.chaos.histories.timeline import Pod, Run, Status, Volume
 from tests.chaos.writer import Writer
 from tests.support.clients.connection import Attempt, Dial, Session
 
@@ -42,20 +44,41 @@ class Etcd(Application):
                 spec["auth"] |= {"rootPasswordSecret": PASSWORD_SECRET, "passwordLogin": True}
         if desired.defragments:
             spec["maintenance"] = {"defragmentation": {"mode": "Schedule", "schedule": "* * * * *"}}
+        if desired.failovers:
+            primary = self.destination.under(desired.other_site)
+            spec["standby"] = {"destination": primary, "promote": not desired.standby}
         return spec
 
+    def backup_problem(self, desired: Desired) -> str:
+        if not (self.recovers and desired.continuous):
+            return ""
+        condition = conditions_of(self.recorder.get(self.kind, self.site)).get("ContinuousBackupHealthy", {})
+        return "" if condition.get("status") == "True" else f"the continuous backup is not healthy: {condition}"
+
+    def saved(self, resource: Json) -> Iterator[tuple[str, str]]:
+        yield from super().saved(resource)
+        for stream in resource.get("status", {}).get("continuousBackup", ()):
+            if stream.get("lagSeconds") == 0 and stream.get("lastTime"):
+                yield NAME, stream["lastTime"]
+
+    def project(self, found: Json) -> Pod | Volume | Status | Run | None:
+        """The pod of a standby runs the operator's image, and serves no client."""
+        subject = super().project(found)
+        is_follower = isinstance(subject, Pod) and subject.version not in self.versions
+        return subject._replace(ready=False) if is_follower else subject
+
     def restore_spec(self, name: str, snapshot: str, desired: Desired) -> Json:
-        return {"clusterName": NAME, "source": {"snapshotName": snapshot}}
+        return {"clusterName": self.site, "source": {"snapshotName": snapshot}}
 
     def client(self, writer: str, restore: str = "") -> Writer:
         return EtcdWriter(self._dial)
 
     def _dial(self) -> Dial:
-        targets = (f"{self.recorder.address(f'{NAME}-client')}:2379",)
+        targets = (f"{self.recorder.address(f'{self.site}-client')}:2379",)
         if "tls" not in self.options:
             return Dial(targets, login=("root", PASSWORD) if "auth" in self.options else None)
-        files = [self.recorder.secret(f"{NAME}-client-tls", key) for key in ("ca.crt", "tls.key", "tls.crt")]
-        options = (("grpc.ssl_target_name_override", f"{NAME}-client.{self.recorder.namespace}.svc"),)
+        files = [self.recorder.secret(f"{self.site}-client-tls", key) for key in ("ca.crt", "tls.key", "tls.crt")]
+        options = (("grpc.ssl_target_name_override", f"{self.site}-client.{self.recorder.namespace}.svc"),)
         return Dial(targets, lambda: grpc.ssl_channel_credentials(*files), options)
 
 

@@ -44,8 +44,7 @@ class Postgres(Application):
     def restore_spec(self, name: str, snapshot: str, desired: Desired) -> Json | None:
         if (status := self.succeeded(snapshot)) is None:
             return None
-        destination = {**self.destination.spec, "prefix": f"{self.recorder.namespace}/{NAME}"}
-        source = {"destination": destination, "key": status["key"]}
+        source = {"destination": self.destination.under(NAME), "key": status["key"]}
         return {"clusterName": name, "source": source, "template": {"version": VERSIONS[-1], "resources": RESOURCES}}
 
     def client(self, writer: str, restore: str = "") -> Writer:
@@ -82,9 +81,11 @@ class RowWriter(Writer):
 
     async def write(self, number: int) -> None:
         await self.open()
-        if number == 0:
+        try:
+            await self._session.execute("INSERT INTO items VALUES (%s)", [number])
+        except UndefinedTable:
             await self._session.execute("CREATE TABLE IF NOT EXISTS items (number bigint)")
-        await self._session.execute("INSERT INTO items VALUES (%s)", [number])
+            raise  # the item is retried
 
     async def reconnect(self) -> None:
         await self.close()

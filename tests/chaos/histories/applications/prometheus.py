@@ -6,7 +6,7 @@ import json
 import ssl
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import cache, partial
 from typing import Any
 
@@ -79,6 +79,8 @@ class Prometheus(Application):
 
     def annotations(self, desired: Desired) -> dict[str, str]:
         annotations = {"triad.dev/hibernated": "true"} if desired.hibernated else {}
+        if self.recovers:
+            annotations["triad.dev/restore-from"] = "optional"
         if desired.window_closed:
             annotations["triad.dev/maintenance-windows"] = json.dumps(CLOSED_WINDOWS)
         return annotations
@@ -86,7 +88,12 @@ class Prometheus(Application):
     def manifests(self, desired: Desired) -> list[Json]:
         """The operator issues no certificates, so the user rotates the CA by replacing the Secret."""
         found = [manifest("Secret", TLS_SECRET, stringData=_certificate(desired.rotations))] if desired.tls else []
-        if "schedule" in self.options:
+        if self.recovers:
+            for schedule in self.schedules(desired):
+                name = schedule.pop("name")
+                spec = {**schedule, "prometheusName": NAME}
+                found.append(manifest(self.snapshot_kind, name, self.run_api_version, spec=spec))
+        elif "schedule" in self.options:
             spec = {**self.snapshot_spec("regular"), "schedule": "* * * * *"}
             found.append(manifest(self.snapshot_kind, "regular", self.run_api_version, spec=spec))
         return [*found, *super().manifests(desired)]
@@ -102,11 +109,25 @@ class Prometheus(Application):
         return {"prometheusName": name, "source": {"snapshotName": snapshot}, "template": template}
 
     def writers(self, desired: Desired) -> list[str]:
-        shards = [self.stateful_set, *(f"{self.stateful_set}-shard-{n}" for n in range(1, desired.shards))]
-        return [f"{shard}-{ordinal}" for shard in shards for ordinal in range(desired.size)]
+        """A recovery gives all replicas the data of one, so there they share a writer."""
+        if self.recovers:
+            return ["+".join(self._replicas(shard, desired.size)) for shard in range(desired.shards)]
+        return self._pods(desired)
+
+    def _pods(self, desired: Desired) -> list[str]:
+        return [pod for shard in range(desired.shards) for pod in self._replicas(shard, desired.size)]
+
+    def _replicas(self, shard: int, count: int) -> list[str]:
+        stateful_set = f"{self.stateful_set}-shard-{shard}" if shard else self.stateful_set
+        return [f"{stateful_set}-{ordinal}" for ordinal in range(count)]
+
+    def saved(self, resource: Json) -> Iterator[tuple[str, str]]:
+        if "schedule" in resource["spec"]:
+            for entry in resource.get("status", {}).get("snapshots", ()):
+                yield self._replicas(entry.get("shard", 0), 1)[0], entry["time"]
 
     def expected(self, desired: Desired) -> Spec:
-        return super().expected(desired)._replace(members=frozenset(self.writers(desired)), retains_removed=True)
+        return super().expected(desired)._replace(members=frozenset(self._pods(desired)), retains_removed=True)
 
     def status(self, resource: Json) -> Status:
         """The kind has no Ready condition, and its condition for operations names only one type."""
@@ -128,7 +149,9 @@ class Prometheus(Application):
     def client(self, writer: str, restore: str = "") -> Writer:
         if restore:
             return SampleWriter(partial(self._url, "http", f"prometheus-{restore}-0"))
-        return SampleWriter(partial(self._url, "https" if "tls" in self.options else "http", writer))
+        scheme = "https" if "tls" in self.options else "http"
+        replicas = {pod: SampleWriter(partial(self._url, scheme, pod)) for pod in writer.split("+")}
+        return ReplicaWriter(replicas, self.emptied_members)
 
     def _url(self, scheme: str, name: str) -> str:
         pod = self.recorder.get("Pod", name)
@@ -193,3 +216,31 @@ class SampleWriter(Writer):
         self._session = None
         if session is not None:
             await session.close()
+
+
+class ReplicaWriter(Writer):
+    """Sends each item to all of its replicas. It counts as stored if each has it that has kept its disk."""
+
+    def __init__(self, replicas: dict[str, SampleWriter], emptied: set[str]) -> None:
+        super().__init__()
+        self._replicas = replicas
+        self._emptied = emptied
+
+    async def open(self) -> None:
+        for replica in self._replicas.values():
+            await replica.open()
+
+    async def write(self, number: int) -> None:
+        for replica in self._replicas.values():
+            await replica.write(number)
+
+    async def reconnect(self) -> None:
+        await self.close()
+
+    async def stored(self) -> set[int]:
+        found = [await replica.stored() for pod, replica in self._replicas.items() if pod not in self._emptied]
+        return set.intersection(*found)
+
+    async def close(self) -> None:
+        for replica in self._replicas.values():
+            await replica.close()

@@ -20,6 +20,8 @@ from common.replicated import (
     moves,
     objects,
     operations,
+    origin,
+    recovery,
     rollout,
     scaling,
     status,
@@ -29,6 +31,7 @@ from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.snapshot import rules as snapshots
+from common.snapshot.copies.rules import copy_steps
 from common.snapshot.jobs import build_cron_job, cron_job_name
 from common.workload.names import check_name
 from common.workload.schedule import schedule_error
@@ -77,7 +80,7 @@ def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[P
     extras = extra_objects.desired(app, observed)
     steps += apply_all(extras, objects.APPLYING) + _schedule_steps(app, observed)
     workload = _workload_steps(app, observed)
-    cleanup = _cleanup_steps(app, observed, extras)
+    cleanup = _cleanup_steps(app, observed, extras) + recovery.cleanup_steps(observed)
     if operations.is_stopping(observed):
         return Plan(hibernation.stopped_steps(steps + workload + cleanup), requeue_after=POLL_SECONDS), ()
     if observed.operations.hibernation.stopped:
@@ -86,8 +89,9 @@ def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[P
     if not any(isinstance(step.action, Apply) and step.action.replicas_seen is not None for step in plan.steps):
         steps += workload  # otherwise two applies with different replicas would run concurrently
     expansion = volumes.grow(app, observed) or Plan()
+    marks = tuple(Step(call, objects.APPLYING, quiet=True) for call in origin.missing_marks(app, observed))
     # A rule's steps are remediation: a rejected Service or CronJob must not block them.
-    plan = replace(plan, steps=remediation_steps(plan) + cleanup)
+    plan = replace(plan, steps=remediation_steps(plan) + cleanup + marks)
     return merge_plans([Plan(steps, requeue_after=POLL_SECONDS), expansion, plan]), deferred
 
 
@@ -148,11 +152,12 @@ def _await_members(observed: ClusterObservation) -> Plan:
 def _schedule_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:
     schedules = {cron_job_name(observed.key.name, schedule.name): schedule for schedule in observed.spec.snapshots}
     jobs = {name: objects.snapshot_job(app, observed, s.destination, s) for name, s in schedules.items()}
-    suspend = observed.gate.suspends_schedules or operations.is_interrupted(observed)
+    lacks_source = operations.is_interrupted(observed) or origin.lacks_snapshot_source(observed)
+    suspend = observed.gate.suspends_schedules or lacks_source
     cron_jobs = (
         build_cron_job(name, jobs[name], s.schedule, suspend=s.suspend or suspend, time_zone=s.time_zone)
         for name, s in schedules.items()
         if not schedule_error(s.schedule, s.time_zone)
     )
     obsolete = snapshots.delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set(schedules))
-    return (*apply_all(cron_jobs, "Scheduling snapshots"), *obsolete)
+    return (*apply_all(cron_jobs, "Scheduling snapshots"), *copy_steps(observed.snapshots, suspend=suspend), *obsolete)

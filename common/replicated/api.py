@@ -23,7 +23,16 @@ from common.snapshot.kinds import KEY, PHASE, BaseRunStatus, SnapshotDestination
 
 MAX_SIZE = 9
 _STALLED = frozenset(
-    {"LeaderMustChange", "RestoreFailed", "VolumesCannotGrow", "DataDoesNotFit", "StorageClassMissing", "UnmanagedPVC"}
+    {
+        "LeaderMustChange",
+        "RestoreFailed",
+        "VolumesCannotGrow",
+        "DataDoesNotFit",
+        "StorageClassMissing",
+        "UnmanagedPVC",
+        "VolumesLost",
+        "BackupsDiverged",
+    }
 )
 
 
@@ -46,8 +55,15 @@ class Storage(Struct, rename="camel", frozen=True, kw_only=True):
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
     """A stored snapshot."""
 
-    destination: Destination
+    destination: Annotated[Destination | None, doc("Where the snapshot is. Required unless optional is set.")] = None
     key: Annotated[Text, doc("Key of the snapshot. Defaults to the newest one under the destination's prefix.")] = ""
+    optional: snapshot.OptionalRestore = False
+
+    def __post_init__(self) -> None:
+        if self.optional:
+            snapshot.reject_source_with_optional(self, allowed=())
+        elif self.destination is None:
+            raise ValueError("destination is required, such as {bucket: backups}")
 
 
 class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -90,6 +106,8 @@ class ClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     selector: Annotated[str, doc("Label selector of the member pods, for the scale subresource.")] = ""
     snapshots: Annotated[list[SnapshotInfo], doc("Most recent snapshots, newest first.")] = []
     last_snapshot_time: snapshot.LastSnapshotTime = ""
+    restored_from: Annotated[SnapshotInfo | None, doc("Snapshot that the cluster was created from.")] = None
+    copies: snapshot.CopyStatuses = []
     certificates_expire: fields.CertificatesExpire = ""
     operations: OperationStatuses = []
     last_accepted_spec: LastAcceptedSpec = ""
@@ -110,6 +128,10 @@ class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     cluster_name: Annotated[Label, doc("Name of the new cluster in the same namespace.")]
     source: RestoreSource
     template: ClusterSpec
+
+    def __post_init__(self) -> None:
+        if self.source.optional:
+            raise ValueError("source.optional applies only to a cluster's restoreFrom; set source.destination instead")
 
 
 class RunStatus(BaseRunStatus, rename="camel", frozen=True):

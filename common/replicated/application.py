@@ -139,8 +139,12 @@ class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     @cached_property
     def reports_operations(self) -> bool:
         """False if the application's status type uses the field `operations` for something else."""
+        return not self.redefines_status("operations")
+
+    def redefines_status(self, name: str) -> bool:
+        """Whether the application's status type has its own field with the name of one of the core's."""
         own = (type_ for type_ in (self.kind.status or ClusterStatus).__mro__ if type_ is not ClusterStatus)
-        return not any("operations" in getattr(type_, "__annotations__", ()) for type_ in own)
+        return any(name in getattr(type_, "__annotations__", ()) for type_ in own)
 
     def is_leader(self, observed: ClusterObservation[AppSpecT, FactsT], member: Member[FactsT]) -> bool:
         """Whether a member is the leader."""

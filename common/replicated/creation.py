@@ -7,9 +7,9 @@ from msgspec.structs import replace
 from common.control.admission import Operation, OperationType
 from common.control.condition import epoch
 from common.control.operation_status import is_reported_running
-from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names, proceed, wait
-from common.control.plan import Apply, Plan, Reason, Step, apply_all
-from common.replicated import objects
+from common.control.outcome import format_names, proceed, wait
+from common.control.plan import Plan, Reason, Step, apply_all
+from common.replicated import objects, origin, recovery
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
     BOOTSTRAP,
@@ -17,14 +17,15 @@ from common.replicated.observation import (
     RESTORED,
     AdoptState,
     ClusterObservation,
+    backup_search,
     core_operation,
     record,
 )
-from common.snapshot.jobs import build_job, job_name
 from common.workload.manifests import has_previous_owner
 
 SLOW_START_SECONDS = 300.0
 """After this long, the PVCs that a recreated resource found are suspected to be empty."""
+_RECOVER = "and create it again. With spec.restoreFrom.optional, it then starts from its newest backup"
 
 
 def prepare(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
@@ -40,10 +41,35 @@ def prepare(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | 
     if not observed.state_version or "member" not in observed.certificates.leaves:
         return wait("Creating", "Creating the certificates and the state")
     if BOOTSTRAP not in observed.state:
-        if is_running or not all(pvc.waits for pvc in pvcs):
-            return record(observed, "Creating", "Starting from the existing volumes", BOOTSTRAP="")
-        return record(observed, "Creating", "Creating a new cluster", BOOTSTRAP=observed.members[0].name)
-    return _restore(app, observed) if observed.state[BOOTSTRAP] and observed.workload is None else None
+        return _choose_start(observed, is_running=is_running)
+    return recovery.restore(app, observed) if observed.state[BOOTSTRAP] and observed.workload is None else None
+
+
+def _choose_start(observed: ClusterObservation, *, is_running: bool) -> Plan:
+    first = observed.members[0].name
+    if not is_running and recovery.was_interrupted(observed):
+        return record(observed, "Creating", "Continuing an interrupted recovery", BOOTSTRAP=first)
+    if is_running or any(member.pvc and not member.pvc.waits for member in observed.members):
+        return record(observed, "Creating", "Starting from the existing volumes", BOOTSTRAP="")
+    if _has_started(observed):
+        # Under the same UID, the snapshots of an empty cluster would expire those that have the data.
+        return wait("VolumesLost", f"The cluster has lost its PVCs and its state. Delete the resource, {_RECOVER}")
+    if running := [run.name for run in observed.snapshots.runs if run.running]:
+        # It would reach the new cluster through the Service, and store that as the earlier one's newest snapshot.
+        return wait("Creating", f"Waiting for snapshot Job {running[0]} of an earlier cluster to end, or to be deleted")
+    return record(observed, "Creating", "Creating a new cluster", BOOTSTRAP=first)
+
+
+def _has_started(observed: ClusterObservation) -> bool:
+    """Whether this resource has had data. The Jobs of an earlier one can still report their snapshots."""
+    last = observed.snapshots.last
+    has_snapshot = last is not None and epoch(last.time) > epoch(observed.resource.metadata.creation_timestamp)
+    return has_snapshot or observed.restore is not None or backup_search(observed).concluded
+
+
+def is_decided(observed: ClusterObservation) -> bool:
+    """Whether the state says how this resource starts."""
+    return BOOTSTRAP in observed.state and not _is_inherited(observed)
 
 
 def _is_inherited(observed: ClusterObservation) -> bool:
@@ -71,26 +97,6 @@ def state_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tup
         adoption = AdoptState(observed.resource.metadata.uid, observed.state_version)
         return (Step(adoption, "Keeping the state for as long as the volumes"),)
     return apply_all([objects.state_config_map(app, observed)], objects.APPLYING)
-
-
-def _restore(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
-    source = observed.spec.restore_from
-    job = observed.restore
-    claim = () if observed.members[0].pvc else (Apply(objects.first_claim(app, observed)),)
-    if job is None and source is not None:
-        template = objects.job_template(app, observed, "restore", source.destination, {"key": source.key or None}, {})
-        created = Apply(build_job(job_name(observed.key.name, "restore"), template))
-        return proceed("Restoring", "Restoring the snapshot to the first volume", *claim, created)
-    if job is None:
-        return None
-    if not job.ended:
-        message = f"Job {job.name} is restoring the snapshot. {job.start_error}".strip()
-        return proceed("Restoring", message, *(claim if job.start_error else ()), requeue_after=REQUEUE_WAIT_SECONDS)
-    if not job.succeeded:
-        failure = f"{job.result.reason}: {job.result.message}"
-        return wait("RestoreFailed", f"{failure}. To retry, correct the cause and delete Job {job.name}", None)
-    key = job.result.taken.key if job.result.taken else "a snapshot"
-    return record(observed, "Restoring", f"Restored {key}", **{BOOTSTRAP: "", RESTORED: key})
 
 
 def finish_bootstrap(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
@@ -126,8 +132,14 @@ def unmanaged_pvc_problem(app: ReplicatedApplication, observed: ClusterObservati
 
 
 def remedy(observed: ClusterObservation) -> str:
-    """Return what may help a cluster of which no member answers, or an empty string."""
+    """Return what may help a cluster of which no member is healthy, or an empty string."""
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
+    is_down = all(member.problem for member in observed.members)
+    if pvcs and is_down and all(origin.has_new_volume(observed, member) for member in observed.members if member.pvc):
+        return (
+            "All PVCs are new, so no member may have data to copy. Only if you are sure that they hold none, "
+            f"delete them and the resource, {_RECOVER}"
+        )
     if not pvcs or any(member.ready or member.facts is not None for member in observed.members):
         return ""
     name = observed.spec.storage.storage_class_name

@@ -10,9 +10,12 @@ from common.control.accepted_spec import json_in_effect
 from common.control.plan import Manifest
 from common.replicated.application import Credential
 from common.resources.kind import CustomResource
+from common.snapshot.arguments import format_args
 from common.snapshot.jobs import SECRETS_DIRECTORY, SecretMount
 
 DATA_ID_VARIABLE = "TRIAD_DATA_ID"
+OPTIONS_VARIABLE = "TRIAD_OPTIONS"
+"""Command-line options that an older Job image would reject."""
 SPEC_VARIABLE = "TRIAD_SPEC"
 CREDENTIALS_VARIABLE = "TRIAD_CREDENTIALS"
 """The path of each credential's file, by name."""
@@ -39,6 +42,17 @@ def variables(resource: CustomResource, credentials: Mapping[str, Credential]) -
     if len(spec.encode()) <= MAX_SPEC_BYTES:
         found.append({"name": SPEC_VARIABLE, "value": spec})
     return found
+
+
+def option_variables(options: Mapping[str, object]) -> list[Manifest]:
+    """Return the variable with these options, unless none is set."""
+    words = format_args(options)
+    return [{"name": OPTIONS_VARIABLE, "value": _encode(words)}] if words else []
+
+
+def arguments(environment: Mapping[str, str]) -> list[str]:
+    """Return the options in a Job's environment."""
+    return msgspec.json.decode(environment.get(OPTIONS_VARIABLE, "[]"), type=list[str])
 
 
 def _encode(value: object) -> str:

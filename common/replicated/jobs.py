@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import fcntl
 import inspect
 import os
 import shutil
@@ -16,24 +17,36 @@ from pathlib import Path
 
 import msgspec
 
+from common.control.condition import timestamp
+from common.control.outcome import format_names
 from common.replicated import job_context
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import DATA_DIRECTORY, Backups, ClusterContext, Connection, ReplicatedApplication
 from common.replicated.observation import JobResult
+from common.replicated.volumes import restored_bytes
 from common.resources.decode import decode_spec
 from common.snapshot import backups_program, catalog, entrypoint, list_program, listing, report, verification
 from common.snapshot.backends import open_storage
+from common.snapshot.backups_program import SNAPSHOT_MISSING
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
 from common.snapshot.jobs import SECRETS_DIRECTORY
-from common.snapshot.lineage.store import hand_over_prefix
+from common.snapshot.lineage import messages
+from common.snapshot.lineage.decision import latest
+from common.snapshot.lineage.graph import Lineage
+from common.snapshot.lineage.model import encode_ancestry
+from common.snapshot.lineage.store import hand_over_prefix, read_inventory
+from common.snapshot.listing import StoredSnapshot
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.result import encode_with_newest
+from common.snapshot.search import DISMISS_ANNOTATION
 from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import translate_volume_errors
 
 STARTUP_TIMEOUT_SECONDS = 60.0
-_PERMANENT = PERMANENT_REASONS | {backups_program.SNAPSHOT_MISSING, CHECKSUM_MISMATCH, "VolumeNotEmpty"}
-_RESTORED_FILE = "restored.json"
+VOLUME_NOT_EMPTY = "VolumeNotEmpty"
+_RESULT_FILE = "restored.json"
+Load = Callable[[Iterator[bytes], Path], None]
+_PERMANENT = PERMANENT_REASONS | {SNAPSHOT_MISSING, CHECKSUM_MISMATCH, VOLUME_NOT_EMPTY}
 
 
 def programs(app: ReplicatedApplication, backups: Backups) -> dict[str, Callable[[Sequence[str]], int]]:
@@ -51,6 +64,12 @@ def _parser(app: ReplicatedApplication) -> argparse.ArgumentParser:
     parser = entrypoint.snapshot_parser(app.operator_name, STARTUP_TIMEOUT_SECONDS)
     parser.add_argument("--prefix", required=True, help="key prefix of the cluster")
     return parser
+
+
+def _parse(parser: argparse.ArgumentParser, arguments: Sequence[str]) -> argparse.Namespace:
+    """A newer operator may put options in the environment that this image does not know."""
+    known, _ = parser.parse_known_args([*arguments, *job_context.arguments(os.environ)])
+    return parser.parse_args(arguments, known)
 
 
 @contextmanager
@@ -106,7 +125,7 @@ def _snapshot_program(app: ReplicatedApplication, backups: Backups, arguments: S
     parser.add_argument("--host", required=True, help="host name of the cluster's Service")
     parser.add_argument("--tls", type=Path, default=f"{SECRETS_DIRECTORY}/tls", help="directory with the certificate")
     parser.add_argument("--longest", type=float, required=True, metavar="SECONDS", help="deadline of the Job")
-    options = parser.parse_args(arguments)
+    options = _parse(parser, arguments)
 
     def start() -> Iterator[bytes]:
         chunks = _take(app, backups, options.host, options.tls)
@@ -132,40 +151,92 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
     parser = _parser(app)
     parser.add_argument("--key", default="", help="key of the snapshot; by default the newest")
     parser.add_argument("--data", type=Path, default=DATA_DIRECTORY, help="directory to create")
-    options = parser.parse_args(arguments)
-
-    def work() -> JobResult:
-        done, staging = options.data.with_name(_RESTORED_FILE), options.data.with_name("restoring")
-        if options.data.exists():
-            if not done.exists():
-                raise Failure("VolumeNotEmpty", "The volume already has data; restore under another name")
-            return msgspec.json.decode(done.read_bytes(), type=JobResult)  # an earlier pod could not report it
-        storage = open_storage(entrypoint.bucket_config_from(options))
-        folder = options.key.rpartition("/")[0] if options.key.startswith(f"{options.prefix}/") else options.prefix
-        complete = (m for m in catalog.Catalog.directly_under(storage, folder).good() if options.key in ("", m.key))
-        if (chosen := max(complete, key=lambda manifest: manifest.taken, default=None)) is None:
-            message = f"Found no complete snapshot {options.key or 'at all'} in {storage.name}/{options.prefix}"
-            raise Failure(backups_program.SNAPSHOT_MISSING, message)
-        result = JobResult(bucket=storage.name, taken=_summary(chosen))
-        with translate_volume_errors(options.data):
-            shutil.rmtree(staging, ignore_errors=True)
-            staging.mkdir()
-            chunks = verification.checked_contents(storage, chosen.key)
-            try:
-                _load(app, backups.load, chunks, staging)
-            finally:
-                sum(map(len, chunks))  # the checksum is verified after the last chunk, and explains a failed load
-            done.write_bytes(msgspec.json.encode(result))
-            os.sync()
-            staging.rename(options.data)
-            os.sync()
-        hand_over_prefix(storage, options.prefix, _owner(options))
-        return result
-
+    parser.add_argument("--max-volume-bytes", type=int, default=0, metavar="BYTES", help="how far the volume can grow")
+    options = _parse(parser, arguments)
+    work = partial(_restore, options, _owner(options), partial(_load, app, backups.load))
     return entrypoint.run_restore_job(work, _PERMANENT, options.termination_log)
 
 
 def _list(storage: Storage, request: list_program.ListRequest) -> list[listing.StoredSnapshot]:
-    index = catalog.index_objects(list(storage.scan(f"{request.prefix}/", recursive=False)))
-    found = listing.newest_first(list_program.described_snapshots(storage, index, request.prefix))
+    found = _stored_snapshots(storage, request.prefix)
+    if request.select == listing.LATEST:
+        sources = latest(read_inventory(storage, request.prefix, found), request.owner_uid).sources
+        return [source.newest for source in sources[:1]]
     return list(filter(None, [listing.select(found, request.select)])) if request.select else found
+
+
+def _stored_snapshots(storage: Storage, folder: str) -> list[StoredSnapshot]:
+    """Return the snapshots in one folder, newest first."""
+    index = catalog.index_objects(list(storage.scan(f"{folder}/", recursive=False)))
+    return listing.newest_first(list_program.described_snapshots(storage, index, folder))
+
+
+def _restore(options: argparse.Namespace, owner: Owner, load: Load) -> JobResult:
+    """Fill the data directory, or report the restore that has filled it. Raises Failure."""
+    with translate_volume_errors(options.data), options.data.with_name("restore.lock").open("a") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # the pod of a deleted resource's Job may still be writing
+        if options.data.exists():
+            return _earlier_result(options.data)
+        storage = open_storage(entrypoint.bucket_config_from(options))
+        snapshot, result = _select(storage, options, owner)
+        catalog.hold_snapshot(storage, snapshot.key)
+        size = restored_bytes(options.volume_bytes, options.max_volume_bytes, snapshot)
+        if size > options.volume_bytes:
+            return JobResult(volume_bytes=size)
+        _fill(options.data, verification.checked_contents(storage, snapshot.key), load, result)
+    hand_over_prefix(storage, options.prefix, owner)
+    return result
+
+
+def _earlier_result(data: Path) -> JobResult:
+    if not data.with_name(_RESULT_FILE).exists():
+        raise Failure(VOLUME_NOT_EMPTY, "The volume already has data; restore under another name")
+    return msgspec.json.decode(data.with_name(_RESULT_FILE).read_bytes(), type=JobResult)
+
+
+def _select(storage: Storage, options: argparse.Namespace, owner: Owner) -> tuple[StoredSnapshot, JobResult]:
+    folder = options.key.rpartition("/")[0] if options.key.startswith(f"{options.prefix}/") else options.prefix
+    inventory = read_inventory(storage, folder, _stored_snapshots(storage, folder))
+    warning = ""
+    if options.key:
+        found = [one for one in inventory.backups if one.key == options.key and one.state == listing.COMPLETE]
+    else:
+        decision = latest(inventory)
+        found = [source.newest for source in decision.sources]
+        if others := [messages.describe(source) for source in decision.left_out]:
+            warning = (
+                f"The cluster does not have the data in {format_names(others, 3)} of {storage.name}/{folder}. "
+                f"If you do not need it, set the annotation {DISMISS_ANNOTATION}=true."
+            )
+    if not found:
+        message = f"Found no complete snapshot {options.key or 'at all'} in {storage.name}/{options.prefix}"
+        raise Failure(SNAPSHOT_MISSING, message)
+    snapshot = found[0]
+    ancestry = options.ancestry
+    if ancestry is None and snapshot.owner_uid != owner.uid:  # no cluster is its own ancestor
+        ancestry = Lineage(inventory).ancestry_from(snapshot, timestamp(time.time()))
+    return snapshot, JobResult(
+        bucket=storage.name,
+        taken=SnapshotInfo(key=snapshot.key, schedule=snapshot.schedule, time=snapshot.time, size=snapshot.size or 0),
+        warning=warning,
+        ancestry=encode_ancestry(ancestry) or "",
+    )
+
+
+def _fill(data: Path, chunks: Iterator[bytes], load: Load, result: JobResult) -> None:
+    """The directory appears only when it is complete, verified and on disk."""
+    staging = data.with_name("restoring")
+    shutil.rmtree(staging, ignore_errors=True)
+    staging.mkdir()
+    try:
+        try:
+            load(chunks, staging)
+        finally:
+            sum(map(len, chunks))  # the checksum is verified after the last chunk, and explains a failed load
+    except Exception:
+        shutil.rmtree(staging, ignore_errors=True)  # a cluster that starts without the data needs the room
+        raise
+    data.with_name(_RESULT_FILE).write_bytes(msgspec.json.encode(result))
+    os.sync()
+    staging.rename(data)
+    os.sync()

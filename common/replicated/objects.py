@@ -14,13 +14,15 @@ from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
+from common.operations.growth import MEBIBYTE
 from common.operations.moves import VolumeSpec
 from common.replicated import job_context
 from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
 from common.replicated.observation import ClusterObservation
+from common.replicated.origin import RESTORE_TARGET, data_id, first_copy, recorded, snapshot_member, state_annotations
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination, SnapshotSchedule
-from common.snapshot.arguments import bucket_options, format_args, key_prefix, s3_mounts, without_empty
+from common.snapshot.arguments import bucket_options, format_args, key_prefix, lineage_options, s3_mounts, without_empty
 from common.snapshot.job_pods import with_container_user
 from common.snapshot.jobs import JobTemplate, SecretMount
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
@@ -34,7 +36,6 @@ EXPIRES = "triad.dev/certificate-expires"
 STORAGE_CLASS = "triad.dev/storage-class"
 STORAGE_SIZE = "triad.dev/storage-size"
 RESOURCE_UID = "triad.dev/resource-uid"
-DATA_ID = "triad.dev/data-id"
 APPLYING = "Applying the spec"
 CERTIFICATE_SECONDS = 365 * 86400.0
 JOB_SECONDS = 6 * 3600
@@ -75,20 +76,22 @@ def state_config_map(app: ReplicatedApplication, observed: ClusterObservation) -
     """Return the state ConfigMap, whose data only calls write. It describes the PVCs, and like them has no owner."""
     manifest = owned(app, observed.resource, CONFIG_MAP, "-state")
     del manifest["metadata"]["ownerReferences"]
-    manifest["metadata"]["annotations"] = {RESOURCE_UID: observed.resource.metadata.uid, DATA_ID: data_id(observed)}
+    manifest["metadata"]["annotations"] = {RESOURCE_UID: observed.resource.metadata.uid, **state_annotations(observed)}
     if (volume := last_volume(observed)) is not None:
         manifest["metadata"]["annotations"] |= _volume_annotations(volume)
     return manifest
 
 
-def data_id(observed: ClusterObservation) -> str:
-    """Return the UID of the first resource on these PVCs. By it, a recreated resource keeps its backups' prefix."""
-    annotations = {} if observed.state_metadata is None else observed.state_metadata.annotations
-    return annotations.get(DATA_ID, observed.resource.metadata.uid)
-
-
 def _extra_ports(app: ReplicatedApplication, observed: ClusterObservation) -> list[tuple[str, int]]:
     return [] if app.ports is None else sorted(app.ports(observed.spec).items())
+
+
+def _serving_pod(app: ReplicatedApplication, observed: ClusterObservation) -> str:
+    """Return the only pod that clients may reach, or an empty string for all."""
+    if app.leader is not None:
+        return app.leader(observed) or "none"
+    member = first_copy(observed)
+    return "" if member is None else member.name
 
 
 def supporting_objects(app: ReplicatedApplication, observed: ClusterObservation) -> list[Manifest]:
@@ -97,9 +100,10 @@ def supporting_objects(app: ReplicatedApplication, observed: ClusterObservation)
     members = observed.selector
     numbers = [("client", app.port), *_extra_ports(app, observed)]
     ports = [{"name": name, "port": number, "targetPort": name} for name, number in numbers]
-    leader = {} if app.leader is None else {"statefulset.kubernetes.io/pod-name": app.leader(observed) or "none"}
+    pod = _serving_pod(app, observed)
+    only = {"statefulset.kubernetes.io/pod-name": pod} if pod else {}
     headless = {"clusterIP": "None", "publishNotReadyAddresses": True, "selector": members, "ports": ports}
-    client = owned(app, owner, SERVICE, "", spec={"selector": members | leader, "ports": ports})
+    client = owned(app, owner, SERVICE, "", spec={"selector": members | only, "ports": ports})
     return [
         client,
         owned(app, owner, SERVICE, "-members", spec=headless),
@@ -209,11 +213,25 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
     return manifest
 
 
-def first_claim(app: ReplicatedApplication, observed: ClusterObservation) -> Manifest:
-    """Return the PVC of the first member, for a restore that fills it before the StatefulSet exists."""
-    claim = claim_template(app, observed, f"data-{observed.key.name}-0")
-    claim["metadata"]["namespace"] = observed.key.namespace
-    return {"apiVersion": PVC.api_version, "kind": PVC.kind, **claim}
+def quantity(size: int) -> str:
+    """Return a number of bytes as a PVC's request."""
+    return str(size) if size % MEBIBYTE else f"{size // MEBIBYTE}Mi"
+
+
+def claim(app: ReplicatedApplication, observed: ClusterObservation, member: str, size: int) -> JsonDict:
+    """Return a member's PVC with at least this many bytes, for a restore that precedes the StatefulSet."""
+    pvc = claim_template(app, observed, f"data-{member}")
+    pvc["metadata"]["namespace"] = observed.key.namespace
+    if size > desired_volume(observed).size:
+        pvc["spec"]["resources"]["requests"]["storage"] = quantity(size)
+    return {"apiVersion": PVC.api_version, "kind": PVC.kind, **pvc}
+
+
+def first_claim(app: ReplicatedApplication, observed: ClusterObservation, size: int = 0) -> Manifest:
+    """Return the PVC that a restore fills."""
+    pvc = claim(app, observed, f"{observed.key.name}-0", size)
+    pvc["metadata"]["annotations"][RESTORE_TARGET] = "true"
+    return pvc
 
 
 def job_inheritance(app: ReplicatedApplication, pod_template: Manifest) -> Manifest:
@@ -229,8 +247,9 @@ def job_template(
     to: Destination,
     options: Mapping[str, object],
     job_labels: Mapping[str, str],
+    optional: Mapping[str, object] | None = None,
 ) -> JobTemplate:
-    """Return a Job that runs a program of jobs.py."""
+    """Return a Job that runs a program of jobs.py. An older image ignores the `optional` options."""
     key, meta = observed.key, observed.resource.metadata
     common = {"prefix": key_prefix(to, key.namespace, key.name), "owner": f"{key.namespace}/{key.name}"}
     arguments = {**bucket_options(to), "path-style": to.path_style, **common, "owner-uid": meta.uid, **options}
@@ -242,6 +261,7 @@ def job_template(
     credentials = {} if app.credentials is None else app.credentials(key.name, observed.spec)
     variables = job_context.variables(observed.resource, credentials)
     variables.append({"name": job_context.DATA_ID_VARIABLE, "value": data_id(observed)})
+    variables += job_context.option_variables(optional or {})
     container = {"name": program, "volumeMounts": mounts, "env": variables}
     certificate = {"tls": SecretMount(desired_certificates(key).secrets["admin"])}
     return JobTemplate(
@@ -264,11 +284,21 @@ def snapshot_job(
     app: ReplicatedApplication, observed: ClusterObservation, to: Destination, origin: SnapshotSchedule | str
 ) -> JobTemplate:
     """Return the Job of a schedule, or of the snapshot resource with this name."""
+    key = observed.key
+    member = snapshot_member(app, observed)
+    lineage = _lineage_options(observed)
     options: dict[str, object] = {
-        "host": service_host(observed.key),
+        "host": service_host(key) if member is None else f"{member.name}.{key.name}-members.{key.namespace}.svc",
         "longest": observed.spec.jobs.deadline(JOB_SECONDS),
     }
     if isinstance(origin, str):
-        return job_template(app, observed, "snapshot", to, options, {ON_DEMAND_LABEL: origin})
+        return job_template(app, observed, "snapshot", to, options, {ON_DEMAND_LABEL: origin}, lineage)
     options |= {"schedule": origin.name, "keep": origin.retention.count, "max-age": origin.retention.oldest}
-    return job_template(app, observed, "snapshot", to, options, {SCHEDULE_LABEL: origin.name})
+    return job_template(app, observed, "snapshot", to, options, {SCHEDULE_LABEL: origin.name}, lineage)
+
+
+def _lineage_options(observed: ClusterObservation) -> dict[str, object]:
+    restored = recorded(observed)
+    largest = max((member.pvc.least for member in observed.members if member.pvc), default=0)
+    grown = largest if largest > desired_volume(observed).size else 0
+    return lineage_options(observed.resource.metadata.annotations, restored.ancestry if restored else None, grown)

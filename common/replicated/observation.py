@@ -22,6 +22,7 @@ from common.replicated.api import ClusterSpec, SnapshotInfo
 from common.resources.kind import CustomResource
 from common.snapshot.observation import ObservedJob, ObservedSnapshots
 from common.snapshot.result import BaseResult
+from common.snapshot.search import BackupSearch
 from common.workload import names
 from common.workload.pvc import ObservedPVC
 
@@ -53,6 +54,7 @@ class Member(Struct, Generic[FactsT], frozen=True, kw_only=True):
     """The image tag of its pod."""
     has_unmanaged_pvc: bool = False
     """Whether a PVC without the cluster's labels has the name of its PVC. `pvc` is then None."""
+    pvc_annotations: Mapping[str, str] = {}
 
     @property
     def losing_volume(self) -> bool:
@@ -76,6 +78,10 @@ class JobResult(BaseResult, frozen=True, kw_only=True):
     taken: SnapshotInfo | None = None
     warning: str = ""
     newest: tuple[SnapshotInfo, ...] = ()
+    ancestry: str = ""
+    """Of the restored data, as JSON."""
+    volume_bytes: int = 0
+    """If set, nothing was restored, because the volume must first grow to this size."""
 
 
 class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=True):
@@ -96,6 +102,8 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     operations: Operations = Operations()
     snapshots: ObservedSnapshots[SnapshotInfo] = ObservedSnapshots()
     restore: ObservedJob[JobResult] | None = None
+    restore_uid: str = ""
+    _search: BackupSearch = BackupSearch()
     fixed_classes: frozenset[str] = frozenset()
     """The StorageClasses of its PVCs that are known not to allow expansion."""
     missing_classes: frozenset[str] = frozenset()
@@ -165,6 +173,11 @@ def when_admitted(observed: ClusterObservation[SpecT, FactsT], operation: Operat
     if observed.gate.blocker(operation) is not None:
         return None
     return replace(plan, steps=admitted_steps(plan.steps, observed.key, operation))
+
+
+def backup_search(observed: ClusterObservation) -> BackupSearch:
+    """Return the search for earlier backups, whose types are not part of the SDK."""
+    return observed._search
 
 
 def core_operation(observed: ClusterObservation, *types: OperationType) -> Operation | None:

@@ -29,8 +29,12 @@ from common.replicated.application import ClusterContext, Connection, Replicated
 from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
 from common.resources.kind import CustomResource
 from common.snapshot import observe as snapshots
+from common.snapshot.copies.observation import CopyPod
+from common.snapshot.copies.observe import with_copies
 from common.snapshot.observation import SnapshotOutcome
 from common.snapshot.result import decode_result
+from common.snapshot.search import BackupSearch
+from common.snapshot.search_observe import observe_search, schedule_locations
 from common.workload.manifests import has_previous_owner
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
@@ -82,7 +86,7 @@ def observe_objects(
         raise Refused("NameTaken", message, 30.0)
     secrets = [name for schedule in resource.spec.snapshots for name in schedule.destination.secret_names]
     jobs = snapshots.jobs_with_pods(key, world, f"{app.name}-restore")
-    restores = ((job, pods) for job, pods in jobs if not has_previous_owner(job.metadata, own))
+    restores = [(job, pods) for job, pods in jobs if not has_previous_owner(job.metadata, own)]
     return ClusterObservation(
         resource=resource,
         now=world.now,
@@ -95,6 +99,7 @@ def observe_objects(
         operations=observe_operations(resource, filter(None, [live]), world),
         snapshots=snapshots.observe_snapshot_jobs(key, resource, world, secrets, snapshot_format(app)),
         restore=next((snapshots.observe_job(job, pods, JobResult) for job, pods in restores), None),
+        restore_uid=next((job.metadata.uid for job, _ in restores), ""),
         state_metadata=None if state is None else state.metadata,
         extra_objects=tuple(
             (kind, found.metadata)
@@ -110,7 +115,8 @@ def _members(app: ReplicatedApplication, key: Key, world: World) -> dict[int, Me
     """Return the ordinals that have a pod or a PVC."""
     pods: dict[str, Pod] = {pod.metadata.name: pod for pod in world.owned(key, POD)}
     pvcs = {pvc.metadata.name: observe_pvc(pvc) for pvc in world.owned(key, PVC)}
-    members = {}
+    annotations = {pvc.metadata.name: pvc.metadata.annotations for pvc in world.owned(key, PVC)}
+    members: dict[int, Member] = {}
     for ordinal in range(MAX_MEMBERS):
         name = f"{key.name}-{ordinal}"
         pod, pvc = pods.get(name), pvcs.get(f"data-{name}")
@@ -122,6 +128,8 @@ def _members(app: ReplicatedApplication, key: Key, world: World) -> dict[int, Me
             )
         elif pvc is not None:
             members[ordinal] = Member(name=name, pvc=pvc, problem="has no pod")
+        if pvc is not None:
+            members[ordinal] = replace(members[ordinal], pvc_annotations=annotations[pvc.name])
     return members
 
 
@@ -138,15 +146,26 @@ async def observe(
     classes = {member.pvc.storage_class for member in members if member.pvc is not None}
     fixed = {name for name in classes if await allows_expansion(name, world.lookup) is False}
     destinations = [schedule.destination for schedule in resource.spec.snapshots]
-    stored = await snapshots.with_destinations(observed.snapshots, key.namespace, destinations, world)
+    inherited = objects.job_inheritance(app, resource.spec.pod_template)
+    pod = CopyPod(app.package, objects.labels(app, key, "snapshot"), inherited, resource.spec.jobs)
+    stored = with_copies(observed.snapshots, resource, world, resource.spec.snapshots, pod)
+    stored = await snapshots.with_destinations(stored, key.namespace, destinations, world)
     observed = replace(
         observed,
         members=tuple(members),
         fixed_classes=frozenset(fixed),
         snapshots=stored,
+        _search=_search(app, key, resource, world),
         missing_classes=await _missing_classes(observed, world),
     )
     return with_problems(app, observed)
+
+
+def _search(app: ReplicatedApplication, key: Key, resource: CustomResource[ClusterSpec], world: World) -> BackupSearch:
+    spec = resource.spec
+    labels = objects.labels(app, key, "snapshot")
+    template = objects.job_inheritance(app, spec.pod_template) if spec.snapshots else {}
+    return observe_search(key, resource, world, schedule_locations(key, spec.snapshots, labels, template, spec.jobs))
 
 
 async def _with_live_pvcs(app: ReplicatedApplication, observed: ClusterObservation, world: World) -> ClusterObservation:
@@ -167,9 +186,9 @@ async def _with_live_pvcs(app: ReplicatedApplication, observed: ClusterObservati
         if member.pvc is None or (replacement is not None and replacement.pvc == member.pvc.uid):
             with suppress(Forbidden):  # `triad plan` has only the user's rights
                 live = await world.lookup.live(PVC, key.namespace, f"data-{member.name}", PersistentVolumeClaim)
-                member = replace(member, pvc=None)
+                member = replace(member, pvc=None, pvc_annotations={})
         if live is not None and objects.labels(app, key).items() <= live.metadata.labels.items():
-            member = replace(member, pvc=observe_pvc(live))
+            member = replace(member, pvc=observe_pvc(live), pvc_annotations=live.metadata.annotations)
         elif live is not None:
             member = replace(member, has_unmanaged_pvc=True)
             unmanaged.append(live.metadata.name)

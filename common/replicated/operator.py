@@ -23,7 +23,7 @@ from common.kube.informer import identities
 from common.kube.json_types import JsonDict
 from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.unstructured import Unstructured
-from common.replicated import extra_objects, objects, runs
+from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
 from common.replicated.application import ClusterContext, ReplicatedApplication
 from common.replicated.observation import AdoptState, AppSpecT, FactsT, RecordState
@@ -116,9 +116,12 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
             annotations = {objects.RESOURCE_UID: call.resource_uid}
             if call.obsolete_keys:
                 await _confirm_no_pvcs(key, client)
-                annotations[objects.DATA_ID] = call.resource_uid
+                annotations[origin.DATA_ID] = call.resource_uid
             metadata = {"resourceVersion": call.resource_version, "annotations": annotations, "ownerReferences": None}
             await _patch_state({"metadata": metadata, "data": dict.fromkeys(call.obsolete_keys)}, key, world, client)
+        case origin.MarkVolume():
+            marks = {"metadata": {"uid": call.uid, "annotations": call.annotations}}
+            world.remember(kinds.PVC, await client.merge_patch(kinds.PVC, key.namespace, call.pvc, marks))
         case TlsCall():
             resource = _resource(key, world)
             desired = objects.desired_certificates(key)

@@ -8,7 +8,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, Reason, Step
 from common.kube.resource import PVC
-from common.replicated import objects
+from common.replicated import objects, origin
 from common.replicated.api import RestoreSpec, SnapshotInfo, SnapshotSpec
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import RESTORED, ClusterObservation
@@ -51,6 +51,8 @@ def analyze_snapshot(app: ReplicatedApplication, observed: Snapshot) -> Plan:
             return on_demand.waiting_plan(
                 Reason("NotServing", f"Waiting for {cluster.key.name} to serve after a restart")
             )
+        if origin.lacks_snapshot_source(cluster):
+            return on_demand.waiting_plan(Reason("NotServing", f"Waiting for {cluster.key.name} to have its data"))
         owner = owner_reference(app.run_kinds[0].resource, observed.meta)
         return replace(objects.snapshot_job(app, cluster, destination, observed.key.name), owner=owner)
 

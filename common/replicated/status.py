@@ -14,11 +14,12 @@ from common.operations import growth, hibernation, table
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS, with_gate
 from common.operations.settings import with_operations
-from common.replicated import creation, moves, operations, scaling, volume_record, volumes
+from common.replicated import creation, moves, operations, origin, recovery, scaling, volume_record, volumes
 from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.snapshot import rules as snapshots
+from common.snapshot.copies.rules import copy_statuses, with_copy_status
 
 _NOT_EDITS = (OperationType.SNAPSHOT, OperationType.MAINTENANCE, OperationType.HIBERNATE, OperationType.CA_ROTATION)
 """The members match the spec while these are requested, or another condition says that they do not."""
@@ -33,7 +34,9 @@ def report(
         plan = replace(plan, reasons=_reasons(app, observed, plan))
     plan = with_gate(_with_health(app, observed, plan), gate)
     plan = with_operations(plan, observed.operations, observed.now, (*deferred, *gate.deferred))
+    plan = with_copy_status(plan, observed.snapshots)
     plan = _with_hibernation(observed, plan)
+    plan = recovery.with_backup_search(app, observed, plan, decided=creation.is_decided(observed))
     if not app.reports_operations:
         plan = replace(plan, operations=())
     return plan.with_status(_status(app, observed))
@@ -108,13 +111,17 @@ def _with_hibernation(observed: ClusterObservation, plan: Plan) -> Plan:
 def _status(app: ReplicatedApplication, observed: ClusterObservation) -> ClusterStatus:
     last = observed.snapshots.last
     expires = observed.certificates.expires
+    own = ClusterStatus() if app.status is None else app.status(observed)
+    if (restored := origin.recorded(observed)) is not None and not app.redefines_status("restored_from"):
+        own = replace(own, restored_from=restored.snapshot)
     return replace(
-        ClusterStatus() if app.status is None else app.status(observed),
+        own,
         leader="" if app.leader is None else app.leader(observed),
         size=len(observed.members),
         ready_members=sum(not member.problem for member in observed.members),
         selector=",".join(map("=".join, observed.selector.items())),
         snapshots=list(observed.snapshots.catalogue),
         last_snapshot_time=last.time if last else "",
+        copies=copy_statuses(observed.snapshots) or own.copies,  # an application may have a field of this name
         certificates_expire=timestamp(expires) if expires else "",
     )

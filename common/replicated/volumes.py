@@ -7,10 +7,12 @@ from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Plan
 from common.control.storage import await_expansion, expansion_unsupported, start_expansion
 from common.kube.quantity import to_bytes
-from common.operations.growth import VolumeUsage, grow_volumes
+from common.operations.growth import VolumeUsage, grow_volumes, recovery_volume_bytes
+from common.replicated import objects, origin
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import CORE, ClusterObservation
 from common.replicated.volume_record import members_to_move
+from common.snapshot.listing import StoredSnapshot
 
 NEARLY_FULL = 0.8
 
@@ -44,9 +46,27 @@ def expand(observed: ClusterObservation) -> Plan | None:
     return None if small is None else start_expansion(small, str(size), REQUEUE_WAIT_SECONDS)
 
 
+def restored_bytes(size: int, max_size: int, snapshot: StoredSnapshot) -> int:
+    """Return the size of a volume for a snapshot. If that has no record of its volumes, its own size is a hint."""
+    return recovery_volume_bytes(size, max_size, snapshot.volume_bytes, int((snapshot.size or 0) / NEARLY_FULL))
+
+
+def _make_room_for_copy(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
+    """A new PVC has the size in the spec. If the data has outgrown that, its member never gets to report its usage."""
+    fullest = max(usages(app, observed), key=lambda usage: usage.used, default=None)
+    if fullest is None:
+        return None
+    size = min(fullest.pvc.least, fullest.max_size)
+    for pvc in (m.pvc for m in observed.members if m.pvc and m.facts is None and origin.has_new_volume(observed, m)):
+        is_too_small = fullest.used >= NEARLY_FULL * pvc.capacity
+        if is_too_small and pvc.may_grow(size) and pvc.storage_class not in observed.fixed_classes:
+            return start_expansion(pvc, objects.quantity(size), REQUEUE_WAIT_SECONDS)
+    return None
+
+
 def grow(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
     """Expand the volumes after an edit, or because they are nearly full."""
-    return expand(observed) or grow_volumes(usages(app, observed))
+    return expand(observed) or grow_volumes(usages(app, observed)) or _make_room_for_copy(app, observed)
 
 
 def growth_operation(app: ReplicatedApplication, observed: ClusterObservation) -> Operation | None:

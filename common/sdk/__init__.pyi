@@ -182,6 +182,8 @@ from common.resources.kind import ValidationRule as ValidationRule
 from common.snapshot.api import AzureBlob as AzureBlob
 from common.snapshot.api import BackupVolume as BackupVolume
 from common.snapshot.api import ClientEncryption as ClientEncryption
+from common.snapshot.api import CopySchedule as CopySchedule
+from common.snapshot.api import CopyStatus as CopyStatus
 from common.snapshot.api import Encryption as Encryption
 from common.snapshot.api import GoogleStorage as GoogleStorage
 from common.snapshot.api import Provider as Provider
@@ -190,6 +192,11 @@ from common.snapshot.api import SnapshotSchedule as SnapshotSchedule
 from common.snapshot.api import StorageLocation as StorageLocation
 from common.snapshot.api import WebIdentity as WebIdentity
 from common.snapshot.backup_volumes import ClaimState as ClaimState
+from common.snapshot.copies.observation import CopyCronJob as CopyCronJob
+from common.snapshot.copies.observation import CopyPod as CopyPod
+from common.snapshot.copies.observation import CopyRun as CopyRun
+from common.snapshot.copies.observation import DesiredCopy as DesiredCopy
+from common.snapshot.copies.observation import ObservedCopies as ObservedCopies
 from common.snapshot.job_settings import JobSettings as JobSettings
 from common.snapshot.observation import ObservedCronJob as ObservedCronJob
 from common.snapshot.observation import ObservedJob as ObservedJob

@@ -16,12 +16,13 @@ from common.kube.quantity import to_bytes
 from common.kube.resource import PVC
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS
-from common.replicated import creation, extra_objects, moves, rollout, scaling, volume_record, volumes
+from common.replicated import creation, extra_objects, moves, recovery, rollout, scaling, volume_record, volumes
 from common.replicated.analyze import is_passive
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, core_operation
 from common.replicated.observe import observe
 from common.replicated.operations import derive_gate, is_stopping
+from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 
 _REISSUE = "it gets a certificate from the new CA"
 _REMOVAL = "the previous CA is removed, a day after the rotation or on request"
@@ -158,8 +159,13 @@ def _notes(app: ReplicatedApplication, observed: ClusterObservation) -> Iterator
         for delete in extra_objects.obsolete(observed, extra_objects.desired(app, observed)):
             yield f"{delete.kind} {delete.name} is deleted."
     bound = [member.pvc.name for member in observed.members if member.pvc and not member.pvc.waits]
-    if bound and observed.workload is None and observed.spec.restore_from and not observed.state.get(BOOTSTRAP):
+    if observed.workload is not None or observed.spec.restore_from is None:
+        return
+    continues = observed.state[BOOTSTRAP] if BOOTSTRAP in observed.state else recovery.was_interrupted(observed)
+    if bound and not continues:
         yield f"spec.restoreFrom is ignored: the cluster starts from the existing PVCs {', '.join(bound)}."
+    elif recovery.is_optional(observed):
+        yield OPTIONAL_RESTORE_NOTE
 
 
 def _unknown(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[str, ...]:

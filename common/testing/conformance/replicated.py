@@ -18,15 +18,23 @@ from common.replicated.api import SnapshotInfo
 from common.replicated.application import Connection, ReplicatedApplication
 from common.replicated.jobs import STARTUP_TIMEOUT_SECONDS
 from common.replicated.observation import BOOTSTRAP, JobResult
+from common.replicated.volumes import restored_bytes
+from common.snapshot import listing
+from common.snapshot.lineage.graph import Lineage
+from common.snapshot.lineage.model import encode_ancestry
+from common.snapshot.list_program import search_result
 from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.bucket import FakeCatalog, job_option
 from common.testing.conformance.user import User, UserAction
 from common.testing.kubernetes.cluster import FakeKubernetes
 from common.testing.kubernetes.documents import merged, name_of
 from common.testing.kubernetes.pods import FakePod, ProcessExit, Program
+from common.testing.kubernetes.volumes import Volume
 from common.workload.names import INSTANCE
 
 TRANSFER_SECONDS = 20.0
 RETRY_SECONDS = 10.0
+SEARCH_SECONDS = 2.0
 _BUCKET = "backups"
 _ARCHIVE = "archive/snapshot"
 _ARCHIVED = frozenset({-1, -2})
@@ -49,6 +57,8 @@ class ReplicatedAdapter(ConformanceAdapter):
         self.bucket = {_ARCHIVE: _ARCHIVED}
         """The values in each snapshot, by key."""
         self._copies: list[str] = []
+        self._catalog = FakeCatalog()
+        self._restored: dict[Volume, str] = {}
 
     @abstractmethod
     def facts(self, pod: FakePod) -> object:
@@ -147,12 +157,28 @@ class ReplicatedAdapter(ConformanceAdapter):
         return None if pod is None else frozenset(pod.volume.data)
 
     def run_job(self, pod: FakePod) -> Program:
-        """Take or load a snapshot."""
+        """Take or load a snapshot, or search for earlier ones."""
+        if pod.container["name"] == listing.PROGRAM:
+            return self._search(pod)
         return self._restore(pod) if pod.container["name"] == "restore" else self._snapshot(pod)
+
+    def _search(self, pod: FakePod) -> Program:
+        yield SEARCH_SECONDS
+        prefix = pod.option("prefix")
+        inventory = self._catalog.inventory(prefix, list(self.bucket))
+        result = search_result(inventory, prefix, pod.option("owner-uid"), pod.option("running-since"))
+        return msgspec.json.encode(result).decode()
+
+    def _snapshot_source(self, job: FakePod) -> FakePod | None:
+        name = job.option("host").partition(".")[0]
+        if name == job.labels[INSTANCE]:
+            return self.serving(name)
+        member = self.kubernetes.pods.get(name)
+        return member if member is not None and member.running and member.volume.data is not None else None
 
     def _snapshot(self, pod: FakePod) -> Program:
         deadline = self.kubernetes.now + STARTUP_TIMEOUT_SECONDS
-        while (member := self.serving(pod.labels[INSTANCE])) is None:
+        while (member := self._snapshot_source(pod)) is None:
             if self.kubernetes.now >= deadline:
                 raise ProcessExit(_encoded(JobResult(reason="BackupFailed", message="No member answers")))
             yield RETRY_SECONDS
@@ -162,16 +188,29 @@ class ReplicatedAdapter(ConformanceAdapter):
             raise ProcessExit(_encoded(JobResult(reason="BackupFailed", message=f"{member.name} has stopped")))
         key = f"{pod.option('prefix')}/{pod.name}"
         self.bucket[key] = values
+        self._catalog.add(key, pod, self.kubernetes.now)
         return self._result(key, pod.option("schedule"))
 
     def _restore(self, pod: FakePod) -> Program:
         yield TRANSFER_SECONDS
+        if pod.volume in self._restored:
+            return self._restored[pod.volume]
         keys = [key for key in self.bucket if key.startswith(pod.option("key") or f"{pod.option('prefix')}/")]
         if not keys or pod.volume.data is not None:
             reason = "VolumeNotEmpty" if keys else "SnapshotMissing"
             raise ProcessExit(_encoded(JobResult(reason=reason, message="Nothing was restored")), code=2)
-        pod.volume.data = self.bucket[keys[-1]]
-        return self._result(keys[-1], "")
+        snapshot = self._catalog.describe(keys[-1])
+        size = int(job_option(pod, "volume-bytes") or 0)
+        needed = restored_bytes(size, int(job_option(pod, "max-volume-bytes") or 0), snapshot)
+        if needed > size:
+            return _encoded(JobResult(volume_bytes=needed))
+        lineage = Lineage(self._catalog.inventory(snapshot.prefix, keys))
+        derived = lineage.ancestry_from(snapshot, timestamp(self.kubernetes.now))
+        ancestry = job_option(pod, "ancestry") or encode_ancestry(derived) or ""
+        taken = SnapshotInfo(key=snapshot.key, time=snapshot.time, size=1)
+        pod.volume.data = self.bucket[snapshot.key]
+        self._restored[pod.volume] = _encoded(JobResult(bucket=_BUCKET, taken=taken, ancestry=ancestry))
+        return self._restored[pod.volume]
 
     def _result(self, key: str, schedule: str) -> str:
         taken = SnapshotInfo(key=key, schedule=schedule, time=timestamp(self.kubernetes.now), size=1)

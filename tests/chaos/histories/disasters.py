@@ -5,6 +5,7 @@ from __future__ import annotations
 import secrets
 
 from deploy.install.waiting import State, eventually
+from prom_operator.server.observation.referral import FULLER_REPLICA
 from tests.chaos.histories.applications.application import PASSWORD_MANIFEST, Application, Json
 from tests.e2e.recreation.destinations import manifest
 
@@ -79,7 +80,13 @@ def run_schedule(application: Application, schedule: str) -> list[str]:
         return State(len(outcomes) == len(names), f"{outcomes} of {names}")
 
     eventually(have_ended, TIMEOUT_SECONDS, f"the Jobs of {schedule}")
-    return [name for name in names if outcomes[name] == "Failed"]
+    return [name for name in names if outcomes[name] == "Failed" and not _was_referred(application, name)]
+
+
+def _was_referred(application: Application, job: str) -> bool:
+    """Whether a Job left the snapshot to the CronJob of a Prometheus replica with more data."""
+    pods = application.recorder.cluster.pods(application.recorder.namespace, f"job-name={job}")
+    return any(FULLER_REPLICA in str(pod["status"].get("containerStatuses")) for pod in pods)
 
 
 def _job_of(cron_job: Json) -> Json:

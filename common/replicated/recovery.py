@@ -1,0 +1,191 @@
+"""Fills the first volume of a new cluster from a backup, and reports the backups that it does not use. Pure."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.control.outcome import REQUEUE_WAIT_SECONDS, proceed, wait
+from common.control.plan import Action, Apply, Condition, Delete, Plan, Step
+from common.control.storage import await_expansion, start_expansion
+from common.kube.quantity import to_bytes
+from common.kube.resource import JOB
+from common.replicated import objects, origin, volumes
+from common.replicated.application import ReplicatedApplication
+from common.replicated.observation import BOOTSTRAP, RESTORED, ClusterObservation, JobResult, RecordState, backup_search
+from common.snapshot import search
+from common.snapshot.jobs import build_job, job_name
+from common.snapshot.lineage.model import decode_ancestry, encode_ancestry
+from common.snapshot.observation import ObservedJob
+from common.snapshot.restore import SKIP_INITIAL_RESTORE, skips_initial_restore
+from common.snapshot.search_rules import await_search, with_search
+
+
+def is_optional(observed: ClusterObservation) -> bool:
+    """Whether the spec asks for the newest backup of its schedules."""
+    return observed.spec.restore_from is not None and observed.spec.restore_from.optional
+
+
+def was_interrupted(observed: ClusterObservation) -> bool:
+    """Whether the only volume is that of an unfinished recovery. Its Job can be repeated, and overwrites no data."""
+    first, *others = observed.members
+    is_alone = all(member.pvc is None or member.pvc.waits for member in others)
+    is_unused = origin.RESTORE_TARGET in first.pvc_annotations and not origin.has_data(first)
+    return is_optional(observed) and is_alone and is_unused
+
+
+def restore(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
+    """Return the next step of the restore, or None if the cluster starts empty."""
+    job = observed.restore
+    if skips_initial_restore(observed.resource.metadata) and (job is None or _has_failed(job)):
+        return None
+    if job is None:
+        return _start(app, observed)
+    if not job.ended:
+        message = f"Job {job.name} is restoring the snapshot. {job.start_error}".strip()
+        claim = _first_claim(app, observed) if job.start_error else ()
+        return proceed("Restoring", message, *claim, requeue_after=REQUEUE_WAIT_SECONDS)
+    if job.result.volume_bytes:
+        return _make_room(observed, job)
+    return _finish(app, observed, job) if job.succeeded else _failed(observed, job)
+
+
+def _has_failed(job: ObservedJob[JobResult] | None) -> bool:
+    return job is not None and job.ended and not job.succeeded
+
+
+def _start(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
+    source = observed.spec.restore_from
+    if source is None or (source.optional and backup_search(observed).found_nothing):
+        return None
+    options = _growth_options(observed)
+    if source.destination is not None:
+        destination = source.destination
+        selection = {"key": source.key or None}
+    elif (found := backup_search(observed).newest) is not None:
+        destination = found.location.destination
+        selection = {"prefix": found.backup.prefix, "key": f"{found.backup.prefix}/{found.backup.name}"}
+        options["ancestry"] = encode_ancestry(backup_search(observed).decision.ancestry)
+    else:
+        return await_search(backup_search(observed))
+    template = objects.job_template(app, observed, "restore", destination, selection, {}, options)
+    job = Apply(build_job(job_name(observed.key.name, "restore"), template))
+    return proceed("Restoring", "Restoring the snapshot to the first volume", *_first_claim(app, observed), job)
+
+
+def _volume_bytes(observed: ClusterObservation) -> int:
+    """Return the size that the first volume has, or gets."""
+    if (pvc := observed.members[0].pvc) is not None:
+        return pvc.requested
+    size = objects.desired_volume(observed).size
+    found = backup_search(observed).newest if is_optional(observed) else None
+    if found is None or found.source is None:
+        return size
+    return volumes.restored_bytes(size, to_bytes(observed.spec.storage.max_size or 0), found.source.newest)
+
+
+def _growth_options(observed: ClusterObservation) -> dict[str, object]:
+    """With these, a Job that finds a snapshot of larger volumes asks for room instead of starting."""
+    pvc = observed.members[0].pvc
+    if pvc is not None and pvc.storage_class in observed.fixed_classes:
+        return {}
+    storage = observed.spec.storage
+    limit = max(to_bytes(storage.size), to_bytes(storage.max_size or 0))
+    return {"volume-bytes": _volume_bytes(observed), "max-volume-bytes": limit}
+
+
+def _first_claim(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Apply, ...]:
+    if observed.members[0].pvc is not None:
+        return ()
+    return (Apply(objects.first_claim(app, observed, _volume_bytes(observed))),)
+
+
+def _make_room(observed: ClusterObservation, job: ObservedJob[JobResult]) -> Plan:
+    pvc = observed.members[0].pvc
+    if pvc is not None and pvc.storage_class not in observed.fixed_classes:
+        if pvc.may_grow(job.result.volume_bytes):
+            return start_expansion(pvc, objects.quantity(job.result.volume_bytes), REQUEUE_WAIT_SECONDS)
+        if pvc.growing and "FileSystemResizePending" not in pvc.complaint:  # that ends when the next pod mounts it
+            return await_expansion([pvc], REQUEUE_WAIT_SECONDS)
+    return _repeat(observed, job, "Starting the restore again, after sizing its volume")
+
+
+def _repeat(observed: ClusterObservation, job: ObservedJob[JobResult], message: str) -> Plan:
+    return proceed("Restoring", message, _delete_job(observed, job.name, observed.restore_uid))
+
+
+def _delete_job(observed: ClusterObservation, name: str, uid: str) -> Delete:
+    return Delete(JOB.api_version, JOB.kind, observed.key.namespace, name, uid)
+
+
+def _failed(observed: ClusterObservation, job: ObservedJob[JobResult]) -> Plan:
+    message = (
+        f"{job.result.reason}: {job.result.message}. To retry, correct the cause and delete Job {job.name}. "
+        "For another snapshot, first name its destination and key in spec.restoreFrom. "
+        f"To start without the data, set the annotation {SKIP_INITIAL_RESTORE}={observed.resource.metadata.uid}"
+    )
+    if job.result.reason != "VolumeNotEmpty":
+        message += f". To retry with another spec.storage, delete PVC data-{observed.members[0].name} before the Job"
+    outdated = (_delete_job(observed, name, one.uid) for name, one in backup_search(observed).jobs.items())
+    steps = tuple(Step(delete, "A retry of the restore searches the backups again", quiet=True) for delete in outdated)
+    return replace(wait("RestoreFailed", message, None), steps=steps)
+
+
+def _finish(app: ReplicatedApplication, observed: ClusterObservation, job: ObservedJob[JobResult]) -> Plan:
+    result = job.result
+    if result.taken is None:
+        return _repeat(observed, job, f"Running Job {job.name} again, because its result was lost")
+    actions: list[Action] = []
+    if (size := _volume_bytes(observed)) > objects.desired_volume(observed).size:
+        actions += [Apply(objects.claim(app, observed, m.name, size)) for m in observed.members[1:] if m.pvc is None]
+    values = {BOOTSTRAP: "", RESTORED: result.taken.key}
+    if (ancestry := decode_ancestry(result.ancestry)) is not None:
+        pvc = observed.members[0].pvc
+        if pvc is None:
+            return _repeat(observed, job, f"Running Job {job.name} again, because its volume was lost")
+        restored = origin.Origin(snapshot=result.taken, ancestry=ancestry, left_out=result.warning)
+        values[origin.KEY] = restored.encode()
+        actions.append(origin.MarkVolume(pvc.name, pvc.uid, origin.volume_marks(observed, restored)))
+    return proceed("Restoring", f"Restored {result.taken.key}", *actions, RecordState(values, observed.state_version))
+
+
+def cleanup_steps(observed: ClusterObservation) -> tuple[Step, ...]:
+    """Delete the Job once its result is recorded. Even its finished pod keeps the first PVC from being deleted."""
+    job = observed.restore
+    if job is None or not job.ended or observed.state[BOOTSTRAP]:
+        return ()
+    return (Step(_delete_job(observed, job.name, observed.restore_uid), "The restore has ended", quiet=True),)
+
+
+def with_backup_search(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan, *, decided: bool) -> Plan:
+    """Add the search for earlier backups. It advances once the cluster has `decided` whether it has data."""
+    if app.backups is None:
+        return plan
+    application = search.Application(package=app.package, reference=app.name, restores_in_place=False)
+    start = _start_of(observed) if decided and not observed.spec.paused else "undecided"
+    return with_search(plan, _search(observed, start), application, start)
+
+
+def _start_of(observed: ClusterObservation) -> search.Origin:
+    if RESTORED in observed.state:
+        return "data"
+    if not observed.state[BOOTSTRAP] or observed.workload is not None:
+        return "empty"
+    if not is_optional(observed) or skips_initial_restore(observed.resource.metadata):
+        return "undecided"
+    return "undecided" if _has_failed(observed.restore) or backup_search(observed).found_nothing else "optional"
+
+
+def _search(observed: ClusterObservation, start: search.Origin) -> search.BackupSearch:
+    """Return the search with what the state knows better than the age of the objects."""
+    found = backup_search(observed)
+    reported = found.reported
+    restored = origin.recorded(observed)
+    if start == "data" and reported is None and restored is not None and restored.left_out:
+        return replace(found, reported=Condition(search.CONDITION, "True", search.LEFT_OUT, restored.left_out))
+    if start != "empty":
+        return found
+    if reported is not None and reported.reason == search.SELECTED:  # the user has given up that restore
+        return replace(found, reported=None, recent=True, inherits_data=False)
+    if observed.state[BOOTSTRAP]:
+        return replace(found, recent=True, inherits_data=False)
+    return replace(found, inherits_data=found.inherits_data and reported is None)

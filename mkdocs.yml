@@ -169,6 +169,7 @@ nav:
       - Overview: sdk/README.md
       - "Tutorial: PostgreSQL": sdk/tutorial.md
       - Run the example: repository/deploy/examples/postgres/README.md
+      - Recover an application: sdk/recovery.md
       - Test an operator: sdk/testing.md
   - Reference:
       - etcd API: reference/etcd-api.md

@@ -247,7 +247,11 @@
     ReplacingPod: A pod whose PVC is gone is recreated.
     RestartWouldLoseData: The PVC of a member is being deleted, so the member is not restarted. | Take a snapshot.
     LeaderMustChange: The leader's volume would be deleted. | Make another member the leader.
-    RestoreFailed: The restore Job failed. | Correct the cause, and delete the Job.
+    RestoreFailed: The restore Job failed. | Correct the cause, and delete the Job. To start without the data, set the
+      annotation that the message names.
+    VolumesLost: The PVCs and the state are gone, but the resource is not. No member starts empty. | Delete the resource,
+      and create it again with an optional restore.
+    MarkVolume: The step that annotates a PVC with the ID and the origin of its data.
     StorageClassMissing: The StorageClass of the edit does not exist, so no volume moves. | Create it, or correct
       `spec.storage.storageClassName`.
     UnmanagedPVC: A PVC with the name of a member's PVC lacks the cluster's labels. | Delete it, or label it with the

@@ -137,7 +137,7 @@ RELEASE = (
         ("tests/integration/prom_rollouts",),
     ),
     Stage("stack-install", ".venv/bin/python -m pytest tests/integration/stack", ("tests/integration/stack",)),
-    _e2e("sdk-example", "examples", "postgres"),
+    _e2e("sdk-example", "examples", "postgres postgres_recovery"),
     _e2e("sdk-installed", "examples", "installed"),
     _e2e("cli-installed", "cli", "installed"),
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus"),
@@ -171,7 +171,7 @@ RELEASE = (
         "TRIAD_TIMINGS=during,with,after .venv/bin/python -m pytest tests/conformance -n auto --dist worksteal",
         output=(r"\d+ passed in",),
     ),
-    Stage("histories", "make histories", output=("^histories: 24 passed, 0 failed",)),
+    Stage("histories", "make histories", output=("^histories: 32 passed, 0 failed",)),
     *(Stage(f"storm-{number}", "make storms RUNS=1", output=('after each fault": "held"',)) for number in (1, 2, 3)),
 )
 

@@ -36,7 +36,8 @@ from common.snapshot.entrypoint import (
     snapshot_parser,
 )
 from common.snapshot.failure import PERMANENT_REASONS
-from common.snapshot.lineage.store import claim_prefix
+from common.snapshot.lineage.model import Branch
+from common.snapshot.lineage.store import claim_prefix, record_branch
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.storage import PART_BYTES, Storage, StoredObject
 from common.snapshot.termination import defer_sigterm
@@ -89,6 +90,7 @@ def parser() -> argparse.ArgumentParser:
     add("--longest", type=float, default=3600.0, metavar="SECONDS", help="timeout of a run (default: 3600)")
     text = "owner of the prefix before the cluster was restored and its resource recreated (repeatable)"
     add("--former-owner", dest="former_owners", action="append", default=[], metavar="UID/CLUSTER_ID", help=text)
+    add("--ignore-promotion", default="", metavar="TIME", help="promotion despite which this cluster stays in use")
     return command
 
 
@@ -102,6 +104,15 @@ class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
     user: str = ROOT
     password_file: str = ""
     former_owners: tuple[str, ...] = ()
+    ignore_promotion: str = ""
+
+
+def claim(bucket: Storage, request: SnapshotRequest, owner: Owner) -> None:
+    """Claim the prefix, and add what only the cluster knows to its lineage. Raises Failure."""
+    claim_prefix(bucket, request.prefix, owner, request.former_owners, request.ancestry)
+    uids = {former.partition("/")[0] for former in request.former_owners} - {owner.uid}
+    branch = Branch(owner=owner, former_uids=tuple(sorted(uids)), ignored_promotion=request.ignore_promotion)
+    record_branch(bucket, request.prefix, branch)
 
 
 def take_snapshot(
@@ -157,7 +168,7 @@ def store_snapshot(
     owner = replace(request.owner, cluster_id=f"{member.cluster_id:x}")
     abort_stale_uploads(bucket, request, clock() - request.longest)
     if request.style in ("plain", "2017"):
-        claim_prefix(bucket, request.prefix, owner, request.former_owners)
+        claim(bucket, request, owner)
         delete_incomplete_snapshots(bucket, request, existing, clock() - request.longest)
     moment = clock()
     name = f"{request.schedule}.{tag}" if tag else request.schedule
@@ -189,6 +200,7 @@ def store_snapshot(
         hash_kv=hash_kv,
         compact_revision=compacted,
         finished=finished,
+        volume_bytes=request.volume_bytes or msgspec.UNSET,
         recipients=recipients or msgspec.UNSET,
     )
     write_manifest(bucket, manifest)

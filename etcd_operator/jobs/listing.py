@@ -11,10 +11,12 @@ from msgspec.structs import replace
 from common.sdk import timestamp
 from common.snapshot.catalog import HOLD_SUFFIX, index_objects
 from common.snapshot.entrypoint import request_from
+from common.snapshot.lineage.model import Inventory
 from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
-from common.snapshot.listing import COMPLETE, Listing, StoredSnapshot, newest_first, select
+from common.snapshot.listing import COMPLETE, LATEST, Listing, StoredSnapshot, newest_first, select
 from common.snapshot.manifest import MANIFEST_SUFFIX
 from common.snapshot.storage import Storage, StoredObject
+from etcd_operator.jobs.lineage import OtherBranches, other_branches, stream_inventory
 from etcd_operator.jobs.replay.choose import preview_point
 from etcd_operator.jobs.replay.target import add_target_options, target_from
 from etcd_operator.jobs.replay.timelines import read_timelines
@@ -40,6 +42,9 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
     ]
     without_manifest = (o for key, o in index.objects.items() if key + MANIFEST_SUFFIX not in index.objects)
     found += filter(None, (_coreos_backup(stored, prefix) for stored in without_manifest))
+    if request.select == LATEST:
+        excluded = other_branches(StreamStore(bucket, prefix), request.owner_uid).excluded
+        found = [snapshot for snapshot in found if snapshot.owner_uid not in excluded]
     return list(filter(None, [select(found, request.select)])) if request.select else newest_first(found)
 
 
@@ -66,15 +71,23 @@ def _with_continuous_backup(bucket: Storage, options: argparse.Namespace, listin
         timelines = () if options.select else read_timelines(StreamStore(bucket, options.prefix))
         windows = [window for timeline in timelines for window in timeline.windows]
         return Listing(snapshots=listing.snapshots, windows=tuple(reversed(windows)))
-    key, point = preview_point(bucket, options.prefix, target)
+    others = OtherBranches()
+    if target.latest and not target.timeline:
+        others = other_branches(StreamStore(bucket, options.prefix), options.owner_uid)
+    key, point = preview_point(bucket, options.prefix, replace(target, excluded=others.excluded))
+    point = replace(point, warning=". ".join(filter(None, (point.warning, others.warning))))
     snapshots: Sequence[StoredSnapshot] = listing.snapshots
     if all(snapshot.key != key for snapshot in snapshots):  # it was written after the listing
         snapshots = read_snapshots(bucket, request_from(ListRequest, options))
     return Listing(snapshots=tuple(s for s in snapshots if s.key == key), target=point)
 
 
+def _inventory(bucket: Storage, prefix: str, listing: Listing) -> Inventory:
+    return stream_inventory(StreamStore(bucket, prefix), listing.snapshots, listing.windows)
+
+
 def main(arguments: Sequence[str]) -> int:
     """Run the command and return its exit code."""
     parser = list_parser("etcd-operator")
     add_target_options(parser)
-    return run_list_program(parser, arguments, read_snapshots, _with_continuous_backup)
+    return run_list_program(parser, arguments, read_snapshots, _with_continuous_backup, _inventory)

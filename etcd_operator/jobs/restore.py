@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import argparse
 from collections.abc import Callable, Sequence
-from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -15,11 +13,11 @@ from common.snapshot.entrypoint import (
     add_bucket_options,
     add_termination_log_option,
     bucket_config_from,
-    owner_from,
     run_restore_job,
 )
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
-from etcd_operator.jobs.replay.target import add_target_options, target_from
+from common.snapshot.lineage.model import Branch
+from etcd_operator.jobs.replay.target import add_target_options
 from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.observation.restore_result import (
     DRILL_DIFFERS,
@@ -33,9 +31,6 @@ from etcd_operator.observation.restore_result import (
     RestoreResult,
 )
 from etcd_operator.observation.stream_report import CHAIN_BROKEN, Promotion
-
-if TYPE_CHECKING:
-    from etcd_operator.jobs.restore_select import SnapshotQuery
 
 _Options = Callable[[argparse.ArgumentParser], None]
 _PERMANENT_FAILURES = PERMANENT_REASONS | {
@@ -76,8 +71,9 @@ def parser() -> argparse.ArgumentParser:
 def _promotion_options(command: argparse.ArgumentParser) -> None:
     add_bucket_options(command)
     command.add_argument("--prefix", required=True, help="key prefix of the primary's schedule")
-    command.add_argument("--primary", required=True, metavar="ID", help="hex cluster ID of the primary")
-    command.add_argument("--promotion", required=True, metavar="JSON", help="the record to store")
+    command.add_argument("--primary", default="", metavar="ID", help="hex cluster ID of the primary")
+    command.add_argument("--promotion", default="", metavar="JSON", help="the record to store under that ID")
+    command.add_argument("--branch", default="", metavar="JSON", help="the record to add to the lineage")
 
 
 def _query_options(command: argparse.ArgumentParser) -> None:
@@ -87,6 +83,8 @@ def _query_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--before", default="", metavar="TIME", help="only snapshots taken before this RFC 3339 time")
     command.add_argument("--before-revision", type=int, help="only snapshots at or below this revision")
     command.add_argument("--etcd-version", default="", help="etcd version that will restore the snapshot")
+    text = "cluster whose backups are the latest, if the prefix has those of several"
+    command.add_argument("--backups-of", default="", metavar="UID", help=text)
     add_target_options(command)
 
 
@@ -129,34 +127,9 @@ def _member_options(command: argparse.ArgumentParser) -> None:
 
 
 def _choose(options: argparse.Namespace) -> RestoreResult:
-    from common.snapshot.catalog import hold_snapshot
-    from common.snapshot.lineage.store import hand_over_prefix
-    from etcd_operator.jobs.restore_select import select_snapshot
+    from etcd_operator.jobs.restore_choose import choose
 
-    bucket = open_storage(bucket_config_from(options))
-    if (target := target_from(options, options.key)) is None:
-        selected = select_snapshot(bucket, _query(options))
-    else:
-        from etcd_operator.jobs.replay.choose import select_point
-
-        selected = select_point(bucket, _query(options), target, best_effort=options.best_effort)
-    hold_snapshot(bucket, selected.key)
-    if options.owner_uid:
-        hand_over_prefix(bucket, selected.key.rpartition("/")[0], owner_from(options))
-    return RestoreResult(chosen=selected)
-
-
-def _query(options: argparse.Namespace) -> SnapshotQuery:
-    from etcd_operator.jobs.restore_select import SnapshotQuery
-
-    before = datetime.fromisoformat(options.before).timestamp() if options.before else None
-    return SnapshotQuery(
-        prefix=options.prefix,
-        key=options.key,
-        before=before,
-        before_revision=options.before_revision,
-        version=options.etcd_version,
-    )
+    return RestoreResult(chosen=choose(options))
 
 
 def _fetch(options: argparse.Namespace) -> RestoreResult:
@@ -181,10 +154,14 @@ def _swap(options: argparse.Namespace) -> RestoreResult:
 
 
 def _notify(options: argparse.Namespace) -> RestoreResult:
+    from common.snapshot.lineage.store import record_branch
     from etcd_operator.jobs.stream.store import StreamStore
 
     store = StreamStore(open_storage(bucket_config_from(options)), options.prefix)
-    store.write_promotion(options.primary, msgspec.json.decode(options.promotion, type=Promotion))
+    if options.branch:
+        record_branch(store.bucket, store.prefix, msgspec.json.decode(options.branch, type=Branch))
+    if options.primary and options.promotion:
+        store.write_promotion(options.primary, msgspec.json.decode(options.promotion, type=Promotion))
     return RestoreResult()
 
 
@@ -198,15 +175,9 @@ def _tidy(options: argparse.Namespace) -> RestoreResult:
 
 
 def _drill(options: argparse.Namespace) -> RestoreResult:
-    from etcd_operator.jobs.replay.drill import replay_for_drill
-    from etcd_operator.jobs.restore_select import download_selected, select_snapshot
+    from etcd_operator.jobs.restore_choose import download_for_drill
 
-    bucket = open_storage(bucket_config_from(options))
-    if (target := target_from(options)) is not None:
-        return RestoreResult(chosen=replay_for_drill(bucket, _query(options), target, options.folder))
-    selected = select_snapshot(bucket, _query(options))
-    download_selected(bucket, _query(options), selected, options.folder)
-    return RestoreResult(chosen=selected)
+    return RestoreResult(chosen=download_for_drill(options))
 
 
 def _compare(options: argparse.Namespace) -> RestoreResult:

@@ -8,11 +8,13 @@ from pathlib import Path
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.sdk import Failure
 from common.snapshot import failure
 from common.snapshot.catalog import Catalog, read_manifest_at
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
+from common.snapshot.result import shorten
 from common.snapshot.storage import Storage
 from common.snapshot.volume_errors import remove, translate_volume_errors
 from etcd_operator.api.versions import parse_version
@@ -26,6 +28,7 @@ from etcd_operator.observation.restore_result import (
 )
 
 _LEGACY_BACKUP_NAME = re.compile(r"(\d+\.\d+\.\d+)_([0-9a-f]{16})_etcd\.backup")
+MAX_WARNING_BYTES = 800
 DRILL_SNAPSHOT_FILE = "snapshot.db"
 DRILL_SELECTION_FILE = "chosen.json"
 
@@ -41,6 +44,8 @@ class SnapshotQuery(Struct, frozen=True, kw_only=True):
     before_revision: int | None = None
     version: str = ""
     """The etcd version that will restore the snapshot."""
+    excluded: frozenset[str] = frozenset()
+    """The IDs of the clusters whose backups the lineage has ruled out."""
 
 
 def select_snapshot(bucket: Storage, query: SnapshotQuery) -> SelectedSnapshot:
@@ -78,8 +83,15 @@ def verify_snapshot(bucket: Storage, key: str, manifest: Manifest | None, versio
         version=manifest.version if manifest is not None else "",
         time=manifest.time if manifest is not None else "",
         hash_kv=manifest.hash_kv if manifest is not None else 0,
+        volume_bytes=(manifest.volume_bytes or 0) if manifest is not None else 0,
         compact_revision=manifest.compact_revision if manifest is not None else 0,
     )
+
+
+def with_warning(selected: SelectedSnapshot, warning: str) -> SelectedSnapshot:
+    """Add to what the user is told about a selection."""
+    joined = ". ".join(filter(None, (selected.warning, warning)))
+    return replace(selected, warning=shorten(joined, MAX_WARNING_BYTES))
 
 
 def newest_matching(good: Iterable[Manifest], query: SnapshotQuery) -> Manifest | None:
@@ -87,7 +99,8 @@ def newest_matching(good: Iterable[Manifest], query: SnapshotQuery) -> Manifest 
     fitting = [
         m
         for m in good
-        if (query.before is None or m.taken < query.before)
+        if m.owner.uid not in query.excluded
+        and (query.before is None or m.taken < query.before)
         and (query.before_revision is None or m.revision <= query.before_revision)
     ]
     return max(fitting, key=lambda m: (m.taken, m.revision), default=None)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from msgspec import Struct
 
 from common.sdk import BaseResult
+from common.snapshot.lineage.model import Ancestry
 
 SNAPSHOT_MISSING = "SnapshotMissing"
 SNAPSHOT_TOO_NEW = "SnapshotTooNew"
@@ -58,6 +59,15 @@ class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", 
     """How the selection differs from what was requested, for the user."""
     cluster_id: str = ""
     """The etcd cluster that it was taken from, if it was selected for being newer than the continuous backup."""
+    ancestry: Ancestry | None = None
+    """That of a cluster that starts from this data; None if the snapshot has no manifest."""
+    volume_bytes: int = 0
+    """The size of the volumes that it was taken from; 0 if unknown."""
+
+    @property
+    def restored_bytes(self) -> int:
+        """The most bytes that the database can have after the restore."""
+        return self.size + (self.replay.size if self.replay is not None else 0)
 
     @property
     def restored_revision(self) -> int:

@@ -31,6 +31,8 @@ class FollowerReport(Struct, frozen=True, rename="camel", kw_only=True):
     fresh: bool = False
     """True if it has everything that the backup had when this report was requested."""
     loading: bool = False
+    snapshot_bytes: int = 0
+    """The size of the primary's newest snapshot, which the volume must have room for."""
     reason: str = ""
     """The reason of its last attempt, if that failed."""
     message: str = ""

@@ -12,7 +12,6 @@ from common.snapshot.catalog import Catalog
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING
 from common.snapshot.listing import RecoveryPoint
 from common.snapshot.manifest import Manifest
-from common.snapshot.result import shorten
 from common.snapshot.storage import Storage
 from etcd_operator.jobs.replay.database import Growth
 from etcd_operator.jobs.replay.target import Target, format_time
@@ -28,6 +27,7 @@ from etcd_operator.jobs.restore_select import (
     newest_matching,
     select_snapshot,
     verify_snapshot,
+    with_warning,
 )
 from etcd_operator.jobs.snapshot_file import NOT_AN_ETCD_SNAPSHOT, STREAM_CUT
 from etcd_operator.jobs.stream.chain import ChainBroken, read_revisions
@@ -44,7 +44,6 @@ from etcd_operator.observation.restore_result import (
 MAX_UNCERTAINTY_MILLISECONDS = 2000
 """A restore to a time warns if it may lack writes from earlier than this before that time."""
 MAX_CLOCK_SKEW_SECONDS = 60
-MAX_WARNING_BYTES = 800
 _UNUSABLE_BASE = {
     CHECKSUM_MISMATCH,
     OBJECT_MISSING,
@@ -77,7 +76,7 @@ def select_point(bucket: Storage, query: SnapshotQuery, target: Target, *, best_
     except Failure as failure:
         if not best_effort or failure.reason not in {STREAM_MISSING, TARGET_NOT_RECOVERABLE, *_UNUSABLE_BASE}:
             raise
-        return _warn(select_snapshot(bucket, query), f"Using the newest full snapshot. {failure.message}")
+        return with_warning(select_snapshot(bucket, query), f"Using the newest full snapshot. {failure.message}")
     newer = _newer_snapshot(bucket, target, selected.replay)
     if newer is None:
         return selected
@@ -86,7 +85,7 @@ def select_point(bucket: Storage, query: SnapshotQuery, target: Target, *, best_
     except Failure as failure:
         if failure.reason not in _UNUSABLE_BASE:
             raise
-        return _warn(selected, _skipped(newer, failure))
+        return with_warning(selected, _skipped(newer, failure))
 
 
 def preview_point(bucket: Storage, prefix: str, target: Target) -> tuple[str, RecoveryPoint]:
@@ -110,7 +109,7 @@ def _snapshot_point(snapshot: Manifest, target: Target) -> tuple[str, RecoveryPo
 def _verify_newer(bucket: Storage, snapshot: Manifest, version: str, target: Target) -> SelectedSnapshot:
     selected = verify_snapshot(bucket, snapshot.key, snapshot, version)
     selected = replace(selected, cluster_id=snapshot.owner.cluster_id)
-    return _warn(selected, _newer_snapshot_warning(snapshot, target))
+    return with_warning(selected, _newer_snapshot_warning(snapshot, target))
 
 
 def _snapshot_in_gap(bucket: Storage, target: Target, gap: InGap) -> Manifest:
@@ -124,7 +123,8 @@ def _newer_snapshot(bucket: Storage, target: Target, end: Replay | None) -> Mani
     if end is None or target.revision is not None or target.timeline:
         return None
     good = Catalog.directly_under(bucket, end.prefix).good()
-    newest = newest_matching((m for m in good if target.time is None or m.complete_by <= target.time), SnapshotQuery())
+    in_time = (m for m in good if target.time is None or m.complete_by <= target.time)
+    newest = newest_matching(in_time, SnapshotQuery(excluded=target.excluded))
     if newest is None:
         return None
     seconds_later = newest.taken - epoch(end.time)
@@ -156,22 +156,25 @@ class ContinuousBackup:
         self, target: Target, version: str, *, best_effort: bool = False, newest_base_only: bool = False
     ) -> SelectedSnapshot:
         """Verify a base and the revisions from it to the target."""
-        timelines = self._timelines
+        timelines = eligible = self._eligible(target)
         if best_effort:  # the newest timeline may not have got its first snapshot
             timelines = [t for t in timelines if t.bases] or timelines
         timeline = pick_timeline(timelines, target)
         bases = timeline.bases_for(target)
         base, selected = self._first_usable(bases[:1] if newest_base_only else bases, version)
-        if timeline.number < self._timelines[-1].number and target.latest and not target.timeline:
-            selected = _warn(selected, f"Timeline {self._timelines[-1].record.id} has no full snapshot to start from")
+        if timeline.number < eligible[-1].number and target.latest and not target.timeline:
+            selected = with_warning(selected, f"Timeline {eligible[-1].record.id} has no full snapshot to start from")
         replay, warning = self._follow(timeline, base, target, Growth(), best_effort=best_effort)
-        return _warn(replace(selected, replay=replay), warning)
+        return with_warning(replace(selected, replay=replay), warning)
 
     def preview(self, target: Target) -> tuple[Base, Replay, str]:
         """Return the base, the revisions and a warning, without downloading the base."""
-        timeline = pick_timeline(self._timelines, target)
+        timeline = pick_timeline(self._eligible(target), target)
         base = timeline.bases_for(target)[0]
         return base, *self._follow(timeline, base, target, None, best_effort=False)
+
+    def _eligible(self, target: Target) -> list[StoredTimeline]:
+        return [timeline for timeline in self._timelines if timeline.record.cluster_id not in target.excluded]
 
     def _first_usable(self, bases: Sequence[Base], version: str) -> tuple[Base, SelectedSnapshot]:
         failures: list[Failure] = []
@@ -183,7 +186,7 @@ class ContinuousBackup:
                     raise
                 failures.append(failure)
             else:
-                return base, _warn(selected, _skipped(bases[0].manifest, failures[0]) if failures else "")
+                return base, with_warning(selected, _skipped(bases[0].manifest, failures[0]) if failures else "")
         raise failures[0]
 
     def _follow(
@@ -233,8 +236,3 @@ class ContinuousBackup:
 
 def _skipped(snapshot: Manifest, failure: Failure) -> str:
     return f"Skipped snapshot {snapshot.key} ({failure.reason})"
-
-
-def _warn(selected: SelectedSnapshot, warning: str) -> SelectedSnapshot:
-    joined = ". ".join(filter(None, (selected.warning, warning)))
-    return replace(selected, warning=shorten(joined, MAX_WARNING_BYTES))

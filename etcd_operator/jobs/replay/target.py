@@ -21,6 +21,8 @@ class Target(Struct, frozen=True, kw_only=True):
     timeline: str = ""
     base_key: str = ""
     """The only snapshot from which the replay may start. It decides the users and roles."""
+    excluded: frozenset[str] = frozenset()
+    """The IDs of the clusters whose backups the lineage has ruled out."""
 
     @property
     def latest(self) -> bool:

@@ -15,10 +15,12 @@ from msgspec.structs import replace
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import KEY_MISSING
+from common.snapshot.lineage.model import Ancestry, Fork
 from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.result import shorten
 from common.snapshot.storage import BucketConfig
 from common.snapshot.volume_errors import translate_volume_errors
+from etcd_operator.jobs.lineage import ancestry_of
 from etcd_operator.jobs.replay.target import format_time
 from etcd_operator.jobs.restore_select import version_conflict
 from etcd_operator.jobs.restore_volume import DATA_FOLDER
@@ -49,6 +51,12 @@ ACTIVE = Intervals(poll_seconds=1, survey_seconds=10)
 IDLE = Intervals(poll_seconds=8, survey_seconds=16)
 
 
+def _has_member_data(data: Path) -> bool:
+    """etcd creates `member/snap` before it finds that the volume is empty, and a WAL only as a member."""
+    found_empty = (data / "member/snap").exists() and not (data / "member/wal").exists()
+    return data.exists() and not found_empty
+
+
 class Follower:
     """`run_forever` runs in one thread, and `report` in any."""
 
@@ -62,6 +70,8 @@ class Follower:
         self._listed: object = None
         self._newest: tuple[Base, str] | Failure = Failure(STREAM_MISSING, "")
         """The newest base with its cluster ID, or why there is none."""
+        self._ancestries: dict[str, Ancestry] = {}
+        """By timeline."""
         self._failure: Failure | None = None
         self._failed_load: tuple[tuple[str, bytes], float, Failure] | None = None
         """The snapshot and the digest of the encryption keys with which a load failed, and when and why."""
@@ -103,7 +113,7 @@ class Follower:
         return pause
 
     def _follow(self, *, survey: bool) -> None:
-        if (self._volume / DATA_FOLDER).exists():
+        if _has_member_data(self._volume / DATA_FOLDER):
             remedy = "To start etcd on that data, delete the resource and create it without spec.standby"
             raise Failure("VolumeHasData", f"The volume holds the data of a member. {remedy}")
         began, broken = self._clock(), None
@@ -117,6 +127,8 @@ class Follower:
                 raise
             broken = error  # a later snapshot gets past it
         if isinstance(self._newest, Failure):
+            if survey and self._copy.state is None:
+                self._load_earlier_timeline(store)
             raise Failure(self._newest.reason, self._newest.message)
         if self._needs_snapshot(self._newest[0]):
             self._load(store, *self._newest)
@@ -139,6 +151,7 @@ class Follower:
             return
         record, bases = (store.timeline(timeline), store.bases(timeline)) if timeline else (None, [])
         if record is not None and bases:
+            self._read_ancestry(store, bases[-1])
             self._newest = bases[-1], record.cluster_id
         elif timeline:
             self._newest = Failure(STREAM_MISSING, f"Timeline {timeline} has no full snapshot to start from yet")
@@ -148,6 +161,18 @@ class Follower:
                 STREAM_MISSING, f"{store.bucket.name}/{store.prefix} has no continuous backup. {remedy}"
             )
         self._listed = listed
+
+    def _load_earlier_timeline(self, store: StreamStore) -> None:
+        """The primary may have been lost before its newest timeline got a snapshot."""
+        for timeline in reversed(store.timelines()):
+            if bases := store.bases(timeline.id):
+                self._read_ancestry(store, bases[-1])
+                self._load(store, bases[-1], timeline.cluster_id)
+                self._poll(store)
+                return
+
+    def _read_ancestry(self, store: StreamStore, base: Base) -> None:
+        self._ancestries[base.timeline] = ancestry_of(store, base.manifest)
 
     def _poll(self, store: StreamStore) -> None:
         self._polled = self._clock()
@@ -229,7 +254,9 @@ class Follower:
                 self._asked.set()
                 self._answered.wait_for(lambda: self._fresh > asked, FRESH_TIMEOUT_SECONDS)
         is_fresh, now, failure = self._fresh > asked, self._clock(), self._failure
+        newest = self._newest
         report = FollowerReport(
+            snapshot_bytes=0 if isinstance(newest, Failure) else newest[0].manifest.size,
             lag_seconds=round(now - self._complete, 3) if self._complete >= self._started else None,
             stalled_seconds=round(max(now - self._progressed, 0.0), 3),
             poll_seconds=self._intervals.poll_seconds,
@@ -258,5 +285,6 @@ class Follower:
             revision=manifest.revision,
             version=manifest.version,
             replay=replay,
+            ancestry=self._ancestries.get(replay.timeline, Ancestry(forks=(Fork((manifest.owner.uid,)),))),
         )
         return replace(report, data=data, floor=generation.floor)

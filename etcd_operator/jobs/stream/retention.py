@@ -52,9 +52,9 @@ def prune_stream_snapshots(
     """Delete the streamer's expired snapshots. Return the keys that the schedule's retention must keep too."""
     if request.count is None and request.max_age is None:
         return set()
-    ours = [manifest for manifest in catalog.good() if owner.is_same(manifest.owner)]
-    own = [manifest for manifest in ours if manifest.schedule == stream_series(request.schedule)]
-    scheduled = [manifest for manifest in ours if manifest.schedule == request.schedule]
+    good = list(catalog.good())
+    own = list(filter(catalog.taken_by(owner, stream_series(request.schedule), good), good))
+    scheduled = list(filter(catalog.taken_by(owner, request.schedule, good), good))
     keep = indispensable_base(store, scheduled)
     found = expired_stream_snapshots(own, scheduled, request.count, request.max_age, now)
     catalog.delete([manifest for manifest in found if manifest.key not in keep], now)

@@ -129,6 +129,11 @@ class StreamStore:
         """Return the last promotion of a standby of this etcd cluster, if any was recorded."""
         return self._read(_PROMOTION_DECODER, f"{self._root}promotions/{cluster_id}")
 
+    def promotions(self) -> dict[str, Promotion]:
+        """Return the recorded promotions, by the cluster ID of the primary."""
+        primaries = (_name(stored.key) for stored in self.bucket.scan(f"{self._root}promotions/"))
+        return {primary: found for primary in primaries if primary and (found := self.promotion(primary)) is not None}
+
     def write_promotion(self, cluster_id: str, promotion: Promotion) -> None:
         """Record the promotion of a standby of this etcd cluster."""
         if self.promotion(cluster_id) != promotion:

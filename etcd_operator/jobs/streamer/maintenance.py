@@ -10,8 +10,8 @@ from contextlib import contextmanager
 from common.sdk import Failure
 from common.snapshot.catalog import Catalog
 from common.snapshot.failure import PREFIX_TAKEN
-from common.snapshot.lineage.store import claim_prefix
-from etcd_operator.jobs.backup import SnapshotRequest
+from etcd_operator.jobs.backup import SnapshotRequest, claim
+from etcd_operator.jobs.lineage import PromotionWatch
 from etcd_operator.jobs.stream.retention import prune_segments, prune_stream_snapshots
 from etcd_operator.jobs.stream.store import Base, StreamStore, contiguous_runs
 from etcd_operator.jobs.streamer.bases import NO_BASE, BaseKeeper, snapshot_reason
@@ -39,6 +39,7 @@ class Maintenance:
         self._request, self._store, self._streamer, self._progress = request, store, streamer, progress
         self._options = options
         self._keeper = BaseKeeper(request, store, options.snapshot_backoff)
+        self._promotions = PromotionWatch(store)
         self._bases: list[Base] = []
         self._surveyed: object = None
         """What the bucket and the timeline looked like when the windows were last computed."""
@@ -60,6 +61,8 @@ class Maintenance:
         """Return the seconds until the next survey is needed."""
         session, timelines = self._streamer.session, self._store.timeline_ids()
         snapshots = self._store.snapshot_sizes()
+        owner = self._request.owner if session is None else session.owner
+        self._progress.promotion = self._promotions.superseding(owner)
         if session is None:
             if self._surveyed is None:  # what can be restored matters most while etcd is down
                 self._publish_windows("")
@@ -69,7 +72,6 @@ class Maintenance:
         if timelines[-1:] != [timeline]:
             session.etcd.close(Failure(TIMELINE_CONFLICT, f"Timeline {timeline} is no longer the newest"))
             return float(self._options.survey_interval)
-        self._progress.promotion = self._store.promotion(session.timeline.cluster_id)
         auth = session.etcd.auth_state()
         self._keeper.record_auth(auth)
         self._keeper.find(snapshots, self._streamer.sessions[0].etcd.opened)
@@ -125,7 +127,7 @@ class Maintenance:
         store, now = self._store, time.time()
         with self._reporting("retention"):
             try:
-                claim_prefix(store.bucket, store.prefix, session.owner, self._request.former_owners)
+                claim(store.bucket, self._request, session.owner)
             except Failure as failure:
                 if failure.reason == PREFIX_TAKEN:
                     session.etcd.close(failure)

@@ -15,9 +15,8 @@ import grpc  # type: ignore[import-untyped]
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Manifest, Owner
-from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client
+from etcd_operator.jobs.backup import SnapshotRequest, claim, snapshot_client
 from etcd_operator.jobs.backup_source import select_member
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline
 from etcd_operator.jobs.streamer.backlog import Backlog
@@ -151,7 +150,7 @@ class Streamer:
             )
         owner = replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
         self._store.bucket.keyring.recipients()  # an unusable key must not end the timeline
-        claim_prefix(self._store.bucket, self._store.prefix, owner, self._request.former_owners)
+        claim(self._store.bucket, self._request, owner)
         try:
             with client.channel(member.url, self._max_message_bytes) as channel:
                 etcd = Connection(channel, member)

@@ -1,0 +1,103 @@
+"""The `choose` and `drill` steps, which select the data through the lineage."""
+
+from __future__ import annotations
+
+import argparse
+import logging
+from datetime import datetime
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from common.sdk import Failure
+from common.snapshot.backends import open_storage
+from common.snapshot.catalog import hold_snapshot
+from common.snapshot.entrypoint import bucket_config_from, owner_from
+from common.snapshot.failure import PERMANENT_REASONS
+from common.snapshot.lineage.model import Ancestry
+from common.snapshot.lineage.store import hand_over_prefix
+from common.snapshot.storage import Storage
+from etcd_operator.jobs.lineage import OtherBranches, ancestry_of, other_branches
+from etcd_operator.jobs.replay.target import Target, target_from
+from etcd_operator.jobs.restore_select import (
+    SnapshotQuery,
+    download_selected,
+    read_manifest,
+    select_snapshot,
+    with_warning,
+)
+from etcd_operator.jobs.stream.store import StreamStore
+from etcd_operator.observation.restore_result import SelectedSnapshot
+
+log = logging.getLogger(__name__)
+
+
+class _Request(NamedTuple):
+    query: SnapshotQuery
+    target: Target | None
+    warning: str
+
+
+def choose(options: argparse.Namespace) -> SelectedSnapshot:
+    """Select and verify the data of a restore, and protect it from retention. Raises Failure."""
+    bucket = open_storage(bucket_config_from(options))
+    request = _request(bucket, options)
+    if request.target is None:
+        selected = select_snapshot(bucket, request.query)
+    else:
+        from etcd_operator.jobs.replay.choose import select_point  # only a replay needs to load gRPC
+
+        selected = select_point(bucket, request.query, request.target, best_effort=options.best_effort)
+    hold_snapshot(bucket, selected.key)
+    store = StreamStore(bucket, selected.key.rpartition("/")[0])
+    selected = replace(selected, ancestry=_ancestry(store, selected))
+    if options.owner_uid:
+        hand_over_prefix(bucket, store.prefix, owner_from(options))
+    return with_warning(selected, request.warning)
+
+
+def download_for_drill(options: argparse.Namespace) -> SelectedSnapshot:
+    """Write the data that a restore of the latest backup would select. Raises Failure."""
+    from etcd_operator.jobs.replay.drill import replay_for_drill
+
+    bucket = open_storage(bucket_config_from(options))
+    request = _request(bucket, options)
+    if request.target is not None:
+        return replay_for_drill(bucket, request.query, request.target, options.folder)
+    selected = select_snapshot(bucket, request.query)
+    download_selected(bucket, request.query, selected, options.folder)
+    return selected
+
+
+def _request(bucket: Storage, options: argparse.Namespace) -> _Request:
+    """A key, time, revision or timeline means what it names, whichever cluster wrote it."""
+    target = target_from(options, options.key)
+    names_snapshot = options.key or options.before or options.before_revision is not None
+    names_point = target is not None and (target.timeline or not target.latest)
+    others = OtherBranches()
+    if not names_snapshot and not names_point:
+        others = other_branches(StreamStore(bucket, options.prefix), options.backups_of)
+    query = SnapshotQuery(
+        prefix=options.prefix,
+        key=options.key,
+        before=datetime.fromisoformat(options.before).timestamp() if options.before else None,
+        before_revision=options.before_revision,
+        version=options.etcd_version,
+        excluded=others.excluded,
+    )
+    return _Request(query, target and replace(target, excluded=others.excluded), others.warning)
+
+
+def _ancestry(store: StreamStore, selected: SelectedSnapshot) -> Ancestry | None:
+    manifest = read_manifest(store.bucket, selected.key)
+    if manifest is None:
+        return None
+    until = selected.replay.time if selected.replay is not None else ""
+    try:
+        return ancestry_of(store, manifest, until, selected.restored_revision)
+    except Failure as failure:
+        if failure.reason not in PERMANENT_REASONS:
+            raise
+        # Credentials that can read only the named snapshot are enough to restore it.
+        log.warning("Cannot read the lineage", extra={"error": failure.message})
+        return None

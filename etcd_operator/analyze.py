@@ -22,7 +22,7 @@ from etcd_operator.rules.membership import remediation, scaling, serving
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
 from etcd_operator.rules.operations import full_gate, halted_gate
 from etcd_operator.rules.report import with_report
-from etcd_operator.rules.restore import quorum_loss
+from etcd_operator.rules.restore import new_cluster, quorum_loss
 from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
 from etcd_operator.rules.rollout import hibernation, restarts, upgrade
@@ -30,6 +30,7 @@ from etcd_operator.rules.rollout.rebalancing import rebalance
 from etcd_operator.rules.security import auth, secrets, tls, tls_switch
 from etcd_operator.rules.standby import promotion
 from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
+from etcd_operator.rules.state.history import record_history
 from etcd_operator.rules.state.record import desired_replicas, next_record, replicas_to_confirm, with_pending_votes
 from etcd_operator.rules.storage import growth, maintenance, move, pvcs
 
@@ -55,6 +56,7 @@ CONCURRENT_RULES = (
     secrets.set_secret_owners,
     await_safety_snapshot,
     tls_switch.record_peer_tls,
+    record_history,
     serving.label_serving_pods,
     expand_or_grow_volumes,
 )
@@ -65,7 +67,10 @@ RULES = (
     promotion.replace_followers,
     delete_stuck_pods,
     tls.await_certificates,
+    pvcs.enlarge_pvc_template,
+    new_cluster.provide_first_data,
     restore,
+    new_cluster.start_over,
     quorum_loss.recover_quorum,
     bootstrap,
     health.await_quorum,

@@ -19,6 +19,7 @@ from etcd_operator.rules.live_import.checks import promotion_blocker, removal_bl
 from etcd_operator.rules.membership.remediation import corrupt_members, has_healthy_quorum_without, is_lost
 from etcd_operator.rules.membership.scaling import is_caught_up, may_hold_stale_data
 from etcd_operator.rules.rollout.upgrade_checks import health_blocker
+from etcd_operator.rules.state.lost_record import empty_retained_volumes
 from etcd_operator.rules.state.recovery_progress import members_stopped, rebuild_is_running
 from etcd_operator.rules.storage.move import replacement_blocker
 
@@ -194,6 +195,8 @@ def unmet_restore_precondition(call: calls.RestoreCall, observed: Observation) -
             return "" if members_stopped(observed) and not observed.replicas else "pods are still running"
         case calls.ConfirmLoss(lost=lost, corrupt=corrupt):
             return _loss_blocker(observed, lost, corrupt)
+        case calls.ConfirmEmpty(volumes=volumes):
+            return "" if empty_retained_volumes(observed) == volumes else "a retained PVC may have data"
         case calls.ConfirmVolume(pod=pod, uid=uid):
             return "" if observed.volume_uid(pod) == uid else f"the volume of {pod} changed after it was selected"
     raise TypeError(f"Unknown restore call {type(call).__name__}")

@@ -39,6 +39,7 @@ from common.sdk import (
     matching,
 )
 from common.snapshot.api import (
+    CopyStatuses,
     CronSchedule,
     DrillStatus,
     LastSnapshotTime,
@@ -207,7 +208,7 @@ class RecoveryStatus(Struct, rename="camel", frozen=True, kw_only=True):
     source: Annotated[str, doc("Name of the surviving pod, or key of the snapshot, that provided the data.")] = ""
     revision_before: Annotated[int, doc("Highest known revision before the recovery.")] = 0
     revision_after: Annotated[int, doc("Revision at which the cluster resumed.")] = 0
-    message: Annotated[str, doc("For a recovery from a continuous backup, what was reached and what was lost.")] = ""
+    message: Annotated[str, doc("What was restored from when, and what was lost.")] = ""
 
 
 class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
@@ -346,6 +347,7 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     alarms: Annotated[list[str], doc("Active etcd alarms: NOSPACE or CORRUPT.")] = []
     snapshots: Annotated[list[SnapshotTaken], doc("Most recent snapshots, newest first.")] = []
     last_snapshot_time: LastSnapshotTime = ""
+    copies: CopyStatuses = []
     drill: DrillStatus | None = None
     recovery: RecoveryStatus | None = None
     certificates_expire: CertificatesExpire = ""

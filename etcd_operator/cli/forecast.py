@@ -13,12 +13,12 @@ from common.control import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
 from common.operations.hibernation import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, Retention, World
-from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.cli.dry_run import reported
+from etcd_operator.cli.dry_run.first_data import first_data_messages, forecast_decision
 from etcd_operator.cli.dry_run.known_calls import KnownCall as KnownCall
 from etcd_operator.cli.dry_run.live_import import forecast_import
 from etcd_operator.cli.dry_run.run import dry_run
@@ -35,9 +35,9 @@ from etcd_operator.observe.workload import pod_ordinal
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection
 from etcd_operator.rules.rollout.upgrade import target_release
 from etcd_operator.rules.security.tls import ca_operation
+from etcd_operator.rules.state.first_data import awaits_restore, may_start_over
 from etcd_operator.rules.state.gate import base_gate
 from etcd_operator.rules.state.record import next_record
-from etcd_operator.rules.state.recovery_progress import awaits_restore
 
 
 async def forecast(edit: Edit) -> Forecast:
@@ -88,6 +88,8 @@ async def _effects(edit: Edit, resource: CustomResource, observed: Observation, 
     report = reported.Report.of({} if live is None else live.status)
     if observed.is_standby:
         return _standby(observed, before)
+    if (decided := forecast_decision(observed)) is not None:
+        return decided
     if observed.importing:
         return forecast_import(observed, None if before is None else before.spec)
     if live is None and not awaits_restore(observed) and (created := edit.created_pods()):
@@ -197,7 +199,9 @@ def _without_waits(observed: Observation) -> Observation:
     observed = replace(observed, snapshots=finished, snapshot_requests=(), legacy_backups=())
     if observed.stateful_set is None or observed.tls.config.stage == "Issuing":
         observed = replace(observed, tls=replace(observed.tls, pending=()))
-    return replace(observed, spec=replace(observed.spec, restore_from=None)) if awaits_restore(observed) else observed
+    if not awaits_restore(observed):
+        return observed
+    return replace(observed, spec=replace(observed.spec, restore_from=None, standby=None))
 
 
 def _missing_snapshot(observed: Observation, world: World) -> Reason | None:
@@ -212,14 +216,16 @@ def _missing_snapshot(observed: Observation, world: World) -> Reason | None:
 
 def _creation_messages(observed: Observation) -> Iterator[str]:
     if awaits_restore(observed):
-        optional = observed.spec.restore_from is not None and observed.spec.restore_from.optional
-        required = "The members start from a snapshot, once a Job has selected and verified it."
-        yield OPTIONAL_RESTORE_NOTE if optional else required
+        yield from first_data_messages(observed)
     if observed.stateful_set is None and observed.claims and not observed.pods:
         names = ", ".join(pvc.name for pvc in observed.claims)
         yield f"The members start on the data in the retained PVCs {names}, which spec.version must be able to read."
         if observed.spec.recovery.quorum_loss == "Rebuild":
             yield "If most of them are empty, the cluster is rebuilt from a survivor, and the other PVCs are replaced."
+        else:
+            yield "If only a minority has ever started, it is rebuilt from one member, and the other PVCs are replaced."
+        if may_start_over(observed) and not observed.was_available:
+            yield "If all of them are empty, the cluster gets its data from its backups, or starts empty without any."
     if observed.stateful_set is None and observed.tls.pending:
         yield f"No pod starts until cert-manager has issued {', '.join(observed.tls.pending)}."
 

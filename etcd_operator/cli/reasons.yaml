@@ -31,6 +31,7 @@
     Healthy: No member is down.
     Creating: The cluster is starting for the first time.
     Starting: Pods that cannot start from an outdated template are being recreated.
+    StartingOver: None of the retained PVCs has data, so the cluster starts as a new one, from its backups if it has any.
     MembersStarting: Some members have not responded since their first start, or a scale-up has yet to add them.
     WaitingForFormer: Objects of a deleted cluster with the same name are still being removed.
     WaitingForCertificates: cert-manager has not issued the certificates yet.

@@ -75,7 +75,7 @@ from etcd_operator.observe.restore import (
 )
 from etcd_operator.rules.restore.report import describe_recovery
 from etcd_operator.rules.restore.safety import SAFETY_SNAPSHOT_BLOCKED, skip_advice, undo_advice
-from etcd_operator.rules.state.recovery_progress import can_restore_without, insufficient_space, restored_size
+from etcd_operator.rules.state.recovery_progress import can_restore_without, insufficient_space
 
 REQUEUE_SECONDS = 2.0
 PENDING_REQUEUE_SECONDS = 10.0  # polls for changes that no watch reports
@@ -148,6 +148,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
     taken = restorable_snapshots(world, key.namespace, named, spec.snapshots)
     ours = cluster.metadata.annotations.get(CREATED_BY_RESTORE) == resource.metadata.uid
     request = request_for(resource, spec.snapshots, taken)
+    if request.source is not None and not request.source.key:
+        request = replace(request, source=replace(request.source, backups_of=cluster.metadata.uid))
     if ours and spec.restore_from is not None:
         request = replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
     first = next((w for w in pending_requests(cluster_key, cluster, world, spec.snapshots, taken)), None)
@@ -248,7 +250,7 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
     if run is not None and run.ended and not run.succeeded:
         return _failed(observed, run.outcome.reason or "Failed", run.why)
     if run is not None and run.outcome.chosen is not None:
-        if small := insufficient_space(restored_size(run.outcome.chosen), observed.volumes):
+        if small := insufficient_space(run.outcome.chosen.restored_bytes, observed.volumes):
             return _failed(observed, VOLUME_TOO_SMALL, small)
         message = f"Verified {describe_selection(run.outcome.chosen)}. {_next_step(observed)}"
         return _in_progress(observed, "Verifying", message)

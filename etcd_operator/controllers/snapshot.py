@@ -14,13 +14,19 @@ from common.workload.manifests import owner_reference
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec, SnapshotTaken
 from etcd_operator.api.v1_snapshot import KIND
-from etcd_operator.objects.backup import SnapshotSource, cluster_source, snapshot_options, snapshot_task
+from etcd_operator.objects.backup import (
+    SnapshotSource,
+    cluster_source,
+    history_options,
+    snapshot_options,
+    snapshot_task,
+)
 from etcd_operator.observation.tls import TLS_ANNOTATION, TlsObservation, decode_tls_config, desired_tls_config
 from etcd_operator.observe.auth import root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+from etcd_operator.observe.cluster import cached_objects, observe_objects
 from etcd_operator.observe.gate import cached_gate
 from etcd_operator.observe.resources import effective_spec, find_cluster
-from etcd_operator.observe.restore import find_members_config_map, read_record
 from etcd_operator.observe.tls import TlsAccess, observe_tls
 
 JOB_SUFFIX = "etcdsnapshot"
@@ -41,8 +47,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
     tls = await _observe_cluster_tls(cluster_key, cluster, spec, world)
     owner, uid = owner_reference(KIND.resource, resource.metadata), cluster.metadata.uid
     source = cluster_source(cluster_key, uid, spec, tls.certificates, tls.credentials, job_image(), owner)
-    former = read_record(find_members_config_map(cluster, world)).recovery.former_owners(uid)
-    source = replace(source, password=root_login(cluster_key, spec, tls.certificates, world), former_owners=former)
+    lineage = history_options(observe_objects(cluster_key, cluster, world, cached_objects(cluster_key, world)))
+    source = replace(source, password=root_login(cluster_key, spec, tls.certificates, world), lineage=lineage)
     destination = observed.spec.destination or default_destination(spec.snapshots)
     observed = replace(observed, source=source, destination=destination)
     return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_FORMAT, cached_gate(cluster_key, world))

@@ -14,6 +14,7 @@ from common.snapshot.arguments import (
     default_destination,
     format_args,
     key_prefix,
+    lineage_options,
     s3_mounts,
     without_empty,
 )
@@ -27,6 +28,7 @@ from common.snapshot.jobs import (
     build_job,
     cron_job_name,
 )
+from common.snapshot.lineage.messages import IGNORE_PROMOTION
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names
 from etcd_operator.api import coreos_v1beta1
@@ -34,6 +36,7 @@ from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import CONTAINER, OPERATOR
 from etcd_operator.objects.tls import client_service_host
+from etcd_operator.objects.volume_size import grown_bytes
 from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.backup_result import KeyStyle
 from etcd_operator.observation.cluster import Observation
@@ -55,7 +58,8 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     owner: Mapping[str, object]
     uid: str
     """Identifies the cluster in the bucket."""
-    former_owners: tuple[str, ...] = ()
+    lineage: Mapping[str, object] = {}
+    """The options that say where its data came from."""
     endpoints: tuple[str, ...]
     tls_secret: str = ""
     tls_keys: tuple[str, ...] = ()
@@ -119,7 +123,7 @@ def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[s
         **connection_options(options.destination),
         "owner-uid": source.uid,
         "owner": f"{source.key.namespace}/{source.key.name}",
-        "former-owner": list(source.former_owners),
+        **source.lineage,
         "schedule": options.schedule or None,
         "keep": options.retention.count,
         "max-age": options.retention.oldest,
@@ -170,7 +174,18 @@ def observed_source(observed: Observation) -> SnapshotSource:
     """Return how a Job reaches the observed cluster."""
     key, uid, image = observed.key, observed.meta.uid, observed.snapshots.image
     source = cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, observed.owner)
-    return replace(source, password=observed.auth.login, former_owners=observed.recovery_state.former_owners(uid))
+    return replace(source, password=observed.auth.login, lineage=history_options(observed))
+
+
+def history_options(observed: Observation) -> dict[str, object]:
+    """Return the options that give a cluster's snapshots their place in the lineage."""
+    state = replace(observed.recovery_state, history=observed.history)
+    annotations = observed.meta.annotations
+    return {
+        "former-owner": list(state.former_owners(observed.meta.uid)),
+        "ignore-promotion": annotations.get(IGNORE_PROMOTION) or None,
+        **lineage_options(annotations, state.history.ancestry, grown_bytes(observed)),
+    }
 
 
 def cluster_source(

@@ -8,8 +8,8 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.pvc_protection import template_annotations
-from common.kube.quantity import QuantityError, parse, to_bytes
-from common.sdk import JsonDict, JsonMapping, Key
+from common.kube.quantity import QuantityError, parse
+from common.sdk import JsonDict, Key
 from common.snapshot.job_pods import container_user, with_job_access
 from common.workload.manifests import container_security, disruption_budget, object_metadata, pod_security
 from common.workload.pod_template import merge_pod_template
@@ -23,6 +23,9 @@ from etcd_operator.objects.environment import with_metrics_listener
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.objects.resources import restore_resources, spec_resources
 from etcd_operator.objects.standby import follower_pod
+from etcd_operator.objects.volume_size import (
+    new_pvc_spec,
+)
 from etcd_operator.observation.auth import ManagedAuth, auth_config_map_name, encode_managed_auth
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
@@ -66,12 +69,6 @@ def auth_config_map(key: Key, owner: Mapping[str, object], managed: ManagedAuth,
 def _config_map(key: Key, owner: Mapping[str, object], name: str, data: Mapping[str, str]) -> names.Manifest:
     metadata = object_metadata(key.namespace, name, names.object_labels(key), owner)
     return names.TEMPLATES.render("config_map", metadata=metadata, data=data)
-
-
-def pvc_size(pvc: JsonMapping) -> int | None:
-    """Return the bytes that a PVC spec requests, or None if it has no size. Raises QuantityError."""
-    size = ((pvc.get("resources") or {}).get("requests") or {}).get("storage")
-    return None if size is None else to_bytes(size)
 
 
 class ClusterObjects:
@@ -193,7 +190,9 @@ class ClusterObjects:
         """Return the desired PVC template, or the existing one if it differs, because the field is immutable."""
         desired = pvc_spec(self._observed.spec.storage)
         stateful_set = self._observed.stateful_set
-        if stateful_set is None or stateful_set.claim_spec is None or is_superset(stateful_set.claim_spec, desired):
+        if stateful_set is None:
+            return new_pvc_spec(self._observed)
+        if stateful_set.claim_spec is None or is_superset(stateful_set.claim_spec, desired):
             return desired
         return stateful_set.claim_spec
 

@@ -10,7 +10,7 @@ from msgspec import Struct, field
 
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.sdk import Apply, Delete, Destination, JobSettings, JsonMapping, Step, StorageLocation
-from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
+from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, format_args, key_prefix, without_empty
 from common.snapshot.job_pods import fit_job_pod, with_container_user
 from common.snapshot.jobs import drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
@@ -44,7 +44,8 @@ from etcd_operator.objects.restore_args import (
     volume_args,
 )
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery
+from etcd_operator.observation.history import PromotionNotice
+from etcd_operator.observation.recovery import ActiveRebuild
 from etcd_operator.observation.restore import (
     ObservedRestoreJob,
     RestoreJobType,
@@ -52,7 +53,6 @@ from etcd_operator.observation.restore import (
     RestoreSource,
     destination_digest,
 )
-from etcd_operator.observation.stream_report import Promotion
 
 RESTORE_APPLICATION = "etcd-restore"
 """The application label, which keeps these pods out of the Services and the member count."""
@@ -107,17 +107,16 @@ def selection_job(context: JobContext, request: RestoreRequest, source: RestoreS
     return {**job, "metadata": {**job["metadata"], "labels": labels}}
 
 
-def notification_job(observed: Observation, destination: Destination, prefix: str, done: FinishedRecovery) -> Manifest:
+def notification_job(observed: Observation, destination: Destination, prefix: str, notice: PromotionNotice) -> Manifest:
     """Return the Job that records a promotion in the former primary's backup."""
-    cluster = f"{observed.key.namespace}/{observed.key.name}"
-    promotion = Promotion(cluster=cluster, timeline=done.timeline, revision=done.snapshot, time=done.time)
-    options = (
-        f"--prefix={prefix}",
-        f"--primary={observed.recovery_state.unnotified}",
-        f"--promotion={msgspec.json.encode(promotion).decode()}",
-    )
-    arguments = subcommand_args("notify", *bucket_args(destination), *options)
-    return _job(job_context(observed), done.id, "notify", location=destination, arguments=arguments)
+    options = {
+        "prefix": prefix,
+        "primary": notice.primary or None,
+        "promotion": notice.promotion and msgspec.json.encode(notice.promotion).decode(),
+        "branch": notice.branch and msgspec.json.encode(notice.branch).decode(),
+    }
+    arguments = subcommand_args("notify", *bucket_args(destination), *format_args(options))
+    return _job(job_context(observed), notice.id, "notify", location=destination, arguments=arguments)
 
 
 def ensure_job(manifest: Manifest, run: ObservedRestoreJob | None, why: str) -> tuple[Step, ...]:
@@ -176,7 +175,7 @@ def drill_cron_job(observed: Observation, schedule: EtcdSchedule, *, suspend: bo
     image = member_image(observed)
     prefix = key_prefix(schedule.destination, context.namespace, context.cluster)
     target = RecoveryTarget() if streaming_schedules([schedule]) else None
-    source = RestoreSource(destination=schedule.destination, prefix=prefix, target=target)
+    source = RestoreSource(destination=schedule.destination, prefix=prefix, target=target, backups_of=observed.meta.uid)
     labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_PART_LABEL: "drill", SCHEDULE_LABEL: schedule.name}
     bring = {"name": "bring", "image": context.image, "arguments": drill_args(source, version)}

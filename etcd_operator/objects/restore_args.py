@@ -48,7 +48,8 @@ def drill_args(source: RestoreSource, version: str) -> list[str]:
 
 
 def _target_args(source: RestoreSource) -> list[str]:
-    return [] if source.target is None else format_args(source.target.options() | {"best-effort": source.best_effort})
+    target = {} if source.target is None else source.target.options() | {"best-effort": source.best_effort}
+    return format_args({"backups-of": source.backups_of or None, **target})
 
 
 def fetch_args(active: ActiveRestore) -> list[str]:

@@ -165,6 +165,20 @@ class ConfirmLoss(RestoreCall, frozen=True):
     """The voters that must still report corrupt data."""
 
 
+class ConfirmEmpty(RestoreCall, frozen=True):
+    """Confirm that the cluster has exactly the PVCs with these UIDs, and that none of them has data."""
+
+    volumes: tuple[str, ...]
+
+
+class RecordHistory(Call, frozen=True):
+    """Annotate a PVC with where its data came from."""
+
+    claim: str
+    uid: str
+    history: str
+
+
 class ConfirmVolume(RestoreCall, frozen=True):
     """Confirm that the survivor still has the PVC that it had when it was selected."""
 

@@ -18,6 +18,7 @@ from etcd_operator.api.v1 import EtcdClusterSpec, Storage
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, MinorVersion, Version, parse_version
 from etcd_operator.observation.auth import NO_AUTH, AuthObservation
 from etcd_operator.observation.backup import BackupObservation
+from etcd_operator.observation.history import DataHistory
 from etcd_operator.observation.live_import import ImportState, SourceObservation
 from etcd_operator.observation.members import (
     Alarm,
@@ -150,19 +151,43 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
         return self.record.recovery if self.record is not None else RecoveryState()
 
     @property
+    def history(self) -> DataHistory:
+        """Where the data came from. After the resource was recreated, only the PVCs say so."""
+        copies = (self.recovery_state.history, *(pvc.history for pvc in self.claims))
+        newest = max(copies, key=lambda history: history.serial)
+        return newest.served_by(self.cluster_id) if self.has_quorum else newest
+
+    @property
     def is_standby(self) -> bool:
         """Whether the cluster follows a backup. One that runs or ran etcd never does, whatever its spec says."""
         if self.record is not None:
             return self.record.recovery.standby
         if deployed := [found.follows for found in (self.stateful_set, *self.pods) if found is not None]:
             return all(deployed)
-        return self.spec.standby is not None and not self.spec.standby.promote and not self.was_available
+        may_have_own_backups = self.has_optional_restore and bool(self.spec.snapshots)
+        return self.is_new_standby and not may_have_own_backups
+
+    @property
+    def is_new_standby(self) -> bool:
+        """Whether the spec asks for a standby, and nothing but PVCs exists yet."""
+        deployed = self.record is not None or self.stateful_set is not None or bool(self.pods) or self.was_available
+        return self.spec.standby is not None and not self.spec.standby.promote and not deployed
+
+    @property
+    def has_optional_restore(self) -> bool:
+        """Whether `spec.restoreFrom.optional` is set."""
+        return self.spec.restore_from is not None and self.spec.restore_from.optional
 
     @property
     def database_bytes(self) -> int:
-        """The size of the largest database, or of the largest copy of a standby."""
-        copies = (report.data.size for report in self.followers.values() if report.data is not None)
-        return max((*(member.db_size for member in self.members), *copies), default=0)
+        """The size of the largest database, including what a standby or a recovery is loading."""
+        sizes = [member.db_size for member in self.members]
+        for report in self.followers.values():
+            sizes.append(report.snapshot_bytes if report.data is None else report.data.size)
+        restoring = self.recovery_state.restoring
+        if restoring is not None and restoring.safety is None:  # a restore in place starts only if it fits
+            sizes.append(restoring.chosen.restored_bytes)
+        return max(sizes, default=0)
 
     @property
     def has_quorum(self) -> bool:

@@ -8,6 +8,7 @@ from msgspec import Struct
 
 from common.sdk import JsonDict, ObservedPVC
 from etcd_operator.api.versions import MinorVersion, Version
+from etcd_operator.observation.history import DataHistory
 from etcd_operator.observation.learner_guard import LearnerGuard
 from etcd_operator.observation.tls import TLS_OFF, TlsConfig
 
@@ -163,6 +164,8 @@ class ObservedPvc(ObservedPVC, frozen=True, kw_only=True):
     """True if the PVC was created for a member that uses peer TLS."""
     default_quota: int = 0
     """The derived quota when its PVC template was created, if there was one."""
+    history: DataHistory = DataHistory()
+    created_at: float = 0.0
 
 
 class ObservedStatefulSet(Struct, frozen=True, kw_only=True):

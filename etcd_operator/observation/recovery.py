@@ -11,7 +11,9 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.snapshot.api import StoredLocation
+from common.snapshot.lineage.model import Ancestry
 from common.workload.manifests import decode_or, decode_or_none
+from etcd_operator.observation.history import DataHistory
 from etcd_operator.observation.restore_result import Replay, SelectedSnapshot
 
 MAX_HISTORY = 10
@@ -48,6 +50,10 @@ class ActiveRestore(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
     served_since: float = 0.0
     """The Unix time at which a quorum of the restored members first responded."""
     safety: SafetySnapshot | None = None
+
+    def former_owner(self, uid: str) -> str:
+        """Return `<resource UID>/<cluster ID>` before the restore."""
+        return f"{uid}/{self.old_cluster:x}" if self.old_cluster else f"{uid}/"
 
 
 class ActiveRebuild(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -86,6 +92,7 @@ class FinishedRecovery(Struct, frozen=True, omit_defaults=True, rename="camel", 
     """The timeline of the continuous backup that was replayed, if any."""
     revision_time: str = ""
     """When the continuous backup recorded the restored revision."""
+    snapshot_time: str = ""
     warning: str = ""
     """How the result differs from what was requested."""
     former_owner: str = ""
@@ -113,6 +120,11 @@ class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
     """True from the creation of a standby until its promotion. It is never set again."""
     unnotified: str = ""
     """The cluster ID of the former primary, until the promotion is recorded in its backup."""
+    primary_ancestry: Ancestry | None = None
+    """The primary and its ancestors, as a standby's search found them in all of its destinations."""
+    empty_volumes: tuple[str, ...] = ()
+    """The UIDs of the retained PVCs, if the cluster started over because none of them had data."""
+    history: DataHistory = DataHistory()
 
     @property
     def in_progress(self) -> bool:
@@ -137,8 +149,15 @@ class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
         return any(f.id == id_ for f in self.finished)
 
     def former_owners(self, uid: str) -> tuple[str, ...]:
-        """Return the former owners that the resource's current UID does not identify."""
-        return tuple(f.former_owner for f in self.finished if f.former_owner.partition("/")[0] not in ("", uid))
+        """Return each `<UID>/<cluster ID>` under which a prefix may know the resource that now has this UID."""
+        owners = [f.former_owner for f in self.finished if f.former_owner.partition("/")[0] not in ("", uid)]
+        for owner in self.history.former_owners:
+            former_uid, _, cluster_id = owner.partition("/")
+            if former_uid != uid:
+                owners.append(owner)
+            if cluster_id:  # the prefix may have it with the UID from before an earlier recreation
+                owners.append(f"{uid}/{cluster_id}")
+        return tuple(dict.fromkeys(owners))
 
     def with_finished(self, active: FinishedRecovery) -> tuple[FinishedRecovery, ...]:
         """Return the history with this entry appended."""

@@ -12,6 +12,7 @@ from msgspec import Struct
 from common.sdk import ClaimState, Destination, Reason
 from common.snapshot.arguments import default_destination
 from common.snapshot.backup_volumes import volume_problem
+from common.snapshot.lineage.model import Ancestry
 from common.snapshot.manifest import Owner
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.target import RecoveryTarget
@@ -52,6 +53,10 @@ class RestoreSource(Struct, frozen=True, kw_only=True):
     """Whether a broken or missing continuous backup yields the latest reachable data instead of a failure."""
     successor: Owner | None = None
     """The new cluster, if it will store its own snapshots under the prefix that it is restored from."""
+    backups_of: str = ""
+    """An ID of the cluster whose backups count as the latest, if the prefix has those of several."""
+    ancestry: Ancestry | None = None
+    """What a search of all destinations knows of that cluster's ancestors."""
 
 
 class RestoreRequest(Struct, frozen=True, kw_only=True):

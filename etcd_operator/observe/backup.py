@@ -2,18 +2,24 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from common.sdk import CustomResource, Key, SnapshotOutcome, World
+from common.snapshot.copies.observation import CopyPod
 from common.snapshot.job_pods import with_container_user
 from common.snapshot.observe import SnapshotJobFormat, snapshot_outcome
 from common.snapshot.result import decode_result
-from common.snapshot.search import BackupSearch
+from common.snapshot.search import BackupSearch, Location
 from common.snapshot.search_observe import observe_search, schedule_locations
 from common.workload import names
 from etcd_operator.api import v1
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.objects.backup import SNAPSHOT_APPLICATION
 from etcd_operator.objects.names import CONTAINER, OPERATOR
+from etcd_operator.objects.standby import source_prefix
 from etcd_operator.observation.backup_result import SnapshotResult, SnapshotSummary
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.rules.state.first_data import awaits_restore
 
 
 def _parse_report(message: str, schedule: str) -> SnapshotOutcome[SnapshotTaken] | None:
@@ -29,10 +35,25 @@ def _parse_report(message: str, schedule: str) -> SnapshotOutcome[SnapshotTaken]
 SNAPSHOT_FORMAT = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotTaken, _parse_report)
 
 
-def observe_backup_search(key: Key, resource: CustomResource, spec: v1.EtcdClusterSpec, world: World) -> BackupSearch:
+def copy_pod(key: Key, spec: v1.EtcdClusterSpec) -> CopyPod:
+    """Return how the Jobs of scheduled copies run."""
+    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
+    return CopyPod("etcd_operator", labels, with_container_user(spec.pod_template, CONTAINER), spec.jobs)
+
+
+def observe_backup_search(observed: Observation, resource: CustomResource, world: World) -> BackupSearch:
     """The status of the legacy kinds has no room for the result."""
+    key = observed.key
+    spec = observed.spec
     if key.kind != v1.KIND.key:
         return BackupSearch()
     labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = with_container_user(spec.pod_template, CONTAINER)
-    return observe_search(key, resource, world, schedule_locations(key, spec.snapshots, labels, pod, spec.jobs))
+    locations = list(schedule_locations(key, spec.snapshots, labels, pod, spec.jobs))
+    standby = spec.standby
+    if standby is not None and (locations or awaits_restore(observed)):
+        prefix = source_prefix(observed, standby)
+        locations.append(Location("", standby.destination, prefix, labels, pod, spec.jobs, "followed"))
+    search = observe_search(key, resource, world, locations)
+    has_own_data = search.inherits_data and not observed.recovery_state.empty_volumes and not observed.is_standby
+    return replace(search, promote=standby is not None and standby.promote, inherits_data=has_own_data)

@@ -34,6 +34,7 @@ from common.sdk import (
     StatefulSet,
     World,
 )
+from common.snapshot.copies.observe import with_copies
 from common.snapshot.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
@@ -54,7 +55,7 @@ from etcd_operator.observation.restore import RestoreObservation
 from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
-from etcd_operator.observe.backup import SNAPSHOT_FORMAT, observe_backup_search
+from etcd_operator.observe.backup import SNAPSHOT_FORMAT, copy_pod, observe_backup_search
 from etcd_operator.observe.client_certificates import with_certificate_checks
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source, with_status
@@ -159,7 +160,13 @@ def observe_objects(key: Key, resource: CustomResource, world: World, objects: O
         maintenance_state=state.decode_maintenance_state(stored_data(objects.maintenance)),
         missing_secrets=find_missing_secrets(key, world, pod_template_secrets(hub.spec.pod_template)),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
-        snapshots=observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
+        snapshots=with_copies(
+            observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
+            resource,
+            world,
+            hub.spec.snapshots,
+            copy_pod(key, hub.spec),
+        ),
         restores=observe_restores(key, resource, world, hub.spec, objects.stateful_set, overdue),
         monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
         operations=observe_operations(resource, filter(None, [objects.stateful_set]), world),
@@ -228,7 +235,7 @@ async def _build_observation(
     )
     growth = await allows_expansion(observed.claims, spec.storage, lookup)
     before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
-    search = observe_backup_search(key, resource, observed.spec, world)
+    search = observe_backup_search(observed, resource, world)
     observed = replace(observed, expandable=growth, has_predecessor=before, backup_search=search)
     ages = {p.metadata.name: world.now - epoch(p.metadata.creation_timestamp) for p in objects.pods}
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)

@@ -16,7 +16,9 @@ from common.operations.placement import PersistentVolume
 from common.sdk import PersistentVolumeClaim, Pod
 from common.workload.pvc_expansion import can_expand_to
 from etcd_operator.api.v1 import Storage, pvc_spec
-from etcd_operator.objects.cluster import pvc_size
+from etcd_operator.objects.volume_size import (
+    pvc_size,
+)
 from etcd_operator.observation.members import ObservedPvc
 
 UNSCHEDULABLE_TIMEOUT_SECONDS = 600.0

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 import msgspec
 
+from common.control.condition import epoch
 from common.control.pvc_protection import template_annotations
 from common.kube.objects import HIBERNATED_REPLICAS
 from common.sdk import JsonDict, JsonMapping, PersistentVolumeClaim, Pod, StatefulSet
@@ -25,6 +26,7 @@ from etcd_operator.objects.names import (
 )
 from etcd_operator.objects.restore_containers import cleanup_succeeded, operator_container
 from etcd_operator.objects.tls import TRUST_ANNOTATION
+from etcd_operator.observation.history import HISTORY_ANNOTATION, decode_history
 from etcd_operator.observation.learner_guard import SERVING_LABEL, LearnerGuard, decode_guard, unguarded_digest
 from etcd_operator.observation.members import ObservedPod, ObservedPvc, ObservedStatefulSet
 from etcd_operator.observation.standby import FOLLOWER_CONTAINER
@@ -128,6 +130,8 @@ def observe_pvc(cluster: str, pvc: PersistentVolumeClaim) -> ObservedPvc:
         ordinal=pod_ordinal(cluster, pod),
         peers_by_tls=pvc.metadata.annotations.get(TLS_ANNOTATION) == PVC_PEER_TLS,
         default_quota=parse_count(pvc.metadata.annotations.get(QUOTA_ANNOTATION, "")) or 0,
+        history=decode_history(pvc.metadata.annotations.get(HISTORY_ANNOTATION, "")),
+        created_at=epoch(pvc.metadata.creation_timestamp),
     )
 
 

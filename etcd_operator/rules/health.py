@@ -11,6 +11,7 @@ from etcd_operator.observation.evidence import unverified_voters
 from etcd_operator.rules.membership.bootstrap import bootstrap
 from etcd_operator.rules.security.auth import warn_operator_denied
 from etcd_operator.rules.security.tls import handshake_failure
+from etcd_operator.rules.state.first_data import may_start_over
 from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.lost_record import unaccounted_pods
 from etcd_operator.rules.state.quorum import count_lost_voters, quorum_is_lost
@@ -68,11 +69,12 @@ def await_quorum(observed: Observation) -> Plan | None:
     if observed.record is not None and observed.record.is_placeholder and observed.restores.survivors:
         return wait("WaitingForMembers", _describe_survivors(observed))
     if observed.record is not None and not observed.record.cluster_id and observed.claims:
+        starts_over = may_start_over(observed) and not observed.was_available
+        remedy = "the cluster starts as a new one" if starts_over else "restore a snapshot with an EtcdRestore"
         return wait(
             "WaitingForMembers",
             "Found PVCs of an earlier cluster with this name, and its members are not responding yet. If the "
-            "data is not needed, delete this resource and the PVCs to start empty. If none of them has data, "
-            "restore a snapshot with an EtcdRestore",
+            "data is not needed, delete this resource and the PVCs to start empty. If none of them has data, " + remedy,
         )
     if observed.foreign:
         return wait(

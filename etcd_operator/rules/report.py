@@ -10,6 +10,7 @@ from common.operations.growth import usage_metrics
 from common.operations.moves import moves_annotation
 from common.operations.settings import with_operations
 from common.sdk import Condition, Gate, Plan, Reason, with_gate
+from common.snapshot.copies.rules import with_copy_status
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
@@ -35,6 +36,7 @@ def with_report(
     stopped = stopped or (halted is not None and observed.operations.hibernation.stopped)
     plan = with_schedule_status(_with_cluster_status(observed, plan), gate, idle=stopped or observed.is_standby)
     plan = with_stream_status(observed, plan, idle=stopped or observed.is_standby)
+    plan = with_copy_status(plan, observed.snapshots, idle=stopped or observed.is_standby)
     plan = with_promotion_status(observed, plan)
     if observed.is_standby:
         plan = with_standby_status(observed, plan, stopped=stopped, halted=halted is not None)

@@ -12,7 +12,7 @@ from common.operations.growth import growth_condition
 from common.operations.moves import DATA_DOES_NOT_FIT
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.snapshot.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
-from common.snapshot.search import SEARCH_FAILED
+from common.snapshot.search import DIVERGED, PROMOTED, SEARCH_FAILED
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.images import schema_1_warning
 from etcd_operator.api.ports import CLIENT_PORT
@@ -33,6 +33,7 @@ from etcd_operator.rules.security.auth import auth_blocker
 from etcd_operator.rules.security.auth_ownership import ownership_risks
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
+from etcd_operator.rules.state.first_data import awaits_restore
 from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.member_changes import (
     has_lost_voter,
@@ -47,6 +48,8 @@ _BLOCKED_REASONS = frozenset(
         "RestoreFailed",
         "SafetySnapshotBlocked",
         SEARCH_FAILED,
+        DIVERGED,
+        PROMOTED,
         "RebuildFailed",
         "TidyingFailed",
         "UpgradeRefused",
@@ -141,7 +144,8 @@ def _member_health(observed: Observation) -> Condition:
 def _outage(observed: Observation) -> Condition:
     restoring = observed.recovery_state.restoring
     no_members = observed.importing and observed.stateful_set is None
-    if not observed.bootstrapped or no_members or (restoring is not None and restoring.asked_by == RESTORE_FROM_FIELD):
+    is_initial = awaits_restore(observed) or (restoring is not None and restoring.asked_by == RESTORE_FROM_FIELD)
+    if not observed.bootstrapped or no_members or is_initial:
         return Condition("Degraded", "False", "Creating", "The cluster has not started yet")
     cause = "a restore" if restoring is not None else "a rebuild" if observed.recovery_state.rebuild is not None else ""
     return Condition("Degraded", "True", "MembersDown", f"The members are down for {cause}" if cause else "No quorum")
@@ -221,7 +225,8 @@ def _immutable_field_changes(observed: Observation) -> list[str]:
     unauthenticated = auth_blocker(observed)
     message = [refused, f"spec.auth ({unauthenticated})" if unauthenticated else "", _ignored_restore_from(observed)]
     message.append(ignored_import_fields(observed))
-    if observed.spec.standby is not None and not observed.spec.standby.promote and not observed.is_standby:
+    has_own_data = not observed.is_standby and not awaits_restore(observed)
+    if observed.spec.standby is not None and not observed.spec.standby.promote and has_own_data:
         message.append("spec.standby (only a new cluster can be a standby, and this one has its own data)")
     return [*filter(None, message), *_immutable_storage_changes(observed, deployed)]
 
@@ -296,7 +301,8 @@ def _phase(observed: Observation, plan: Plan) -> str:
         return "Standby"
     if codes & _FAILED_REASONS:
         return "Failed"
-    return "Running" if observed.bootstrapped and not observed.importing else "Creating"
+    is_starting = not observed.bootstrapped or observed.importing or awaits_restore(observed)
+    return "Creating" if is_starting else "Running"
 
 
 def _member_status(member: Member) -> EtcdMember:

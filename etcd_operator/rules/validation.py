@@ -10,8 +10,10 @@ from common.workload.names import check_name
 from common.workload.schedule import schedule_error
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.api.versions import OLDEST_SUPPORTED, parse_version
-from etcd_operator.objects.cluster import pvc_size
 from etcd_operator.objects.environment import variable_conflict
+from etcd_operator.objects.volume_size import (
+    pvc_size,
+)
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.volume_move import can_move, pvcs_to_replace, template_volume
 

@@ -16,7 +16,8 @@ MembershipCall = (
 InertCall = (
     calls.SetSecretOwner | calls.Compact | calls.Defragment | calls.Disarm | calls.ConfirmNoVolume
     | calls.ConfirmNothingLeft | calls.ConfirmClaimsStay | calls.ConfirmRestore | calls.ConfirmStopped
-    | calls.ConfirmLoss | calls.ConfirmVolume | calls.VerifyCopies | calls.SetServing
+    | calls.ConfirmLoss | calls.ConfirmVolume | calls.VerifyCopies | calls.SetServing | calls.ConfirmEmpty
+    | calls.RecordHistory
 )  # fmt: skip
 """These change neither pods nor data, and no later rule of a dry run depends on them."""
 KnownCall = (

@@ -83,7 +83,8 @@ def _run(model: Model, effects: Effects) -> Plan | None:
 
 def _is_postponed(action: Action, observed: Observation) -> bool:
     """Whether `act` refuses a call."""
-    unchecked = TlsCall | TlsSwitchCall | calls.SetSecretOwner | calls.SetServing | calls.RestoreCall | calls.AuthCall
+    metadata = calls.SetSecretOwner | calls.SetServing | calls.RecordHistory
+    unchecked = TlsCall | TlsSwitchCall | metadata | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
 
 

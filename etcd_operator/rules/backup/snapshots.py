@@ -6,7 +6,9 @@ from msgspec.structs import replace
 
 from common.sdk import Apply, Gate, Operation, OperationType, Plan, SnapshotSchedule, Step
 from common.snapshot.arguments import default_destination, key_prefix
+from common.snapshot.copies.rules import copy_steps
 from common.snapshot.jobs import cron_job_name
+from common.snapshot.lineage.messages import SUPERSEDED
 from common.snapshot.observation import SNAPSHOTS_CONDITION
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
@@ -19,7 +21,7 @@ from etcd_operator.objects.backup import snapshot_cron_job
 from etcd_operator.objects.restore import drill_cron_job
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORING_MEMBERS
-from etcd_operator.rules.state.recovery_progress import awaits_restore
+from etcd_operator.rules.state.first_data import awaits_restore, lineage_decides
 
 _SCHEDULED = Operation(OperationType.SNAPSHOT, "a scheduled snapshot")
 
@@ -37,6 +39,7 @@ def snapshot_steps(observed: Observation, gate: Gate) -> tuple[Step, ...]:
         for s in schedules
         if not schedule_error(s.schedule, s.time_zone)
     )
+    applied += copy_steps(observed.snapshots, suspend=bool(schedules) and _suspends_schedules(gate))
     return applied + delete_obsolete_cron_jobs(
         observed.snapshots, observed.key.namespace, {cron_job_name(observed.key.name, s.name) for s in schedules}
     )
@@ -124,14 +127,17 @@ ETCD = Application(package="etcd_operator", reference="etcd")
 
 def with_backup_search(observed: Observation, plan: Plan) -> Plan:
     """Add the search for earlier backups, which depends on where the cluster's data comes from."""
-    return with_search(plan, observed.backup_search, ETCD, _origin(observed))
+    plan = with_search(plan, observed.backup_search, ETCD, _origin(observed))
+    if any(condition.type == SUPERSEDED for condition in plan.conditions):  # found by the search or by a streamer
+        return replace(plan, metrics={**plan.metrics, "etcd_superseded": 1.0})
+    return plan
 
 
 def _origin(observed: Observation) -> Origin:
-    requested, state = observed.spec.restore_from, observed.recovery_state
+    state = observed.recovery_state
     if observed.spec.paused or observed.former:
         return "undecided"
-    if requested is not None and awaits_restore(observed):
-        return "optional" if requested.optional else "undecided"
+    if awaits_restore(observed):
+        return "optional" if lineage_decides(observed) else "undecided"
     restored = state.restoring is not None or any(done.snapshot for done in state.finished)
-    return "data" if restored or observed.is_standby or observed.import_state is not None else "empty"
+    return "data" if restored or observed.import_state is not None else "empty"

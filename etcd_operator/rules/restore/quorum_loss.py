@@ -31,6 +31,8 @@ from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
 from etcd_operator.rules.restore.stages import select_snapshot
 from etcd_operator.rules.state import quorum
+from etcd_operator.rules.state.history import superseded_condition
+from etcd_operator.rules.state.lost_record import first_start_was_interrupted
 from etcd_operator.rules.state.record import save_recovery_state
 from etcd_operator.rules.state.recovery_progress import (
     can_restore_without,
@@ -65,10 +67,12 @@ def recover_quorum(observed: Observation) -> Plan | None:
                 return _force_new_cluster(observed, rebuild)
             case "Starting":
                 return _await_start(observed, rebuild)
-    if observed.has_quorum or observed.spec.recovery.quorum_loss != "Rebuild":
+    if observed.has_quorum or not quorum.quorum_is_lost(observed):
         return None
-    if not quorum.quorum_is_lost(observed):
+    if observed.spec.recovery.quorum_loss != "Rebuild" and not first_start_was_interrupted(observed):
         return None
+    if (superseded := superseded_condition(observed)) is not None:
+        return wait("QuorumLost", f"Not recovering from the quorum loss. {superseded.message}")
     lost, voters = quorum.count_lost_voters(observed)
     return _start_recovery(observed, lost == voters)
 
@@ -139,7 +143,7 @@ def _automatic_request(observed: Observation, gone: tuple[str, ...]) -> RestoreR
     continuous = bool(streaming_schedules(observed.spec.snapshots))
     source = resolve_source(RestoreFrom(to_latest=continuous), prefix, observed.spec.snapshots, {})
     if not isinstance(source, str):
-        source = replace(source, best_effort=continuous)
+        source = replace(source, best_effort=continuous, backups_of=observed.meta.uid)
     id_ = make_restore_id(observed.meta.uid, "snapshot", str(observed.recovery_state.doubted_since))
     return build_request(id_, f"The data of {join_names(gone)} is gone", source)
 

@@ -20,6 +20,8 @@ def describe_recovery(done: FinishedRecovery) -> str:
     message = f"Rebuilt from {done.source}"
     if done.snapshot:
         message = f"Restored from {describe_data(done.source, done.snapshot, done.timeline, done.revision_time)}"
+    if done.snapshot_time and not done.timeline:
+        message += f" ({done.snapshot_time})"
     if done.after != done.snapshot:
         message += f"; the cluster continues from revision {done.after}"
     if done.timeline and done.before < done.snapshot:
@@ -38,4 +40,6 @@ def recovery_status(state: RecoveryState) -> dict[str, object]:
     if done is None:
         return {}
     status = {"time": done.time, "source": done.source, "revisionBefore": done.before, "revisionAfter": done.after}
-    return {"recovery": status | ({"message": describe_recovery(done)} if done.timeline or done.warning else {})}
+    if done.timeline or done.snapshot_time or done.warning:
+        status["message"] = describe_recovery(done)
+    return {"recovery": status}

@@ -13,9 +13,6 @@ from msgspec.structs import replace
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
 from common.sdk import Action, Apply, Plan, Reason, Step, timestamp, wait
 from common.snapshot.api import StoredLocation
-from common.snapshot.arguments import key_prefix
-from common.snapshot.manifest import Owner
-from common.snapshot.search_rules import await_search
 from etcd_operator.objects.cluster import auth_config_map, members_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.objects.restore import cleanup_job, ensure_job, job_context, member_version, selection_job
@@ -36,9 +33,6 @@ from etcd_operator.observation.restore import (
     RESTORE_FROM_FIELD,
     RestoreRequest,
     RestoreSource,
-    build_request,
-    resolve_source,
-    restore_from_id,
     restore_volume_problem,
 )
 from etcd_operator.observation.restore_result import SelectedSnapshot
@@ -46,10 +40,11 @@ from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
 from etcd_operator.rules.restore.safety import QUORUM_LOST, safety_snapshot, safety_snapshot_is_blocked
+from etcd_operator.rules.state.first_data import awaits_restore
 from etcd_operator.rules.state.gate import admits, restore_operation, with_admission
+from etcd_operator.rules.state.history import history_with_restore
 from etcd_operator.rules.state.record import save_recovery_state
 from etcd_operator.rules.state.recovery_progress import (
-    awaits_restore,
     can_restore_without,
     members_stopped,
     rebuild_is_running,
@@ -63,6 +58,10 @@ from etcd_operator.rules.state.restore_checks import (
 
 LATE_MEMBER_TIMEOUT_SECONDS = 300.0
 """How long to wait for the remaining members once the restored cluster has a quorum."""
+_STUCK_START_ADVICE = (
+    "The pods keep retrying. To start from another backup or empty instead, delete this resource and its PVCs, and "
+    f"create it with another {RESTORE_FROM_FIELD} or none"
+)
 
 
 class _Verified(NamedTuple):
@@ -81,8 +80,6 @@ def restore(observed: Observation) -> Plan | None:
     if state.restoring is not None:
         active = state.restoring
         return _await_stop(observed, active) if active.stage == "Stopping" else _await_start(observed, active)
-    if awaits_restore(observed):
-        return _restore_new_cluster(observed)
     return _restore_in_place(observed)
 
 
@@ -93,32 +90,6 @@ def await_safety_snapshot(observed: Observation) -> Plan | None:
         return None
     safety = safety_snapshot(observed, verified.request, verified.request.source.destination)
     return safety if isinstance(safety, Plan) and safety_snapshot_is_blocked(safety) else None
-
-
-def _restore_new_cluster(observed: Observation) -> Plan:
-    """Select the snapshot of a new cluster. No member starts before that."""
-    requested = observed.spec.restore_from
-    assert requested is not None  # noqa: S101 - checked by awaits_restore
-    prefix, selection = f"{observed.key.namespace}/{observed.key.name}", requested
-    if requested.optional:
-        if (found := observed.backup_search.newest) is None:
-            return await_search(observed.backup_search)
-        destination, streamed = found.location.destination, bool(found.backup.timeline)
-        selection = replace(requested, optional=False, destination=destination, to_latest=streamed)
-    source = resolve_source(selection, prefix, observed.spec.snapshots, observed.restores.taken)
-    if not isinstance(source, str) and _writes_to(observed, source):
-        owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
-        source = replace(source, successor=owner)
-    request = build_request(restore_from_id(observed.meta.uid, requested), RESTORE_FROM_FIELD, source)
-    return select_snapshot(observed, request)
-
-
-def _writes_to(observed: Observation, source: RestoreSource) -> bool:
-    """Whether a schedule of the cluster stores its snapshots where the restore reads."""
-    prefix = source.key.rpartition("/")[0] if source.key else source.prefix
-    read, key = source.destination.address(prefix), observed.key
-    destinations = (schedule.destination for schedule in observed.spec.snapshots)
-    return any(to.address(key_prefix(to, key.namespace, key.name)) == read for to in destinations)
 
 
 def _next_request(observed: Observation) -> _Verified | None:
@@ -162,14 +133,18 @@ def select_snapshot(observed: Observation, request: RestoreRequest, *confirmatio
         return wait("RestoreFailed", f"{request.asked_by}: {unusable.message}")
     run = observed.restores.run(request.id, "choose")
     if run is not None and run.ended and not run.succeeded:
-        return wait("RestoreFailed", f"{request.asked_by}: {run.why}")
+        retry = f"It is retried every 15 minutes; to retry it now, delete Job {run.name}"
+        return wait("RestoreFailed", f"{request.asked_by}: {run.why.removesuffix('.')}. {retry}")
     if run is None or run.outcome.chosen is None:
         job = selection_job(job_context(observed), request, request.source, member_version(observed))
         steps = ensure_job(job, run, "Selecting a snapshot")
         detail = f"; {run.complaint}" if run is not None and run.complaint else ""
         message = Reason("Verifying", f"Selecting and verifying the snapshot{detail}")
         return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
-    state, reason = _initial_state(observed, request, request.source, run.outcome.chosen)
+    selected = run.outcome.chosen
+    if selected.ancestry is not None:
+        selected = replace(selected, ancestry=selected.ancestry.after(request.source.ancestry))
+    state, reason = _initial_state(observed, request, request.source, selected)
     return save_recovery_state(observed, state, reason, ConfirmRestore(request.id), *confirmations)
 
 
@@ -224,7 +199,7 @@ def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
         who = join_names([p.name for p in observed.pods]) or "all members"
         return wait("Stopping", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     going = replace(active, stage="Restoring", pending=active.members)
-    state = replace(observed.recovery_state, restoring=going, last_id=active.id)
+    state = replace(observed.recovery_state, restoring=going, last_id=active.id, history=observed.history)
     message = f"All members have stopped; starting them from {describe_selection(active.chosen)}"
     return start_members(observed, state, message, ConfirmStopped(active.id))
 
@@ -234,6 +209,7 @@ def start_members(observed: Observation, state: RecoveryState, message: str, con
     assert state.restoring is not None  # noqa: S101
     # List no member under its pod name, so that a pod without restored data cannot start empty.
     initial = tuple((f"restored-{i}", peer_url(observed, i)) for i in range(len(state.restoring.members)))
+    state = replace(state, history=history_with_restore(observed, state.history, state.restoring))
     saved = Step(Apply(members_config_map(observed, ClusterRecord(initial, True, recovery=state))), message)
     steps = (Step(confirmation, message, quiet=True), *_invalidate_passwords(observed, message), saved)
     return Plan(steps, reasons=(Reason(state.phase, message),), requeue_after=REQUEUE_SOON_SECONDS)
@@ -255,7 +231,10 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
     data, replay = describe_selection(active.chosen), active.chosen.replay
     if not observed.has_quorum:
         who = join_names(active.pending) or "all members"
-        return wait("Restoring", f"Starting {who} from {data}{observed.pod_problems}")
+        message = f"Starting {who} from {data}{observed.pod_problems}"
+        if observed.pod_problems and active.asked_by == RESTORE_FROM_FIELD and not active.served_since:
+            message += f". {_STUCK_START_ADVICE}"
+        return wait("Restoring", message)
     unresponsive = [m.pod for m in observed.members if not m.alive]
     if unresponsive and observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS:
         message = f"Starting {join_names(unresponsive)} from {data}{observed.pod_problems}"
@@ -272,19 +251,25 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         safety=active.safety,
         timeline=replay.timeline if replay is not None else "",
         revision_time=replay.time if replay is not None else "",
+        snapshot_time=active.chosen.time,
         warning=active.chosen.warning,
-        former_owner=f"{observed.meta.uid}/" + (f"{active.old_cluster:x}" if active.old_cluster else ""),
+        former_owner=active.former_owner(observed.meta.uid),
     )
     state = observed.recovery_state
+    is_initial = active.asked_by in (RESTORE_FROM_FIELD, STANDBY_FIELD)
+    # A volume that etcd found empty may have the copy that an interrupted restore or rebuild had set aside.
+    keeps_old_data = is_initial and bool(state.empty_volumes)
     ended = replace(
         state,
+        history=observed.history,
+        empty_volumes=(),
         restoring=None,
         lasting=active if observed.ephemeral else None,
-        leftovers=() if observed.ephemeral else active.members,
+        leftovers=() if observed.ephemeral or keeps_old_data else active.members,
         finished=state.with_finished(done),
     )
     plan = save_recovery_state(observed, ended, Reason(ended.phase or "Restored", describe_recovery(done)))
-    return plan if active.asked_by in (RESTORE_FROM_FIELD, STANDBY_FIELD) else with_loss_event(plan, done)
+    return plan if is_initial and not done.warning else with_loss_event(plan, done)
 
 
 def _invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ...]:

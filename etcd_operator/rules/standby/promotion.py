@@ -10,22 +10,28 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
-from common.sdk import Plan, Refused, Step, proceed, wait
+from common.sdk import Plan, Refused, Step, proceed, timestamp, wait
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
 from common.snapshot.failure import KEY_INVALID, KEY_MISSING
+from common.snapshot.lineage.model import Ancestry, Branch, Fork
+from common.snapshot.manifest import Owner
+from etcd_operator.api.v1_standby import Standby
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.restore import ensure_job, notification_job
 from etcd_operator.objects.standby import source_prefix
 from etcd_operator.observation.calls import ConfirmRestore
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.history import DataHistory, PromotionNotice
 from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
 from etcd_operator.observation.restore import make_restore_id
-from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.observation.restore_result import Replay, SelectedSnapshot
 from etcd_operator.observation.standby import STANDBY_FIELD, FollowerReport
+from etcd_operator.observation.stream_report import Promotion
 from etcd_operator.rules.backup.stream import STREAMING_SINCE
 from etcd_operator.rules.membership.bootstrap import delete_pod
 from etcd_operator.rules.restore.stages import start_members
+from etcd_operator.rules.state.first_data import awaits_restore, lineage_decides
 
 PROMOTING = "Promoting"
 PROMOTE_AT_REVISION = "triad.dev/promote-at-revision"
@@ -44,9 +50,9 @@ def validate_standby(observed: Observation) -> None:
             )
         return
     if observed.is_new and standby.promote and spec.restore_from is None:
-        remedy = "Remove it to follow the backup first. If this cluster was promoted before, set spec.restoreFrom"
+        remedy = "Remove it to follow the backup first, or set spec.restoreFrom.optional to start from the newest data"
         raise Refused("InvalidSpec", f"{STANDBY_FIELD}.promote: a new cluster has no data to promote. {remedy}")
-    if not observed.is_standby:
+    if not observed.is_standby and not (awaits_restore(observed) and lineage_decides(observed)):
         return
     version = parse_version(spec.version)
     conflicts = {
@@ -81,6 +87,15 @@ def plan_standby(observed: Observation) -> Plan:
         return wait(PROMOTING, message[:1000] + observed.pod_problems, REQUEUE_SOON_SECONDS)
     if blocker := _missing_key_blocker(observed, selected):
         return wait(PROMOTING, blocker, REQUEUE_SOON_SECONDS)
+    return _promote(observed, standby, selected)
+
+
+def _promote(observed: Observation, standby: Standby, selected: SelectedSnapshot) -> Plan:
+    end = selected.replay
+    assert end is not None  # noqa: S101 - checked by common_point
+    ancestry = _promoted_ancestry(observed, selected, end)
+    # A test leaves the primary in use, so it is a copy in the lineage.
+    selected = replace(selected, ancestry=replace(ancestry, promoted=standby.notify_primary))
     members = tuple(map(observed.pod_name, range(observed.spec.size)))
     active = ActiveRestore(
         id=make_restore_id(observed.meta.uid),
@@ -91,10 +106,31 @@ def plan_standby(observed: Observation) -> Plan:
         members=members,
         pending=members,
     )
-    primary = selected.replay.cluster_id if selected.replay is not None else ""
-    state = RecoveryState(restoring=active, last_id=active.id, unnotified=primary)
+    promotion = _promotion(observed, end.timeline, end.revision, ancestry.time)
+    owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
+    branch = Branch(owner=owner, ancestry=ancestry)
+    notice = PromotionNotice(id=active.id, branch=branch, primary=end.cluster_id, promotion=promotion)
+    state = RecoveryState(
+        restoring=active,
+        last_id=active.id,
+        unnotified=end.cluster_id,
+        empty_volumes=observed.recovery_state.empty_volumes,
+        history=DataHistory(notice=notice),
+    )
     message = f"Promoting the standby at revision {selected.restored_revision}"
     return start_members(observed, state, message, ConfirmRestore(active.id))
+
+
+def _promoted_ancestry(observed: Observation, selected: SelectedSnapshot, end: Replay) -> Ancestry:
+    """The followers of earlier releases report only the primary's cluster ID."""
+    reported = selected.ancestry or Ancestry(forks=(Fork((end.cluster_id,)),))
+    parent, *earlier = reported.forks
+    forks = (Fork(parent.ids, end.time, end.revision), *earlier)
+    ancestry = Ancestry(forks=forks, time=timestamp(observed.now), promoted=True)
+    searched = observed.recovery_state.primary_ancestry
+    known = {id_ for fork in forks for id_ in fork.ids}
+    is_same_primary = searched is not None and not known.isdisjoint(searched.forks[0].ids)
+    return ancestry.after(searched) if is_same_primary else ancestry
 
 
 def promotion_point(observed: Observation) -> SelectedSnapshot | None:
@@ -149,11 +185,34 @@ def replace_followers(observed: Observation) -> Plan | None:
     return proceed(PROMOTING, message, *(delete_pod(observed, pod) for pod in pods)) if pods else None
 
 
-def notification_steps(observed: Observation) -> tuple[Step, ...]:
-    """Run the Job that records a finished promotion in the primary's backup, until one has succeeded."""
-    state, standby = observed.recovery_state, observed.spec.standby
+def pending_notice(observed: Observation) -> PromotionNotice | None:
+    """Return the promotion to record in the primary's backup, as soon as the members have had a quorum."""
+    standby = observed.spec.standby
+    if standby is None or not standby.notify_primary or observed.is_standby:
+        return None
+    history = observed.history
+    if history.notice is not None:
+        return history.notice if history.ancestry is not None else None
+    # An earlier release has carried out the promotion.
+    state = observed.recovery_state
     done = next((entry for entry in state.finished if entry.asked_by == STANDBY_FIELD), None)
-    if done is None or not state.unnotified or standby is None or not standby.notify_primary:
+    if done is None or not state.unnotified:
+        return None
+    promotion = _promotion(observed, done.timeline, done.snapshot, done.time)
+    return PromotionNotice(id=done.id, primary=state.unnotified, promotion=promotion)
+
+
+def _promotion(observed: Observation, timeline: str, revision: int, time: str) -> Promotion:
+    cluster = f"{observed.key.namespace}/{observed.key.name}"
+    return Promotion(cluster=cluster, timeline=timeline, revision=revision, time=time)
+
+
+def notification_steps(observed: Observation) -> tuple[Step, ...]:
+    """Run the Job that records a promotion in the primary's backup, until one has succeeded."""
+    standby = observed.spec.standby
+    notice = pending_notice(observed)
+    if standby is None or notice is None:
         return ()
-    job = notification_job(observed, standby.destination, source_prefix(observed, standby), done)
-    return ensure_job(job, observed.restores.run(done.id, "notify"), "Recording the promotion in the primary's backup")
+    job = notification_job(observed, standby.destination, source_prefix(observed, standby), notice)
+    run = observed.restores.run(notice.id, "notify")
+    return ensure_job(job, run, "Recording the promotion in the primary's backup")

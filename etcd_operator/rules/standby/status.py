@@ -12,9 +12,9 @@ from common.sdk import Condition, Plan, Reason
 from etcd_operator.api.v1_standby import StandbyStatus
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.standby import MAX_LAG_SECONDS, STANDBY_FIELD
-from etcd_operator.rules.standby.promotion import common_point
+from etcd_operator.rules.standby.promotion import common_point, pending_notice
+from etcd_operator.rules.state.history import superseded_condition
 
-IGNORE_PROMOTION = "triad.dev/ignore-promotion"
 STANDBY_METRIC_HELP = {
     "etcd_standby_lag_seconds": "Seconds since a majority of a standby's members had everything in the backup.",
     "etcd_standby_healthy": "1 while all members of a standby are current.",
@@ -92,22 +92,13 @@ def _state(observed: Observation, reasons: Sequence[Reason], status: StandbyStat
 
 def with_promotion_status(observed: Observation, plan: Plan) -> Plan:
     """Report a primary that could not be notified, or that a standby of this cluster was promoted."""
-    state, standby = observed.recovery_state, observed.spec.standby
     failed = next((run for run in observed.restores.runs if run.part == "notify" and not run.succeeded), None)
-    if failed is not None and state.unnotified and standby is not None and standby.notify_primary:
+    if failed is not None and pending_notice(observed) is not None:
         cause = failed.why or failed.complaint or "The Job is running"
         message = f"The former primary is not told of the promotion yet, so make sure that no client uses it. {cause}"
         plan = replace(
             plan, conditions=(*plan.conditions, Condition("PrimaryNotified", "False", "NotNotified", message))
         )
-    promotions = (s.report.promotion for s in observed.streams.streamers if s.report is not None)
-    found = next(filter(None, promotions), None)
-    if found is None or observed.meta.annotations.get(IGNORE_PROMOTION) == found.time:
+    if (superseded := superseded_condition(observed)) is None:
         return plan
-    message = (
-        f"Standby {found.cluster[:100]} was promoted at revision {found.revision}, and lacks all later writes to this "
-        "cluster. Move the clients there and hibernate this one, or annotate it with "
-        f"{IGNORE_PROMOTION}={found.time[:40]}"
-    )
-    superseded = Condition("Superseded", "True", "StandbyPromoted", message)
-    return replace(plan, conditions=(*plan.conditions, superseded), metrics={**plan.metrics, "etcd_superseded": 1.0})
+    return replace(plan, conditions=(*plan.conditions, superseded))

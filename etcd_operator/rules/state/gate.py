@@ -15,8 +15,8 @@ from common.snapshot.operations import snapshot_operations
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD
 from etcd_operator.observation.standby import STANDBY_FIELD
+from etcd_operator.rules.state.first_data import awaits_restore
 from etcd_operator.rules.state.member_changes import started_changes
-from etcd_operator.rules.state.recovery_progress import awaits_restore
 from etcd_operator.rules.state.restore_checks import restore_obstacle, safety_attempt, unfinished_requests
 
 CREATE = Operation(OperationType.CREATE, "the first start of the members", started=True)

@@ -15,6 +15,8 @@ from etcd_operator.rules.state.quorum import most_current_survivor
 
 UNKNOWN_VOLUME = "unknown"
 """Matches no PVC's UID, so the member counts as lost exactly while its pod reports an empty volume."""
+CREATION_SPREAD_SECONDS = 10.0
+"""The StatefulSet creates the PVCs of the initial members together."""
 
 
 def with_surviving_membership(observed: Observation, record: ClusterRecord) -> ClusterRecord:
@@ -44,6 +46,37 @@ def unaccounted_pods(observed: Observation) -> list[str]:
     empty = {pod.name for pod in observed.pods if pod.sign is DataFault.EMPTY}
     accounted = empty.union(_responding_members(observed), _running_learners(observed))
     return sorted(pvc.pod for pvc in observed.claims if not pvc.waits and pvc.pod not in accounted)
+
+
+def empty_retained_volumes(observed: Observation) -> tuple[str, ...]:
+    """Return the UIDs of a recreated resource's PVCs if each was never bound or etcd found it empty, and else none.
+
+    A resource that has been available, or was imported from one, may still be waiting for its volumes' contents.
+    """
+    record = observed.record
+    if record is None or not record.is_placeholder or record.recovery.in_progress or observed.was_available:
+        return ()
+    responds = observed.has_quorum or observed.cluster_id or observed.foreign or observed.denying
+    if responds or _responding_members(observed) or unaccounted_pods(observed):
+        return ()
+    if observed.ephemeral or any(pvc.terminating for pvc in observed.claims):
+        return ()
+    return tuple(sorted(pvc.uid for pvc in observed.claims))
+
+
+def first_start_was_interrupted(observed: Observation) -> bool:
+    """Whether the resource was recreated when only a minority had started, so that no write was ever acknowledged.
+
+    A member publishes its client URLs through the first quorum. The others could have formed one without the survivors,
+    but their original PVCs would then not be empty.
+    """
+    survivors = observed.restores.survivors
+    if observed.was_available or not survivors or unaccounted_pods(observed):
+        return False
+    if any(not survivor.members or any(member.started for member in survivor.members) for survivor in survivors):
+        return False
+    created = [pvc.created_at for pvc in observed.claims]
+    return bool(created) and max(created) - min(created) <= CREATION_SPREAD_SECONDS
 
 
 def _running_learners(observed: Observation) -> dict[str, int]:

@@ -24,6 +24,7 @@ from etcd_operator.observation.state import (
     pod_of_url,
 )
 from etcd_operator.observation.v2_log import last_v2_entry
+from etcd_operator.rules.state.first_data import starts_over_empty
 from etcd_operator.rules.state.lost_record import with_surviving_membership
 from etcd_operator.rules.state.move_checks import desired_size
 from etcd_operator.rules.state.quorum import quorum_is_lost
@@ -78,12 +79,16 @@ def _membership_record(observed: Observation) -> ClusterRecord:
             _cluster_minor(observed),
             v2_log=last_v2_entry(observed),
         )
+    if observed.is_new or starts_over_empty(observed):
+        return ClusterRecord(tuple((observed.pod_name(i), peer_url(observed, i)) for i in range(observed.spec.size)))
     if observed.record is not None:
         record = with_surviving_membership(observed, observed.record)
         return replace(record, line=observed.reported_minor, v2_log=last_v2_entry(observed))
-    if observed.is_new:
-        return ClusterRecord(tuple((observed.pod_name(i), peer_url(observed, i)) for i in range(observed.spec.size)))
-    # The ConfigMap was deleted, or PVCs of an earlier cluster exist.
+    return placeholder_record(observed)
+
+
+def placeholder_record(observed: Observation) -> ClusterRecord:
+    """Return the record for unknown members: the ConfigMap was deleted, or PVCs of an earlier cluster exist."""
     return ClusterRecord(
         tuple((f"{UNKNOWN_MEMBER_PREFIX}{i}", peer_url(observed, i)) for i in range(_previous_replicas(observed))), True
     )
@@ -249,7 +254,11 @@ def _save_state_step(observed: Observation, state: MaintenanceState) -> Step:
 
 def save_recovery_state(observed: Observation, state: RecoveryState, reason: Reason, *confirmations: Action) -> Plan:
     """Return the plan that stores the progress of a restore or rebuild after the live confirmations succeed."""
-    record = replace(next_record(observed), recovery=state)
+    return save_record(observed, replace(next_record(observed), recovery=state), reason, *confirmations)
+
+
+def save_record(observed: Observation, record: ClusterRecord, reason: Reason, *confirmations: Action) -> Plan:
+    """Return the plan that replaces the record after the live confirmations succeed."""
     checks = (Step(confirmation, reason.message, quiet=True) for confirmation in confirmations)
     steps = (*checks, Step(Apply(members_config_map(observed, record)), reason.message))
     return Plan(steps, reasons=(reason,), requeue_after=REQUEUE_SOON_SECONDS)

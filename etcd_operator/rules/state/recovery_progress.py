@@ -10,26 +10,17 @@ from collections.abc import Collection, Sequence
 
 from msgspec.structs import replace
 
+from common.snapshot.lineage.decision import Action
 from etcd_operator.api.versions import Version
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.state import ClusterRecord
+from etcd_operator.rules.state.first_data import awaits_restore
 
 WAL_RESERVE_BYTES = 192 << 20
 """etcd preallocates a 64 MB WAL file for the restored data, and the old data has up to two more."""
-
-
-def awaits_restore(observed: Observation) -> bool:
-    """Whether a new cluster must wait for its initial snapshot.
-
-    It has no pods yet, so a PVC that appears meanwhile was imported or created manually, and may hold newer data.
-    """
-    requested, not_started = observed.spec.restore_from, observed.is_new or observed.recovery_state.awaits
-    if requested is None or (requested.optional and observed.backup_search.found_nothing):
-        return False
-    return not observed.claims and not_started and not observed.is_standby
 
 
 def quorum_is_back(observed: Observation) -> bool:
@@ -77,19 +68,33 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
     """Return the recovery state updated from this observation. Only rules start or finish a restore or rebuild."""
     state = observed.recovery_state
     if observed.is_standby:
-        return RecoveryState(standby=True)
+        return standby_state(observed)
     if observed.is_new:
         return RecoveryState(awaits=awaits_restore(observed))
     outgrown = state.lasting is not None and observed.spec.size > len(state.lasting.members)
     notified = any(run.part == "notify" and run.succeeded for run in observed.restores.runs)
+    history = observed.history
+    if notified and history.notice is not None:
+        history = replace(history, serial=history.serial + 1, notice=None)
     return replace(
         state,
+        history=history,
         awaits=awaits_restore(observed),
         restoring=_with_restored_members(observed, state.restoring),
         lasting=None if outgrown else state.lasting,
         doubted_since=state.doubted_since if quorum_lost and not observed.has_quorum else 0.0,
         unnotified="" if notified else state.unnotified,
         leftovers=tuple(pod for pod in state.leftovers if not _is_cleaned_up(observed, state, pod)),
+    )
+
+
+def standby_state(observed: Observation) -> RecoveryState:
+    """Return the state of a cluster that follows its primary."""
+    state = observed.recovery_state
+    decision = observed.backup_search.decision
+    found = decision.ancestry if decision.action is Action.FOLLOW else None
+    return RecoveryState(
+        standby=True, primary_ancestry=state.primary_ancestry or found, empty_volumes=state.empty_volumes
     )
 
 
@@ -143,14 +148,9 @@ def members_stopped(observed: Observation) -> bool:
     return not stuck or (progress.rebuild is not None and progress.rebuild.survivor not in stuck)
 
 
-def restored_size(selected: SelectedSnapshot) -> int:
-    """Return the most bytes that the database can have after the restore."""
-    return selected.size + (selected.replay.size if selected.replay is not None else 0)
-
-
 def fits_on_volumes(observed: Observation, selected: SelectedSnapshot) -> bool:
     """Whether every member has the space to restore this data."""
-    return observed.ephemeral or not insufficient_space(restored_size(selected), [c.requested for c in observed.claims])
+    return observed.ephemeral or not insufficient_space(selected.restored_bytes, [c.requested for c in observed.claims])
 
 
 def insufficient_space(snapshot_bytes: int, volumes: Sequence[int]) -> str:

@@ -7,19 +7,20 @@ until there is space. The data is intact, so no rule deletes such a volume.
 from __future__ import annotations
 
 from common.control.outcome import join_names
-from common.kube.quantity import QuantityError, to_bytes
 from common.sdk import Reason
 from common.workload.full_volumes import VOLUME_FULL, full_volume_message
 from etcd_operator.api import v1
-from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.objects import quota
-from etcd_operator.objects.cluster import pvc_size
 from etcd_operator.objects.quota import MAX_QUOTA_USE
+from etcd_operator.objects.volume_size import (
+    max_volume_bytes,
+    recovery_bytes,
+    spec_bytes,
+)
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import Member
 from etcd_operator.observation.volume_move import active_move, pvcs_to_replace
 from etcd_operator.rules.state.move_checks import warn_data_does_not_fit
-from etcd_operator.rules.state.recovery_progress import restored_size
 
 
 def default_quota(observed: Observation) -> int:
@@ -47,13 +48,8 @@ def default_quota(observed: Observation) -> int:
     fitting = quota.quota_for_volume(size, limit) if size else quota.ETCD_QUOTA_BYTES
     if not before:
         return fitting if fitting > quota.ETCD_QUOTA_BYTES else 0
-    restored = 0 if restoring is None else int(restored_size(restoring.chosen) / MAX_QUOTA_USE)
+    restored = 0 if restoring is None else int(restoring.chosen.restored_bytes / MAX_QUOTA_USE)
     return max(min(before, quota.MAX_QUOTA_BYTES), min(max(fitting, restored), limit))
-
-
-def max_volume_bytes(observed: Observation) -> int:
-    """Return the size up to which volumes grow, or 0 if they do not."""
-    return 0 if observed.ephemeral else to_bytes(observed.spec.storage.max_size or 0)
 
 
 def _holds_no_data(observed: Observation) -> bool:
@@ -70,10 +66,7 @@ def volume_bytes(observed: Observation) -> int:
 def _desired_bytes(observed: Observation) -> int:
     if observed.ephemeral:
         return quota.empty_dir_limit(observed.spec)
-    try:
-        return pvc_size(pvc_spec(observed.spec.storage)) or 0
-    except QuantityError:
-        return 0  # a validation rejects the size
+    return recovery_bytes(observed) or spec_bytes(observed)
 
 
 def quota_in_effect(observed: Observation) -> int:

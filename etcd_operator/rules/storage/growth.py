@@ -7,14 +7,16 @@ from msgspec.structs import replace
 from common.operations.growth import VolumeUsage, grow_volumes
 from common.sdk import Plan
 from etcd_operator.objects import quota
+from etcd_operator.objects.volume_size import (
+    GROWTH_THRESHOLD,
+    max_volume_bytes,
+)
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedPvc
 from etcd_operator.observation.state import Expansion
 from etcd_operator.rules.state.record import save_state_before
-from etcd_operator.rules.state.volume_space import max_volume_bytes, quota_in_effect
+from etcd_operator.rules.state.volume_space import quota_in_effect
 
-GROWTH_THRESHOLD = 0.7
-"""The share of the largest database that a volume can hold, from which it grows."""
 RETRY_SECONDS = 60.0
 RESTART_TIMEOUT_SECONDS = 600.0
 """A member that exited on a full volume still looks full after an expansion, until the kubelet has restarted it."""

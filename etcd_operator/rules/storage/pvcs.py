@@ -13,7 +13,11 @@ from common.control.storage import (
 )
 from common.sdk import Delete, Plan, Reason, proceed, wait
 from etcd_operator.api.v1 import pvc_spec
-from etcd_operator.objects.cluster import ClusterObjects, is_superset, pvc_size
+from etcd_operator.objects.cluster import ClusterObjects, is_superset
+from etcd_operator.objects.volume_size import (
+    pvc_size,
+    recovery_bytes,
+)
 from etcd_operator.observation.calls import ConfirmNoVolume
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedStatefulSet
@@ -66,6 +70,20 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
         immutable_fields_differ(observed) or (_pvc_template_is_smaller(observed) and _is_stable(observed))
     ):
         return None
+    return proceed("RenewingStatefulSet", message, orphan_delete(observed, stateful_set))
+
+
+def enlarge_pvc_template(observed: Observation) -> Plan | None:
+    """Recreate a StatefulSet that has no pods yet, if the data to restore comes from volumes that had grown."""
+    stateful_set = observed.stateful_set
+    if stateful_set is None or observed.recovery_state.phase != "Stopping" or observed.replicas or observed.pods:
+        return None
+    size = recovery_bytes(observed)
+    if size <= (pvc_size(stateful_set.claim_spec or {}) or 0):
+        return None
+    message = f"Recreating StatefulSet {observed.key.name} with volumes of {size >> 20}Mi for the restored data"
+    if stateful_set.terminating:
+        return wait("RenewingStatefulSet", message, REQUEUE_SOON_SECONDS)
     return proceed("RenewingStatefulSet", message, orphan_delete(observed, stateful_set))
 
 

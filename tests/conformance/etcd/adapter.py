@@ -13,10 +13,8 @@ from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import condition_of, name_of
 from common.testing.kubernetes.pods import data_of
-from etcd_operator.api import v1_restore
 from etcd_operator.cli import APPLICATION
 from etcd_operator.observation.recovery import decode_recovery_state
-from etcd_operator.observation.restore import SKIP_SAFETY_SNAPSHOT
 from etcd_operator.observation.restore_result import Replay
 from etcd_operator.observation.standby import FOLLOWER_CONTAINER, FollowerReport
 from etcd_operator.observation.state import RECOVERY_KEY
@@ -139,14 +137,6 @@ class Etcd(ConformanceAdapter):
             return True
         if "turn TLS on after the import" in condition_of(user.cluster, "Ready").get("message", ""):
             user.edit({"spec": PLAINTEXT})
-            return True
-        # A restore would hide a loss, unless no member has ever run.
-        lacks_data = user.did("recreate") and user.did("create", "promote") and not self.etcd.ports
-        if lacks_data and "EtcdRestore" in condition_of(user.cluster, "Ready").get("message", ""):
-            self._own_actions.restore(user)
-            skip = {"metadata": {"annotations": {SKIP_SAFETY_SNAPSHOT: "true"}}}
-            for restore in self.api.all(v1_restore.KIND.resource):
-                self.api.patch(v1_restore.KIND.resource, name_of(restore), skip)
             return True
         return False
 

@@ -53,6 +53,11 @@ class Jobs:
         yield SNAPSHOT_SECONDS
         if process not in self._members.ensemble:
             raise ProcessExit(_encode(SnapshotResult(reason="EtcdUnreachable", message=f"{process.pod} stopped")))
+        manifest = self.store(pod, process, values)
+        result = SnapshotResult(bucket=BUCKET, taken=summarize_manifest(manifest))
+        return encode_snapshot_result(result, [manifest]).decode()
+
+    def store(self, pod, process, values):
         manifest = Manifest(
             key=f"{pod.option('prefix')}/{pod.name}.db",
             time=timestamp(self._kubernetes.now),
@@ -63,8 +68,7 @@ class Jobs:
             version=str(process.version),
         )
         self.bucket[manifest.key] = values
-        result = SnapshotResult(bucket=BUCKET, taken=summarize_manifest(manifest))
-        return encode_snapshot_result(result, [manifest]).decode()
+        return manifest
 
     def _connect(self, pod):
         host = pod.option("endpoint").partition("://")[2].partition(".")[0]

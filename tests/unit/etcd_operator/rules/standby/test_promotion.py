@@ -192,3 +192,9 @@ def test_operator_upgrade_restarts_no_working_follower(reports, pod, image):
     pods = (replace(observed.pods[0], **pod), *observed.pods[1:])
     upgraded = stateful_set(replace(observed, stateful_set=observe_stateful_set(live), pods=pods), "triad:new")
     assert upgraded["spec"]["template"]["spec"]["containers"][0]["image"] == image
+
+
+def test_volume_grows_for_a_snapshot_that_the_follower_could_not_load():
+    observed = standby(FollowerReport(snapshot_bytes=4 << 30), storage={"size": "8Gi", "maxSize": "32Gi"})
+    bound = tuple(replace(pvc, capacity=pvc.requested) for pvc in observed.claims)
+    assert next_actions(replace(observed, claims=bound)) == ["GrowClaim"]

@@ -99,7 +99,7 @@ RELEASE = (
     _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),
     _e2e("etcd-point-in-time", "etcd", "continuous point_in_time api_server"),
     _e2e("etcd-operations", "operations", "etcd"),
-    _e2e("etcd-standby", "operations", "standby"),
+    _e2e("etcd-standby", "operations", "standby failover"),
     _e2e("es-operations", "operations", "elasticsearch"),
     _e2e("prom-operations", "operations", "prometheus"),
     _e2e("etcd-import", "etcd", "import"),

@@ -11,6 +11,7 @@ from common.control.plan import in_lane, merge_plans, refused_with_steps, remedi
 from common.operations.hibernation import hibernation_blocker, with_stop_blocker
 from common.operations.settings import with_operations
 from common.sdk import Apply, Gate, OperationType, Plan, Refused, Step, apply_all, with_gate
+from common.snapshot.copies.rules import with_copy_status
 from common.snapshot.rules import snapshot_events, snapshot_metrics
 from common.snapshot.search import IGNORED_METRIC
 from common.snapshot.search_rules import with_search
@@ -19,6 +20,7 @@ from es_operator.objects.services import disruption_budgets, services
 from es_operator.objects.storage import storage_classes
 from es_operator.observation.calls import SetSecretOwners
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.upgrade import Release
 from es_operator.rules import (
     auth,
@@ -27,6 +29,7 @@ from es_operator.rules import (
     cluster_settings,
     companions,
     hibernation,
+    initial_restore,
     keystore,
     move_progress,
     node_shutdown,
@@ -50,6 +53,7 @@ from es_operator.rules.drain import drain
 from es_operator.rules.operations import cluster_gate
 
 INDEPENDENT_RULES = (
+    initial_restore.record_initial_restore,
     storage.expand_volumes,
     storage.expand_full_volumes,
     auth.sync_mounted_secrets,
@@ -189,6 +193,8 @@ def _plan_hibernation(observed: Observation, gate: Gate, release: Release) -> Pl
 def _job_steps(observed: Observation, gate: Gate, release: Release) -> tuple[Step, ...]:
     if takeover.jobs_blocker(observed) is not None:
         return ()
+    if is_closed(observed):
+        return repositories.volume_probe_steps(observed)
     schedules = backup.snapshot_steps(observed, suspend=gate.suspends_schedules)
     return (
         # A snapshot of the empty cluster would be the newest one that the next optional restore finds.
@@ -258,6 +264,7 @@ def _with_status(observed: Observation, gate: Gate, plan: Plan) -> Plan:
         metrics={**snapshot_metrics(observed.snapshots), **storage.volume_metrics(observed), **ignored_data},
         annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
     )
+    reported = with_copy_status(reported, observed.snapshots)
     reported = with_gate(rebalancing.with_rebalancing(observed, reported, gate), gate)
     return with_operations(reported, observed.operations, observed.now, gate.deferred)
 

@@ -25,7 +25,7 @@ from es_operator.act.rollout import (
     resume_bootstrap,
 )
 from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
-from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record
+from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record, write_initial_restore
 from es_operator.act.takeover import adopt_client_objects, adopt_nodes
 from es_operator.act.tls import certificate_issuer, copy_certificate
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
@@ -77,6 +77,8 @@ async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) 
         await adopt_nodes(kubernetes, key, world, call)
     elif isinstance(call, AdoptClientObjects):
         await adopt_client_objects(kubernetes, key, world, call)
+    elif isinstance(call, calls.RecordInitialRestore):
+        await write_initial_restore(kubernetes, key, world, call)
     elif isinstance(call, calls.ConfirmStop):
         await confirm_stop(kubernetes, key, world)
     elif isinstance(call, SecurityCall):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 import msgspec
 
 from common.sdk import PVC, STATEFUL_SET, Key, PersistentVolumeClaim, StatefulSet, World
@@ -9,7 +11,8 @@ from common.sdk import Client as Kubernetes
 from es_operator.act.preconditions import PreconditionFailed, read_cluster_state, read_pods_and_pvcs, refresh_cache
 from es_operator.client.cluster import Client
 from es_operator.objects.names import CLUSTER_RECORD_ANNOTATION, DRAINED_ANNOTATION
-from es_operator.observation.calls import DeleteDrainedClaim, RecordOnClaims
+from es_operator.observation.calls import DeleteDrainedClaim, RecordInitialRestore, RecordOnClaims
+from es_operator.observation.state import INITIAL_RESTORE_ANNOTATION, encode_initial_restore
 from es_operator.rules.storage import terminating_pvc_blocker
 
 
@@ -24,8 +27,15 @@ async def write_cluster_record(kubernetes: Kubernetes, key: Key, world: World, c
         await _annotate_pvc(kubernetes, key, world, name, uid, {CLUSTER_RECORD_ANNOTATION: call.record})
 
 
+async def write_initial_restore(kubernetes: Kubernetes, key: Key, world: World, call: RecordInitialRestore) -> None:
+    """Write the end of the initial restore on PVCs."""
+    annotations = encode_initial_restore(call.record, INITIAL_RESTORE_ANNOTATION)
+    for name, uid in call.claims:
+        await _annotate_pvc(kubernetes, key, world, name, uid, annotations)
+
+
 async def _annotate_pvc(
-    kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str, annotations: dict[str, str | None]
+    kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str, annotations: Mapping[str, str | None]
 ) -> None:
     patch = {"metadata": {"uid": uid, "annotations": annotations}}
     written = await kubernetes.merge_patch(PVC, key.namespace, name, patch)

@@ -37,6 +37,16 @@ FeatureStates = Annotated[
 IncludeGlobalState = Annotated[
     bool, doc("Also restore templates, pipelines and persistent settings, except shard allocation settings.")
 ]
+RestoredParts = Annotated[list[str], doc("What a new cluster got from each snapshot, with the time of the snapshot.")]
+SkippedParts = Annotated[list[str], doc("Indices and data streams that were not restored, each with the reason.")]
+
+
+class InitialRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
+    """The restore that the cluster was created for."""
+
+    phase: Annotated[str, doc("Phase: Pending, during which no client can connect, Restored or Skipped.")] = ""
+    parts: RestoredParts = []
+    skipped: SkippedParts = []
 
 
 class IndexSchedule(ScheduleWithDrill, rename="camel", frozen=True, kw_only=True):

@@ -26,13 +26,13 @@ from common.sdk import (
     doc,
     matching,
 )
-from common.snapshot.api import DrillStatus, LastSnapshotTime
+from common.snapshot.api import CopyStatuses, DrillStatus, LastSnapshotTime
 from common.snapshot.job_settings import JOB_RESOURCES
 from es_operator.api.auxiliary import DisruptionBudget, Exporter, HttpService, Kibana, KibanaStatus
 from es_operator.api.distribution import DistributionName
 from es_operator.api.readiness import CLUSTER_READINESS
 from es_operator.api.security import TLS, Auth, NetworkPolicy
-from es_operator.api.snapshots import IndexSchedule, RestoreFrom, SnapshotSummary
+from es_operator.api.snapshots import IndexSchedule, InitialRestoreStatus, RestoreFrom, SnapshotSummary
 from es_operator.api.takeover import ClusterName, ExtraService, StatefulSetOptions, Takeover
 
 Role = Literal[
@@ -228,6 +228,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     node_sets: Annotated[list[NodeSetStatus], doc("Node counts per StatefulSet.")] = []
     snapshots: Annotated[list[SnapshotSummary], doc("Most recent successful snapshots.")] = []
     last_snapshot_time: LastSnapshotTime = ""
+    copies: CopyStatuses = []
     drill: DrillStatus | None = None
     pending_nodes: Annotated[list[PendingNode], doc("The next 50 nodes to be restarted or removed, in order.")] = []
     last_accepted_spec: LastAcceptedSpec = ""
@@ -235,6 +236,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     newest_version: NewestVersion = ""
     kibana: KibanaStatus | None = None
     operations: OperationStatuses = []
+    initial_restore: InitialRestoreStatus | None = None
 
 
 def hub_of(resource: CustomResource[ElasticsearchClusterSpec]) -> ElasticsearchClusterSpec:
@@ -261,7 +263,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=16,
+    revision=17,
     operations="spec",
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",

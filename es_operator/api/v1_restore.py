@@ -9,7 +9,14 @@ from msgspec import Meta, Struct
 from common.resources.fields import CompletionTime, StartTime, StatusMessage
 from common.sdk import Column, Conditions, Label, ObservedGeneration, Resource, doc
 from common.snapshot.kinds import KEY, MESSAGE, PHASE, run_kind
-from es_operator.api.snapshots import FeatureStates, IncludeGlobalState, Indices, RestoreSource
+from es_operator.api.snapshots import (
+    FeatureStates,
+    IncludeGlobalState,
+    Indices,
+    RestoredParts,
+    RestoreSource,
+    SkippedParts,
+)
 from es_operator.api.v1 import ElasticsearchClusterSpec
 
 
@@ -52,7 +59,9 @@ class ElasticsearchRestoreStatus(Struct, rename="camel", frozen=True, kw_only=Tr
     conditions: Conditions = []
     observed_generation: ObservedGeneration = 0
     feature_states: Annotated[list[str], doc("Features whose system indices were restored.")] = []
-    skipped: Annotated[list[str], doc("Indices and data streams that were not restored, each with the reason.")] = []
+    skipped: SkippedParts = []
+    parts: RestoredParts = []
+    ancestry: Annotated[str, doc("Clusters whose data a new cluster got, as JSON. Its own backups record this.")] = ""
 
 
 KIND = run_kind(
@@ -68,6 +77,6 @@ KIND = run_kind(
         MESSAGE,
     ),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",
-    revision=9,
+    revision=10,
     short_names=("esrestore",),
 )

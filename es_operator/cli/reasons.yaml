@@ -247,8 +247,8 @@
       indices from `spec.indices`.
     GlobalStateUnsupported: OpenSearch's security plugin does not allow restoring global state. | Remove
       `spec.includeGlobalState`.
-    RestoreFailed: The ElasticsearchRestore for `spec.restoreFrom` failed. | Read its status, delete it, and create
-      another restore.
+    RestoreFailed: The restore that the cluster was created for has failed or is gone. | Read its status. The message says
+      how to retry it, and how to open the cluster without it.
     RestoreIncomplete: Some indices were not restored completely. | Check `_cluster/allocation/explain`. The message
       names the safety snapshot, if there is one.
     SafetySnapshotFailed: Nothing was restored because the safety snapshot failed. | Fix the cause, or set
@@ -294,5 +294,6 @@
     AdoptNodes: Labels the pods and PVCs of a takeover's source.
     AdoptClientObjects: Takes ownership of the source's Services, and releases its Secrets from ECK.
     SyncItems: Writes and deletes the items of an ElasticsearchConfig.
+    RecordInitialRestore: Records on the PVCs that the initial restore has ended, which opens the cluster to clients.
     AskForRestore: Creates the ElasticsearchRestore that a new cluster starts from.
     CreateCluster: Creates the cluster from the template of a restore.

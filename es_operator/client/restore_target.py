@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable
 from typing import Any
+from urllib.parse import quote
 
 import msgspec
 from msgspec import Struct
@@ -17,23 +19,32 @@ BACKGROUND_JOBS_OFF = {
     "plugins.scheduled_jobs.enabled": False,  # alerting monitors, which would send notifications
 }
 """Settings that exist only with some modules and plugins, so they cannot be in elasticsearch.yml."""
+_INDEX_FIELDS = ("state", "system", "aliases", "settings.index.creation_date")
 
 
 class _Index(Struct, frozen=True):
     state: str = ""
     system: bool = False
     aliases: tuple[str, ...] = ()
+    settings: dict[str, dict[str, str]] = {}
+
+    @property
+    def created(self) -> float:
+        return int(self.settings.get("index", {}).get("creation_date", 0)) / 1000
 
 
-async def read_inventory(snapshots: SnapshotClient) -> Inventory:
+async def read_inventory(snapshots: SnapshotClient, *, features: bool = True) -> Inventory:
     """Read the indices from the cluster state, which includes hidden and system indices in every version."""
-    fields = ",".join(f"metadata.indices.*.{name}" for name in _Index.__struct_fields__)
+    fields = ",".join(f"metadata.indices.*.{name}" for name in _INDEX_FIELDS)
     response = await snapshots.request("GET", f"/_cluster/state/metadata?filter_path={fields}")
     found = msgspec.convert(response.get("metadata", {}).get("indices", {}), dict[str, _Index])
     system = frozenset(name for name, index in found.items() if index.system)
     return Inventory(
-        indices={name: LiveIndex(closed=one.state == "close", aliases=one.aliases) for name, one in found.items()},
-        features=await _features(snapshots, system) if snapshots.version.has_feature_states else {},
+        indices={
+            name: LiveIndex(closed=one.state == "close", aliases=one.aliases, created=one.created)
+            for name, one in found.items()
+        },
+        features=await _features(snapshots, system) if features and snapshots.version.has_feature_states else {},
     )
 
 
@@ -44,6 +55,13 @@ async def _features(snapshots: SnapshotClient, system: frozenset[str]) -> dict[s
         return {f["feature_name"]: frozenset(i["index"] for i in f["indices"]) for f in owners["features"]}
     installed = await snapshots.request("GET", "/_features")
     return {feature["name"]: system for feature in installed.get("features", [])}
+
+
+async def delete_indices(snapshots: SnapshotClient, names: Iterable[str], data_streams: Collection[str]) -> None:
+    """Delete indices and data streams, each by its exact name."""
+    for name in names:
+        api = "/_data_stream" if name in data_streams else ""
+        await snapshots.request("DELETE", f"{api}/{quote(name, safe='')}")
 
 
 async def has_security_plugin(snapshots: SnapshotClient) -> bool:

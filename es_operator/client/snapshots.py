@@ -91,6 +91,7 @@ class SnapshotInfo(Struct, frozen=True, kw_only=True):
     data_streams: list[str] = field(default_factory=list)
     feature_states: list[FeatureState] = field(default_factory=list)
     uuid: str = ""
+    include_global_state: bool = True
 
     @property
     def contents(self) -> SnapshotContents:
@@ -154,10 +155,10 @@ class SnapshotClient:
         """Start a snapshot without waiting for it."""
         await self.request("PUT", f"/_snapshot/{_quote(repository)}/{_quote(name)}?wait_for_completion=false", body)
 
-    async def list_(self, repository: str, names: str = "*") -> list[SnapshotInfo]:
-        """Return the snapshots that match a name or pattern, oldest first."""
-        details = "&index_details=true" if self.version.api >= Version(7, 13, 0) else ""
-        path = f"/_snapshot/{_quote(repository)}/{_quote(names)}?ignore_unavailable=true{details}"
+    async def list_(self, repository: str, names: str = "*", *, details: bool = True) -> list[SnapshotInfo]:
+        """Return the snapshots that match a name or pattern, oldest first. The details are the sizes."""
+        sizes = "&index_details=true" if details and self.version.api >= Version(7, 13, 0) else ""
+        path = f"/_snapshot/{_quote(repository)}/{_quote(names)}?ignore_unavailable=true{sizes}"
         response = await self.request("GET", path)
         found = msgspec.convert(response.get("snapshots") or [], list[SnapshotInfo])
         return sorted(found, key=lambda s: (s.start_time_in_millis, s.snapshot))

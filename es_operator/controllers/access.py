@@ -15,6 +15,7 @@ from es_operator.api import v1_snapshot
 from es_operator.objects.backup import job_target
 from es_operator.observation.backup import JobTarget
 from es_operator.observation.calls import KeepKeys
+from es_operator.observation.initial_restore import initial_restore
 from es_operator.observation.repositories import key_source
 from es_operator.observation.state import KeystoreState
 from es_operator.observation.tls import TlsObservation
@@ -39,6 +40,8 @@ class ClusterAccess(Struct, frozen=True):
     """The cluster's operations."""
     awaited_pods: Reason | None = None
     """Why the Job has to wait a moment although it is its turn."""
+    closed_since: str = ""
+    """When the cluster was created, if it has never been open to clients."""
 
     def repository_client(self, destination: Destination) -> str | Plan:
         """Return the name of the client with the destination's credentials, or the plan that waits for them."""
@@ -61,6 +64,8 @@ async def observe_access(
     target = replace(job_target(secured), owner=owner, image=job_image())
     keystore = observe_keystore(world, key.namespace, observed.layout.keystore)
     access = ClusterAccess(target, keystore, gate=base_gate(observed), awaited_pods=awaited_pods(observed))
+    if (record := initial_restore(observed)) is not None and record.pending:
+        access = replace(access, closed_since=record.since)
     if destination is None or resource.status.get("phase") in FINAL_PHASES:
         return access
     observed = await with_repositories(observed, world)

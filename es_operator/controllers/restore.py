@@ -44,9 +44,10 @@ from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
 from es_operator.objects.backup import RESTORE_APPLICATION, repository_for
 from es_operator.objects.restore import RESTORE_JOB_SUFFIX, restore_task
-from es_operator.observation.restore import RestoreResult, SnapshotLocation
+from es_operator.observation.recovery_sources import destination_id, recorded_sources
+from es_operator.observation.restore import Recovery, RestoreResult, SnapshotLocation, SourceRepository
 from es_operator.observe.cache import find_cluster
-from es_operator.observe.restore import locate_snapshot, restore_progress
+from es_operator.observe.restore import locate_snapshot, locate_sources, restore_progress
 
 PROGRESS_POLL_SECONDS = 3.0
 PENDING_POLL_SECONDS = 10.0  # a pending restore may wait for something that no watch reports
@@ -71,6 +72,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """How many nodes have yet to join a cluster that was created for this restore."""
     new_cluster: bool = False
     """Whether the cluster was created for this restore, and so has nothing to save."""
+    repositories: tuple[tuple[SourceRepository, ClusterAccess], ...] = ()
+    """The sources of an optional restore, each with the nodes' access to it."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
@@ -108,6 +111,12 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
         return observed
     cluster_key, cluster = found
     place = locate_snapshot(spec, key.namespace, world)
+    sources = locate_sources(recorded_sources(resource.metadata.annotations), cluster.hub.snapshots)
+    if isinstance(sources, str):
+        place = sources
+        sources = ()
+    elif sources and isinstance(place, SnapshotLocation):
+        place = replace(place, schedules=tuple(cluster.hub.snapshots))
     destination = place.destination if isinstance(place, SnapshotLocation) else None
     secret = destination.secret_name if destination is not None else None
     name = on_demand_job_name(resource.metadata, RESTORE_JOB_SUFFIX)
@@ -115,17 +124,21 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
     run = next((observe_job(job, pods, RestoreResult) for job, pods in jobs if job.metadata.name == name), None)
     under_way = run is not None and not run.ended and not run.start_error
     own = default_destination(cluster.hub.snapshots)
+    access = await observe_access(resource, cluster_key, cluster, destination, world)
+    new_cluster = bool(access.closed_since) or _was_created_for(resource, cluster)
+    accesses = [await observe_access(resource, cluster_key, cluster, one.destination, world) for one in sources]
     return replace(
         observed,
-        source=await observe_access(resource, cluster_key, cluster, destination, world),
+        source=access,
+        repositories=tuple(zip(sources, accesses, strict=True)),
         formed=bool(cluster.status.get("clusterUUID")),
         place=place,
         missing_secrets=find_missing_secrets(key, world, [secret] if secret else []),
         run=run,
         safety_repository=repository_for(cluster_key, cluster.metadata.uid, own).name if own is not None else "",
         percent=await restore_progress(cluster_key, cluster, resource.metadata.uid, world) if under_way else "",
-        absent_nodes=_absent_nodes(resource, cluster),
-        new_cluster=_was_created_for(resource, cluster),
+        absent_nodes=_absent_nodes(cluster) if new_cluster else 0,
+        new_cluster=new_cluster,
     )
 
 
@@ -135,13 +148,11 @@ def _was_created_for(restore: CustomResource, cluster: CustomResource) -> bool:
     return created or (owner is not None and owner.uid == cluster.metadata.uid)
 
 
-def _absent_nodes(restore: CustomResource, cluster: CustomResource) -> int:
+def _absent_nodes(cluster: CustomResource) -> int:
     """Count the nodes that a new cluster still lacks. A shard that no node accepts fails the restore at once.
 
     An existing cluster is not waited for, because the restore may be the way to recover it.
     """
-    if not _was_created_for(restore, cluster):
-        return 0
     desired: int = sum(node_set.count for node_set in cluster.hub.node_sets)
     return max(0, desired - int(cluster.status.get("nodes", 0)))
 
@@ -180,6 +191,9 @@ def _start_in_turn(observed: RestoreObservation, cluster: ClusterAccess, place: 
     client = cluster.repository_client(place.destination)
     if isinstance(client, Plan):
         return _waiting(observed, client.reasons[0], client.steps)
+    recovery = _recovery(observed, cluster.closed_since, place) if cluster.closed_since else None
+    if isinstance(recovery, Plan):
+        return _waiting(observed, recovery.reasons[0], recovery.steps)
     desired = restore_task(
         cluster.target,
         place,
@@ -189,10 +203,34 @@ def _start_in_turn(observed: RestoreObservation, cluster: ClusterAccess, place: 
         meta.uid,
         observed.safety_repository,
         new_cluster=observed.new_cluster,
+        recovery=recovery,
     )
     step = Step(Apply(build_job(on_demand_job_name(meta, RESTORE_JOB_SUFFIX), desired)), "Starting the restore Job")
     steps = admitted_steps([step], cluster.target.key, operation)
     return _in_progress(observed, "Restoring", "Selecting the snapshot", steps)
+
+
+def _recovery(observed: RestoreObservation, closed_since: str, place: SnapshotLocation) -> Recovery | Plan:
+    """Return the options of a recovery, or the plan that waits until the nodes can read all of its repositories."""
+    sources = []
+    for source, access in observed.repositories:
+        client = access.repository_client(source.destination or place.destination)
+        if isinstance(client, Plan):
+            return client
+        sources.append(replace(source, client=client))
+    recorded = recorded_sources(observed.meta.annotations)
+    return Recovery(
+        closed_since=closed_since,
+        sources=tuple(sources),
+        ancestry=recorded.ancestry,
+        left_out=recorded.left_out if sources else _other_destinations(place),
+    )
+
+
+def _other_destinations(place: SnapshotLocation) -> tuple[str, ...]:
+    """Only an optional restore searches the destinations of all schedules."""
+    others = (one for one in place.schedules if destination_id(one.destination) != destination_id(place.destination))
+    return tuple(f"Snapshots of schedule {one.name}: in another destination" for one in others)
 
 
 def _waiting(observed: RestoreObservation, reason: Reason, steps: tuple[Step, ...] = ()) -> Plan:
@@ -242,6 +280,8 @@ def _finished(observed: RestoreObservation, result: RestoreResult, *, succeeded:
     if succeeded:
         status["progress"] = "100%"
     status |= without_empty({"featureStates": list(result.feature_states), "skipped": list(result.skipped)})
+    ancestry = result.ancestry or recorded_sources(observed.meta.annotations).ancestry
+    status |= without_empty({"parts": list(result.parts), "ancestry": ancestry if succeeded else ""})
     if result.safety_snapshot:
         status["safetySnapshot"] = result.safety_snapshot
         status["undo"] = _undo_instructions(observed.spec, result.safety_snapshot)
@@ -267,6 +307,8 @@ def _undo_instructions(spec: ElasticsearchRestoreSpec, snapshot: str) -> str:
 def _final_condition(status: dict[str, object]) -> Condition:
     """Derive the condition of a finished restore from its status."""
     message = f"Restored {status.get('indices', 0)} indices from {status.get('key', '')}"
+    if isinstance(parts := status.get("parts"), list) and len(parts) > 1:
+        message += " and the earlier snapshots in status.parts"
     if status.get("skipped"):
         message += "; status.skipped lists what was not restored"
     return final_condition(status, "Restored", message)

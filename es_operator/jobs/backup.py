@@ -8,24 +8,40 @@ import logging
 import re
 import socket
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
-from itertools import pairwise
 
+import msgspec
 from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
+from common.snapshot.coverage import shrinkage_warning
 from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, run_snapshot_job, snapshot_parser
-from common.snapshot.failure import OBJECT_LOCKED, OBJECT_MISSING, PERMANENT_REASONS, SNAPSHOT_EMPTY, STORAGE_FULL
+from common.snapshot.failure import (
+    OBJECT_LOCKED,
+    PERMANENT_REASONS,
+    SNAPSHOT_EMPTY,
+    STORAGE_FULL,
+)
+from common.snapshot.lineage.model import Branch
+from common.snapshot.lineage.store import record_branch
 from common.snapshot.manifest import Owner
-from common.snapshot.object_lock import Lock, describe_locks
+from common.snapshot.object_lock import describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
-from common.snapshot.retention import after_retention, expired
+from common.snapshot.retention import after_retention
 from common.snapshot.storage import Storage
 from es_operator.api.s3_support import DESTINATION_UNSUPPORTED
 from es_operator.api.versions import Version
+from es_operator.client.restore_target import read_inventory
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
-from es_operator.jobs.ownership import claim_path, owner_of, require_no_other_writer
+from es_operator.jobs.coverage import label_of, proven_scope, scope_of, with_scope
+from es_operator.jobs.ownership import (
+    HeldByNamesake,
+    claim_path,
+    owner_of,
+    require_no_other_writer,
+    successor_path,
+)
 from es_operator.jobs.repository import (
     CONNECT_TIMEOUT_SECONDS,
     KEY_PROPAGATION_SECONDS,
@@ -35,7 +51,9 @@ from es_operator.jobs.repository import (
     repository_settings,
     retry_while_busy,
 )
-from es_operator.jobs.storage_errors import BUCKET_FULL, SNAPSHOT_FAILED, SNAPSHOT_PARTIAL, with_remedy
+from es_operator.jobs.retention import last_copies, locked_snapshots, lost_indices, snapshots_to_delete
+from es_operator.jobs.schedule_record import ScheduleRecord, write_record
+from es_operator.jobs.storage_errors import SNAPSHOT_FAILED, SNAPSHOT_PARTIAL, with_remedy
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 
 log = logging.getLogger(__name__)
@@ -59,6 +77,8 @@ class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
     indices: tuple[str, ...] = ()
     only_repository: bool = False
     """Verify the repository without taking a snapshot."""
+    volumes: tuple[tuple[str, int], ...] = ()
+    """The largest volume of each node set that has outgrown its spec, in bytes."""
 
 
 async def run_backup(
@@ -67,8 +87,21 @@ async def run_backup(
     """Connect, record the owner of the bucket path and take the snapshot. Raises Failure."""
     async with connect_when_ready(request.host, timeout) as (snapshots, identity):
         owner = replace(request.owner, cluster_id=identity)
-        bucket = await asyncio.to_thread(claim_path, request.place, request.base_path, request.client, owner)
-        return await take_snapshot(snapshots, request, owner, clock, bucket)
+        path, bucket = await asyncio.to_thread(claim_repository, request, owner)
+        return await take_snapshot(snapshots, replace(request, base_path=path), owner, clock, bucket)
+
+
+def claim_repository(request: SnapshotRequest, owner: Owner) -> tuple[str, Storage | None]:
+    """Claim the base path or, if an earlier cluster of this name has it, a folder below it. Raises Failure."""
+    path = request.base_path
+    try:
+        bucket = claim_path(request.place, path, request.client, owner)
+    except HeldByNamesake:
+        path = successor_path(path, owner.cluster_id)
+        bucket = claim_path(request.place, path, request.client, owner)
+    if bucket is not None and request.ancestry is not None:
+        record_branch(bucket, path, Branch(owner=owner, ancestry=request.ancestry))
+    return path, bucket
 
 
 async def take_snapshot(
@@ -87,13 +120,14 @@ async def take_snapshot(
         snapshots, request.repository, settings, KEY_PROPAGATION_SECONDS, provider=request.place.provider
     )
     resumed = None if request.only_repository else await _unfinished_snapshot(snapshots, request)
+    earlier = await snapshots.list_(request.repository, details=False)
     if bucket is None and resumed is None:
-        require_no_other_writer(await snapshots.list_(request.repository), request.base_path, owner)
+        require_no_other_writer(earlier, request.base_path, owner)
     base = SnapshotResult(bucket=request.place.bucket, repository=request.repository)
     if request.only_repository:
         return base, []
     try:
-        name = resumed or await _start_snapshot(snapshots, request, owner, clock())
+        name = resumed or await _start_snapshot(snapshots, request, owner, clock(), earlier)
         done = await await_snapshot(snapshots, request.repository, name)
     except Failure as failed:
         if (full := await _as_full_bucket(failed, snapshots, request.repository)) is None:
@@ -101,12 +135,30 @@ async def take_snapshot(
         deleted, _, warning = await _apply_retention(snapshots, request, owner, clock(), bucket)
         raise after_retention(full, deleted, warning) from None
     deleted, newest, warning = await _apply_retention(snapshots, request, owner, clock(), bucket)
+    if bucket is not None and request.style != "2017":
+        unrecorded = await asyncio.to_thread(
+            write_record, bucket, request.base_path, _record(request, done, earlier, owner)
+        )
+        warning = warning or unrecorded
     if (incomplete := _failure_of(done)) is not None:
         explained = with_remedy(incomplete)
         raise after_retention(explained, deleted, warning) if explained.reason == STORAGE_FULL else incomplete
     await _require_contents(snapshots, request, owner, done)
     log.info("Snapshot completed", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
     return replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
+
+
+def _record(
+    request: SnapshotRequest, done: SnapshotInfo, earlier: Sequence[SnapshotInfo], owner: Owner
+) -> ScheduleRecord:
+    alike = (one for one in earlier if request.schedule and label_of(one.snapshot) == request.schedule)
+    return ScheduleRecord(
+        snapshot=done.snapshot,
+        schedule=request.schedule,
+        scope=proven_scope(done, scope_of(request.indices)),
+        volumes=request.volumes,
+        namesakes=tuple(one.snapshot for one in alike if not belongs_to_schedule(one, request, owner)),
+    )
 
 
 async def _require_contents(
@@ -146,7 +198,9 @@ async def _unfinished_snapshot(snapshots: SnapshotClient, request: SnapshotReque
     return None
 
 
-async def _start_snapshot(snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, now: float) -> str:
+async def _start_snapshot(
+    snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, now: float, earlier: Sequence[SnapshotInfo]
+) -> str:
     """Start a snapshot and return its name."""
     name = snapshot_name(request, now)
     body: dict[str, object] = {
@@ -157,12 +211,11 @@ async def _start_snapshot(snapshots: SnapshotClient, request: SnapshotRequest, o
         "include_global_state": True,
     }
     if snapshots.version.api >= OLDEST_WITH_METADATA:
-        body["metadata"] = {
-            "owner": owner.uid,
-            "cluster": owner.cluster_id,
-            "schedule": request.schedule,
-            "run": request.run,
-        }
+        live = await read_inventory(snapshots, features=False)
+        metadata = {"owner": owner.uid, "cluster": owner.cluster_id, "schedule": request.schedule, "run": request.run}
+        body["metadata"] = with_scope(
+            metadata, request.indices, live, lost_indices(earlier, owner) - live.indices.keys()
+        )
     await retry_while_busy(lambda: snapshots.start(request.repository, name, body))
     return name
 
@@ -198,15 +251,20 @@ async def _apply_retention(
 ) -> tuple[int, list[SnapshotEntry], str]:
     """Delete expired snapshots one at a time. Return their number, the snapshots kept, and any error as a warning."""
     try:
-        owned = [s for s in await snapshots.list_(request.repository) if belongs_to_schedule(s, request, owner)]
+        found = await snapshots.list_(request.repository)
+        owned = [s for s in found if belongs_to_schedule(s, request, owner)]
         good = [s for s in owned if s.state == "SUCCESS"]
         gone = snapshots_to_delete(owned, request.count, request.max_age, now)
+        live = await read_inventory(snapshots, features=False)
+        needed = last_copies(found, owned, live, owner, request.released_until)
+        gone = [one for one in gone if not any(piece.backup.info is one for piece in needed)]
         locks = await asyncio.to_thread(locked_snapshots, bucket, request.base_path, gone, now) if bucket else {}
         gone = [one for one in gone if one.snapshot not in locks]
         for one in gone:
             await retry_while_busy(lambda name=one.snapshot: snapshots.delete(request.repository, name))  # type: ignore[misc]
         kept = [snapshot_entry(s) for s in reversed(good) if s not in gone]
-        return len(gone), kept[:MAX_LISTED_SNAPSHOTS], f"{OBJECT_LOCKED}: {describe_locks(locks)}" if locks else ""
+        locked = f"{OBJECT_LOCKED}: {describe_locks(locks)}" if locks else ""
+        return len(gone), kept[:MAX_LISTED_SNAPSHOTS], shrinkage_warning(needed) or locked
     except Failure as failed:
         return 0, [], str(with_remedy(failed))
 
@@ -220,49 +278,6 @@ def belongs_to_schedule(one: SnapshotInfo, request: SnapshotRequest, owner: Owne
         return re.fullmatch(r"snapshot_\d{4}(-\d\d){5}", one.snapshot) is not None
     pattern = r"\d{8}t\d{6}z-" + re.escape(request.label)
     return re.fullmatch(pattern, one.snapshot) is not None and bool(request.schedule)
-
-
-def snapshots_to_delete(
-    owned: Sequence[SnapshotInfo], count: int | None, max_age: float | None, now: float
-) -> list[SnapshotInfo]:
-    """Select the expired and the obsolete incomplete snapshots from those of one schedule, given oldest first.
-
-    An empty snapshot does not count against those that have data.
-    """
-    if all(s.empty or s.state == "FAILED" for s in owned):
-        return _superseded(owned, count, max_age, now)
-    successful = [s for s in owned if s.state == "SUCCESS"]
-    empty = [s for s in expired(successful, count, max_age, now) if s.empty]
-    return _superseded([s for s in owned if not s.empty], count, max_age, now) + empty
-
-
-def _superseded(
-    owned: Sequence[SnapshotInfo], count: int | None, max_age: float | None, now: float
-) -> list[SnapshotInfo]:
-    """Apply the policy to snapshots that can replace each other.
-
-    While an index is red, every snapshot is PARTIAL, possibly for months. Successful snapshots are then kept, because
-    only they contain that index. Retention applies to the partial ones separately, so that the bucket does not fill up.
-    A snapshot that failed only because the bucket is full shows no loss of data, so successful ones still expire.
-    """
-    good = [s for s in owned if s.state == "SUCCESS"]
-    newest = max((s.taken for s in good), default=0.0)
-    incomplete = [s for s in owned if s.state in ("FAILED", "PARTIAL")]
-    since = [s for s in incomplete if s.taken >= newest]
-    if not since:
-        return expired(good, count, max_age, now) + incomplete
-    partial = [s for s in since if s.state == "PARTIAL"]
-    last_of_a_shard = {one.snapshot for one, after in pairwise(partial) if _failed_shards(after) - _failed_shards(one)}
-    gone = [s for s in expired(partial, count, max_age, now) if s.snapshot not in last_of_a_shard]
-    return expired(good, count, max_age, now) + gone if all(map(_lacked_only_room, since)) else gone
-
-
-def _lacked_only_room(one: SnapshotInfo) -> bool:
-    return all(re.search(BUCKET_FULL, reason) for reason in [f.reason for f in one.failures] or [one.reason])
-
-
-def _failed_shards(one: SnapshotInfo) -> set[tuple[str, int]]:
-    return {(failure.index, failure.shard_id) for failure in one.failures}
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -287,6 +302,15 @@ def parser() -> argparse.ArgumentParser:
     add("--index", dest="indices", action="append", default=[], metavar="PATTERN", help="indices to save (repeatable)")
     add("--only-repository", action="store_true", help="verify the repository and take no snapshot")
     add("--label", default="", help="suffix of the snapshot name (default: the schedule name)")
+    add(
+        "--volume",
+        dest="volumes",
+        action="append",
+        default=[],
+        type=msgspec.json.Decoder(tuple[str, int]).decode,
+        metavar="JSON",
+        help="name of a node set and the bytes that its volumes have grown to (repeatable)",
+    )
     # A pod's name is its Job's name plus a random suffix.
     add("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job, used to resume a snapshot")
     return command
@@ -295,21 +319,3 @@ def parser() -> argparse.ArgumentParser:
 def request_from_options(options: argparse.Namespace) -> SnapshotRequest:
     """Build the request from the parsed options."""
     return request_from(SnapshotRequest, options, owner=owner_from(options), label=options.label or options.schedule)
-
-
-def locked_snapshots(bucket: Storage, path: str, snapshots: Iterable[SnapshotInfo], now: float) -> dict[str, Lock]:
-    """Return the Object Locks by snapshot name. Elasticsearch would hide locked files behind delete markers.
-
-    A snapshot's own file is written after its data, so a default retention ends last for that file.
-    """
-    locks = {}
-    for snapshot in snapshots:
-        try:
-            lock = bucket.lock(f"{path}/snap-{snapshot.uuid}.dat".lstrip("/"), now)
-        except Failure as failed:
-            if failed.reason != OBJECT_MISSING:
-                raise
-            continue
-        if lock is not None:
-            locks[snapshot.snapshot] = lock
-    return locks

@@ -5,31 +5,37 @@ The format is that of RepositoryData in Elasticsearch's source, which OpenSearch
 
 from __future__ import annotations
 
-import re
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 
 import msgspec
 from msgspec import Raw, Struct
 from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
+from common.snapshot.coverage import Coverage, Part
 from common.snapshot.entrypoint import retry_failures
 from common.snapshot.failure import OBJECT_MISSING, STORAGE_ERROR
-from common.snapshot.lineage.store import OWNER_MARKER
+from common.snapshot.lineage.decision import latest
+from common.snapshot.lineage.store import OWNER_MARKER, read_inventory
 from common.snapshot.list_program import ListRequest, list_parser, run_list_program
 from common.snapshot.listing import COMPLETE, FAILED, LATEST, PARTIAL, StoredSnapshot, newest_first, select
+from common.snapshot.manifest import Owner
 from common.snapshot.storage import Storage
 from es_operator.jobs import safety
-from es_operator.jobs.ownership import recorded_owner
+from es_operator.jobs.coverage import label_of
+from es_operator.jobs.ownership import is_own_folder, recorded_owner
 from es_operator.jobs.repository_files import newest_generation
+from es_operator.jobs.schedule_record import ScheduleRecord, read_records
 from es_operator.observation.restore import is_user_index
+from es_operator.rules.restore_selection import GLOBAL_STATE, data_stream_of
 
 SNAPSHOT_BLOB_PREFIX = "snap-"
 """The prefix of the blob that each snapshot adds at the root of its repository."""
 _SUCCESS = 1
 _STATES = {_SUCCESS: COMPLETE, 3: PARTIAL}
-_UID = r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"
+MAX_LISTED_PARTS = 200_000
+"""With more indices in a repository's snapshots, each is listed only for the last run of a schedule that has it."""
 REPLACED_SECONDS = 10.0  # every snapshot and deletion replaces index-N, possibly while it is being read
 
 
@@ -59,16 +65,16 @@ class _RepositoryData(Struct):
 
 def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot]:
     """Return the snapshots at the prefix and in the UID folders below it, or the selected one with its indices."""
-    folders = bucket.folders(_below(request.prefix))
-    paths = [request.prefix, *(folder[:-1] for folder in folders if re.fullmatch(_UID, folder.split("/")[-2]))]
-    found = [snapshot for path in paths for snapshot in _snapshots_at(bucket, path)]
+    found = stored_snapshots(bucket, request.prefix)
     if not request.select:
-        return newest_first(found)
-    # A copy of the namespace writes next to the cluster's own repository, and its snapshots may be newer.
-    own = [s for s in found if request.owner_uid and s.prefix.endswith(request.owner_uid)]
-    selected = select(own, request.select) or select(found, request.select)
-    if selected is not None and selected.empty and request.select == LATEST:
-        selected = select([s for s in found if not s.empty], LATEST) or selected
+        return found
+    if request.select == LATEST:
+        sources = latest(read_inventory(bucket, request.prefix, found), request.owner_uid).sources
+        selected = sources[0].newest if sources else None
+    else:
+        # A copy of the namespace writes next to the cluster's own repository, and its snapshots have the same names.
+        own = [s for s in found if request.owner_uid and s.owner_uid == request.owner_uid]
+        selected = select(own, request.select) or select(found, request.select)
     if selected is None:
         return []
     data = _repository_data(bucket, selected.prefix)
@@ -76,9 +82,11 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
     return [replace(selected, indices=tuple(sorted(n for n, uuids in data.contents() if uuid in uuids)))]
 
 
-def has_user_data(bucket: Storage, path: str) -> bool:
-    """Whether a snapshot in the repository at this path has any of the user's indices."""
-    return any(map(is_user_index, _repository_data(bucket, path).indices))
+def stored_snapshots(bucket: Storage, prefix: str) -> list[StoredSnapshot]:
+    """Return the snapshots at a prefix and in the folders of single clusters below it, newest first."""
+    folders = (folder.removesuffix("/") for folder in bucket.folders(_below(prefix)))
+    paths = [prefix, *filter(is_own_folder, folders)]
+    return newest_first(snapshot for path in paths for snapshot in _snapshots_at(bucket, path))
 
 
 def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
@@ -89,8 +97,11 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
     with_data = {uuid for name, uuids in data.contents() if is_user_index(name) for uuid in uuids}
     blob = _below(path) + SNAPSHOT_BLOB_PREFIX
     written = {o.key: o.modified for o in bucket.list_(blob)}  # old versions record no time in index-N
-    owner = _owner_uid(bucket, path)
+    owner = _owner(bucket, path)
+    records = read_records(bucket, path)
+    coverages = _coverages(data, records, abridged=counts.total() > MAX_LISTED_PARTS)
     for one in data.snapshots:
+        record = _record_of(one.name, records)
         yield StoredSnapshot(
             name=one.name,
             prefix=path,
@@ -98,11 +109,58 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
             time=timestamp(one.start_time_millis / 1000 or written.get(f"{blob}{one.uuid}.dat", 0)),
             state=_STATES.get(one.state, FAILED),
             safety=one.name.startswith(safety.PREFIX),
-            owner_uid=owner,
+            owner_uid=owner.uid,
+            owner=str(owner) if owner.name else "",
+            cluster_id=owner.cluster_id,
+            schedule=record.schedule if record is not None else "",
             version=one.version if isinstance(one.version, str) and one.index_version is None else "",
             index_count=counts[one.uuid],
             empty=one.uuid not in with_data,
+            coverage=coverages.get(one.uuid),
+            group_volume_bytes=records[-1].volumes if records else (),
         )
+
+
+def _record_of(name: str, records: Sequence[ScheduleRecord]) -> ScheduleRecord | None:
+    """Return the record of a snapshot, or that of a later run of its schedule. Names sort by time."""
+    for record in records:
+        is_earlier_run = "" != label_of(name) == record.schedule and name < record.snapshot
+        if name == record.snapshot or (is_earlier_run and name not in record.namesakes):
+            return record
+    return None
+
+
+def _coverages(data: _RepositoryData, records: Sequence[ScheduleRecord], *, abridged: bool) -> dict[str, Coverage]:
+    """Return the user's data in each successful snapshot, by UUID. `index-N` does not say what a partial one lacks."""
+    ordered = sorted((one for one in data.snapshots if one.state == _SUCCESS), key=lambda one: one.name)
+    parts = _user_parts(data, ordered, abridged=abridged)
+    last = {label_of(one.name): one for one in ordered}
+    previous: dict[str, set[Part]] = {}
+    coverages = {}
+    for one in ordered:
+        label = label_of(one.name)
+        if (record := _record_of(one.name, records)) is not None and (not abridged or last[label] is one):
+            scope = record.scope
+        elif label and record is None:
+            scope = tuple(sorted(part.name for part in previous.get(label, set()) - parts[one.uuid]))
+        else:
+            scope = ()
+        previous[label] = parts[one.uuid]
+        own = sorted(parts[one.uuid], key=lambda part: part.name)
+        coverages[one.uuid] = Coverage(parts=(*own, Part(GLOBAL_STATE)) if label else tuple(own), scope=scope)
+    return coverages
+
+
+def _user_parts(data: _RepositoryData, ordered: Sequence[_Snapshot], *, abridged: bool) -> Mapping[str, set[Part]]:
+    ranks = {one.uuid: rank for rank, one in enumerate(ordered)}
+    labels = {one.uuid: label_of(one.name) for one in ordered}
+    parts = defaultdict(set)
+    for name, uuids in (entry for entry in data.contents() if is_user_index(entry[0])):
+        part = Part(data_stream_of(name) or name)
+        holders = sorted(ranks.keys() & uuids, key=ranks.__getitem__)
+        for uuid in {labels[uuid]: uuid for uuid in holders}.values() if abridged else holders:
+            parts[uuid].add(part)
+    return parts
 
 
 def _repository_data(bucket: Storage, path: str) -> _RepositoryData:
@@ -120,9 +178,12 @@ def _repository_data(bucket: Storage, path: str) -> _RepositoryData:
     return retry_failures(read, REPLACED_SECONDS, {OBJECT_MISSING})
 
 
-def _owner_uid(bucket: Storage, path: str) -> str:
+def _owner(bucket: Storage, path: str) -> Owner:
+    """There is no marker if only the nodes can write to the bucket."""
     key = _below(path) + OWNER_MARKER
-    return recorded_owner(bucket, key).uid if bucket.size(key) else ""
+    if bucket.size(key):
+        return recorded_owner(bucket, key)
+    return Owner(uid=path.rpartition("/")[2] if is_own_folder(path) else "")
 
 
 def _below(path: str) -> str:

@@ -21,7 +21,7 @@ from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials, parse_credentials
 from es_operator.client.snapshots import BUSY, KEYS_NOT_LOADED, UNREACHABLE, SnapshotClient, SnapshotInfo
-from es_operator.jobs.repository_settings import ENCRYPTION, KMS_KEY, settings_for_nodes
+from es_operator.jobs.repository_settings import ENCRYPTION, KMS_KEY, settings_for_nodes, with_fixed_paths
 from es_operator.jobs.storage_errors import SNAPSHOT_FAILED, with_remedy
 from es_operator.observation.backup import TRUST_MOUNT, USER_MOUNT
 
@@ -55,6 +55,7 @@ async def ensure_repository(
     """
     if provider == "s3":
         settings = await settings_for_nodes(snapshots, settings)
+    settings = with_fixed_paths(settings, snapshots.version)
     register = partial(snapshots.register, settings=settings, type_="fs" if provider == "volume" else provider)
     found = await snapshots.repository(name)
     if found is not None and _same_settings(found.get("settings") or {}, settings):

@@ -3,13 +3,22 @@
 from __future__ import annotations
 
 import hashlib
+import json
 from collections.abc import Mapping
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.sdk import Destination, Key
-from common.snapshot.arguments import bucket_options, default_destination, format_args, s3_mounts, without_empty
+from common.snapshot.arguments import (
+    bucket_options,
+    default_destination,
+    format_args,
+    lineage_options,
+    s3_mounts,
+    without_empty,
+)
 from common.snapshot.job_pods import inherited_patch, with_container_user
 from common.snapshot.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, build_job, cron_job_name, job_name
+from common.snapshot.lineage.model import decode_ancestry
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
@@ -19,6 +28,7 @@ from es_operator.api import enterprises_v1
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.api.v1 import ElasticsearchClusterSpec, NodeSet
 from es_operator.objects.names import CONTAINER, OPERATOR, RUN_AS_GROUP, RUN_AS_USER
+from es_operator.objects.storage import grown_volumes
 from es_operator.objects.tls import service_name
 from es_operator.observation.backup import (
     TRUST_MOUNT,
@@ -29,6 +39,7 @@ from es_operator.observation.backup import (
     SnapshotJobSpec,
 )
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import initial_restore, is_closed
 from es_operator.observation.repositories import key_source
 
 SNAPSHOT_APPLICATION = "elasticsearch-snapshot"
@@ -101,6 +112,7 @@ def snapshot_task(target: JobTarget, job_spec: SnapshotJobSpec) -> JobTemplate:
         "max-age": job_spec.retention.oldest,
         "path-style": destination.path_style,
         "only-repository": bool(job_spec.verification),
+        **target.lineage,
     }
     labels = {
         SCHEDULE_LABEL: job_spec.schedule,
@@ -174,12 +186,27 @@ def job_target(observed: Observation) -> JobTarget:
         key=key,
         owner=owner_reference(observed.resource, observed.meta),
         uid=observed.meta.uid,
-        host=service_name(key, observed.layout),
+        host=_job_host(observed),
         image=observed.snapshots.image,
         access=JobCredentials(secrets.operator_user, secrets.http if tls.https else "") if tls.secured else None,
         pod_template=job_pod_template(observed.hub),
         settings=observed.hub.jobs,
+        lineage=_lineage_options(observed),
     )
+
+
+def _lineage_options(observed: Observation) -> dict[str, object]:
+    record = initial_restore(observed)
+    ancestry = decode_ancestry(record.ancestry) if record is not None else None
+    volumes = [json.dumps(volume) for volume in grown_volumes(observed).items()]
+    return {**lineage_options(observed.meta.annotations, ancestry), "volume": volumes}
+
+
+def _job_host(observed: Observation) -> str:
+    """The discovery Service is headless, so it leads to the HTTP port of the masters while the others are closed."""
+    if is_closed(observed):
+        return f"{observed.layout.discovery_service}.{observed.key.namespace}.svc"
+    return service_name(observed.key, observed.layout)
 
 
 def job_pod_template(hub: ElasticsearchClusterSpec) -> Mapping[str, object]:

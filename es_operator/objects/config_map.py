@@ -14,6 +14,7 @@ from es_operator.objects.settings import bootstrap_settings, node_settings, rend
 from es_operator.objects.workloads import group_release, image_for_version, pod_defaults
 from es_operator.observation import state
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import initial_restore
 from es_operator.observation.master_handover import with_retained_master_role
 from es_operator.observation.upgrade import Release
 
@@ -48,6 +49,7 @@ def config_map(
         data[state.RESTART_KEY] = bootstrap.restart
     data[state.UUID_KEY] = observed.cluster_uuid
     data |= state.encode_tls_config(observed.tls.config, state.TLS_KEY)
+    data |= state.encode_initial_restore(initial_restore(observed), state.INITIAL_RESTORE_KEY)
     if observed.takeover_record is not None:
         data[state.TAKEOVER_KEY] = msgspec.json.encode(observed.takeover_record).decode()
     newest = observed.newest_started_version

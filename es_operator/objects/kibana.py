@@ -15,6 +15,7 @@ from es_operator.objects.services import client_url, verifiable_host
 from es_operator.objects.settings import render_settings
 from es_operator.objects.workloads import DEFAULTS_ANNOTATION, TEMPLATE_HASH_ANNOTATION, VERSION_ANNOTATION
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import initial_restore
 from es_operator.observation.settings import flatten_settings
 
 DEFAULT_RESOURCES = Resources(requests={"memory": "1Gi"}, limits={"memory": "2Gi"})
@@ -52,6 +53,8 @@ def must_wait(observed: Observation, name: str) -> bool:
     """
     if observed.companion(name) is not None:
         return False
+    if (record := initial_restore(observed)) is not None:
+        return record.pending
     pending = not observed.cluster_uuid or observed.initial_restore_phase not in ("", "Succeeded")
     restoring = observed.hub.restore_from is not None and pending and not observed.was_restored
     return restoring or any(pod.adopted for pod in observed.pods)

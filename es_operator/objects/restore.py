@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Iterable
+
+import msgspec
 from msgspec.structs import replace
 
 from common.snapshot.arguments import bucket_options, without_empty
@@ -29,7 +33,7 @@ from es_operator.objects.storage import group_pvcs, storage_class_for, volume_by
 from es_operator.observation.backup import JobTarget
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
-from es_operator.observation.restore import SnapshotLocation
+from es_operator.observation.restore import Recovery, SnapshotLocation
 from es_operator.observation.upgrade import Release
 
 RESTORE_JOB_SUFFIX = "esrestore"
@@ -49,6 +53,7 @@ def restore_task(
     safety_repository: str = "",
     *,
     new_cluster: bool = False,
+    recovery: Recovery | None = None,
 ) -> JobTemplate:
     """Return the restore Job's template. The repository name contains the UID, so a replacement pod can resume."""
     rename, to = spec.rename, place.destination
@@ -68,8 +73,21 @@ def restore_task(
         "path-style": to.path_style,
         "global-state": spec.include_global_state,
         "earlier-paths": place.earlier_paths,
+        **_source_options(place.cluster_id, place.schedules),
     }
+    if recovery is not None:
+        options |= {
+            "closed-since": recovery.closed_since,
+            "source": [msgspec.json.encode(source).decode() for source in recovery.sources],
+            "ancestry": recovery.ancestry or None,
+            "left-out": list(recovery.left_out),
+        }
     return job_template(target, "restore", options, {RESTORE_LABEL: name}, to)
+
+
+def _source_options(cluster_id: str, schedules: Iterable[IndexSchedule]) -> dict[str, object]:
+    patterns = [json.dumps([schedule.name, schedule.indices]) for schedule in schedules]
+    return {"cluster-id": cluster_id or None, "schedule": patterns}
 
 
 def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, release: Release) -> Manifest:
@@ -86,6 +104,7 @@ def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, 
         "patience": DRILL_STARTUP_SECONDS,
         "drill": True,
         "path-style": to.path_style,
+        **_source_options(observed.cluster_uuid if to.prefix else "", observed.hub.snapshots),
     }
     run = job_template(local, "restore", without_empty(options), {SCHEDULE_LABEL: schedule.name}, to)
     run = replace(run, more=_drill_node(observed, release))

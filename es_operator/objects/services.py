@@ -8,8 +8,9 @@ from common.workload.manifests import disruption_budget
 from common.workload.pod_template import as_mappings
 from es_operator.api.takeover import ExtraService
 from es_operator.objects.metadata import TEMPLATES, metadata, selector
-from es_operator.objects.names import GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, cluster_labels
+from es_operator.objects.names import CLOSED_LABEL, GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, cluster_labels
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import is_closed
 
 
 def services(observed: Observation) -> list[Manifest]:
@@ -39,7 +40,11 @@ def _extra_service(observed: Observation, service: ExtraService) -> Manifest:
         "apiVersion": "v1",
         "kind": "Service",
         "metadata": {**metadata(observed, service.name, service.annotations), "labels": labels},
-        "spec": {"ports": [{"name": "http", "port": 9200}], **service.spec, "selector": selector(observed, **groups)},
+        "spec": {
+            "ports": [{"name": "http", "port": 9200}],
+            **service.spec,
+            "selector": _client_selector(observed, groups),
+        },
     }
 
 
@@ -106,4 +111,10 @@ def _http_selector(observed: Observation) -> dict[str, str]:
         data = {g.name for g in layout.groups if g.node_set.data}
         clients = bool(coordinating) and (not ready & data or bool(ready & coordinating))
         return {"component": layout.user_labels["component"], "role": "client" if clients else "data"}
-    return selector(observed, **{SERVING_LABEL: "true"})
+    return _client_selector(observed, {SERVING_LABEL: "true"})
+
+
+def _client_selector(observed: Observation, labels: dict[str, str]) -> dict[str, str]:
+    """Select no pod before the initial restore is done. A write would create an index that fails the restore."""
+    closed = {CLOSED_LABEL: "true"} if is_closed(observed) else {}
+    return selector(observed, **labels, **closed)

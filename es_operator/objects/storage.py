@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 
-from common.kube.quantity import to_bytes
+from common.kube.quantity import QuantityError, to_bytes
+from common.operations.growth import recovery_volume_bytes
 from common.operations.moves import VolumeSpec
 from common.sdk import Manifest
 from es_operator.objects.metadata import TEMPLATES
 from es_operator.objects.names import OPERATOR
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import ZoneClass
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.workloads import Pvc
 
@@ -95,6 +98,28 @@ def missing_zone_classes(observed: Observation) -> list[tuple[str, str]]:
 def volume_bytes(group: NodeGroup) -> int:
     """Return the desired size of each volume in a group."""
     return to_bytes(group.node_set.storage.size)
+
+
+def grown_volumes(observed: Observation) -> dict[str, int]:
+    """Return the largest PVC of each node set that has outgrown its spec, in bytes."""
+    sizes: dict[str, int] = {}
+    for group in observed.layout.groups:
+        largest = max((pvc.requested for pvc in group_pvcs(observed, group)), default=0)
+        with suppress(QuantityError):  # a snapshot can be taken of a cluster whose spec is rejected
+            if largest > max(volume_bytes(group), sizes.get(group.node_set.name, 0)):
+                sizes[group.node_set.name] = largest
+    return sizes
+
+
+def new_volume_size(observed: Observation, group: NodeGroup) -> str | int:
+    """Return the size in a new claim template. A recovery gets volumes as large as the lost ones had grown."""
+    storage = group.node_set.storage
+    sources = observed.backup_search.decision.sources if is_closed(observed) else ()
+    recorded = dict(sources[0].newest.group_volume_bytes).get(group.node_set.name, 0) if sources else 0
+    if not recorded:
+        return storage.size
+    size = recovery_volume_bytes(volume_bytes(group), to_bytes(storage.max_size or 0), recorded)
+    return storage.size if size == volume_bytes(group) else str(size)
 
 
 def desired_volume(group: NodeGroup) -> VolumeSpec:

@@ -34,12 +34,18 @@ from es_operator.objects.names import (
 from es_operator.objects.repository_access import plugin_installer, with_repository_access
 from es_operator.objects.security_plugin import enable_security_plugin
 from es_operator.objects.settings import java_options, node_settings, settings_hash
-from es_operator.objects.storage import desired_volume, storage_class_for
+from es_operator.objects.storage import desired_volume, new_volume_size, storage_class_for
 from es_operator.objects.tls import mount_security_files
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import initial_restore
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.master_handover import with_retained_master_role
-from es_operator.observation.state import TLS_ANNOTATION, encode_tls_config
+from es_operator.observation.state import (
+    INITIAL_RESTORE_ANNOTATION,
+    TLS_ANNOTATION,
+    encode_initial_restore,
+    encode_tls_config,
+)
 from es_operator.observation.upgrade import Release
 from es_operator.observation.workloads import Pod, Workload
 
@@ -196,13 +202,18 @@ def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, object]
         "service": group.options.service_name or service,
         "claim": "" if group.ephemeral else observed.layout.claim_of(group),
         "claim_labels": {**cluster_labels(observed.key, observed.layout), GROUP_LABEL: group.name},
-        "claim_annotations": existing.claim_annotations
-        if existing
-        else {**PRUNE_PROTECTION, **default_memory_annotation(group.node_set)},
-        "storage_size": existing.storage_size if existing and existing.storage_size else storage.size,
+        "claim_annotations": existing.claim_annotations if existing else _claim_annotations(observed, group),
+        "storage_size": existing.storage_size
+        if existing and existing.storage_size
+        else new_volume_size(observed, group),
         "storage_class": existing.storage_class if existing else storage_class_for(observed, group),
         "when_deleted": storage.when_deleted,
     }
+
+
+def _claim_annotations(observed: Observation, group: NodeGroup) -> dict[str, str]:
+    restore = encode_initial_restore(initial_restore(observed), INITIAL_RESTORE_ANNOTATION)
+    return {**PRUNE_PROTECTION, **default_memory_annotation(group.node_set), **restore}
 
 
 def pod_labels(observed: Observation, group: NodeGroup) -> dict[str, str]:

@@ -7,6 +7,7 @@ from typing import ClassVar, Literal
 from common.sdk import Call
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.observation.node_shutdown import ShutdownType
+from es_operator.observation.state import InitialRestore
 
 
 class ExcludeFromAllocation(Call, frozen=True):
@@ -182,6 +183,13 @@ class KeepClaim(Call, frozen=True):
 
     claim: str
     uid: str
+
+
+class RecordInitialRestore(Call, frozen=True):
+    """Record the end of the initial restore on PVCs, given by name and UID."""
+
+    claims: tuple[tuple[str, str], ...]
+    record: InitialRestore
 
 
 class RecordOnClaims(Call, frozen=True):

@@ -26,6 +26,7 @@ from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState,
 from es_operator.observation.environment import AuxiliaryObject, Environment, LegacyOptions
 from es_operator.observation.layout import Layout, NodeGroup
 from es_operator.observation.repositories import RepositoryObservation
+from es_operator.observation.restore import RestoreReport
 from es_operator.observation.state import ClusterRecord, KeystoreState, TakeoverRecord
 from es_operator.observation.takeover import Source
 from es_operator.observation.tls import NO_TLS, TlsObservation
@@ -75,7 +76,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
     now: float = 0.0
     s3: RepositoryObservation = RepositoryObservation()
     initial_restore_phase: str = ""
-    """The phase of the ElasticsearchRestore for spec.restoreFrom; empty if there is none."""
+    """The phase of the ElasticsearchRestore that the cluster was created for; empty if there is none."""
     was_restored: bool = False
     """Whether an ElasticsearchRestore into this cluster has succeeded."""
     is_restoring: bool = False
@@ -95,6 +96,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
     """The snapshots and restores that are requested or running."""
     reported_operations: frozenset[OperationType] = frozenset()
     """The types of the operations that were running."""
+    restore_report: RestoreReport = RestoreReport()
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""

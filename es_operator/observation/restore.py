@@ -7,6 +7,7 @@ from collections.abc import Collection, Mapping
 from msgspec import Struct
 
 from common.sdk import BaseResult, Destination
+from es_operator.api.snapshots import IndexSchedule
 
 INTERNAL_PREFIXES = (".", "ilm-history-", "security-auditlog-", "top_queries-")
 """The names that servers, their plugins and Kibana use. A restore skips those that conflict with a live index."""
@@ -29,6 +30,18 @@ class RestoreResult(BaseResult, frozen=True, kw_only=True):
     feature_states: tuple[str, ...] = ()
     skipped: tuple[str, ...] = ()
     """What the patterns matched but was not restored, each with the reason; as many as fit."""
+    parts: tuple[str, ...] = ()
+    """What a recovery took from each snapshot; as many as fit."""
+    ancestry: str = ""
+
+
+class RestoreReport(Struct, frozen=True, kw_only=True):
+    """What the ElasticsearchRestore of a new cluster says in its status."""
+
+    name: str = ""
+    parts: tuple[str, ...] = ()
+    skipped: tuple[str, ...] = ()
+    ancestry: str = ""
 
 
 class SnapshotLocation(Struct, frozen=True, kw_only=True):
@@ -41,6 +54,30 @@ class SnapshotLocation(Struct, frozen=True, kw_only=True):
     key: str = ""
     earlier_paths: bool = False
     """`base_path` ends in the resource's UID, so the same cluster may have snapshots under earlier ones."""
+    cluster_id: str = ""
+    """The UUID of the cluster that took the snapshots, if that still exists."""
+    schedules: tuple[IndexSchedule, ...] = ()
+    """The schedules that took them, as far as they are known."""
+
+
+class SourceRepository(Struct, frozen=True, omit_defaults=True):
+    """One repository of a recovery."""
+
+    path: str
+    until: str = ""
+    """Later snapshots of an ancestor are not part of the data."""
+    destination: Destination | None = None
+    """None for the bucket of the Job."""
+    client: str = ""
+
+
+class Recovery(Struct, frozen=True, kw_only=True):
+    """What a restore Job needs to know to fill a cluster that has never been open to clients."""
+
+    closed_since: str
+    sources: tuple[SourceRepository, ...] = ()
+    ancestry: str = ""
+    left_out: tuple[str, ...] = ()
 
 
 class SnapshotContents(Struct, frozen=True, kw_only=True):
@@ -58,6 +95,8 @@ class LiveIndex(Struct, frozen=True, kw_only=True):
 
     closed: bool = False
     aliases: tuple[str, ...] = ()
+    created: float = 0.0
+    """Seconds since the epoch; 0 if unknown. A restored index keeps the time of its original."""
 
 
 class Inventory(Struct, frozen=True, kw_only=True):
@@ -97,6 +136,7 @@ class RecoverySource(Struct, frozen=True):
     """Where a shard is recovered from. The repository is empty unless that is a snapshot."""
 
     repository: str = ""
+    snapshot: str = ""
 
 
 class _Size(Struct, frozen=True):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Literal
 
 import msgspec
 from msgspec import Struct, field
@@ -18,6 +19,9 @@ ABANDONED_MASTERS_KEY = "given-up-masters"
 TAKEOVER_KEY = "takeover"
 KEPT_SETTINGS_KEY = "kept-settings"
 SUSPENDED_KEY, RESTART_KEY = "bootstrap-suspended", "bootstrap-restart"
+INITIAL_RESTORE_KEY = "initial-restore"
+INITIAL_RESTORE_ANNOTATION = "triad.dev/initial-restore"
+"""The copy of that ConfigMap entry on the PVCs."""
 
 
 class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -69,6 +73,31 @@ class TakeoverRecord(Struct, frozen=True, omit_defaults=True):
     committed: bool = False
 
 
+class InitialRestore(Struct, frozen=True, kw_only=True):
+    """The state of the restore that a cluster was created for."""
+
+    phase: Literal["Pending", "Restored", "Skipped"] = "Pending"
+    since: str = ""
+    """When the cluster was first created. An index that is older can only have come from a snapshot."""
+    ancestry: str = ""
+    """Whose data was restored, as snapshot Jobs take it."""
+
+    @property
+    def pending(self) -> bool:
+        """Whether the cluster has never been open to clients."""
+        return self.phase == "Pending"
+
+
+def encode_initial_restore(record: InitialRestore | None, name: str) -> dict[str, str]:
+    """Encode the record as a ConfigMap entry or annotation."""
+    return {} if record is None else {name: msgspec.json.encode(record).decode()}
+
+
+def decode_initial_restore(entries: Mapping[str, str], name: str) -> InitialRestore | None:
+    """Decode the record. An unreadable one counts as lost."""
+    return decode_or_none(entries[name], InitialRestore) if name in entries else None
+
+
 class KeptSettings(Struct, frozen=True, rename="camel"):
     """What the pods of a node group start with while its upgrade waits."""
 
@@ -97,6 +126,7 @@ class ClusterRecord(Struct, frozen=True):
     takeover: TakeoverRecord | None = None
     kept_settings: dict[str, KeptSettings] = field(default_factory=dict)
     """By node group, for a workload that is recreated."""
+    initial_restore: InitialRestore | None = None
 
 
 def decode_kept_settings(data: Mapping[str, str]) -> dict[str, KeptSettings]:

@@ -12,7 +12,7 @@ from common.resources.renamed import RenamedFields
 from common.sdk import ObservedPVC
 from common.workload.volume_refresh import VolumeRefresh
 from es_operator.api.versions import Version
-from es_operator.observation.state import TLS_OFF, TlsConfig
+from es_operator.observation.state import TLS_OFF, InitialRestore, TlsConfig
 
 
 class Workload(Struct, frozen=True):
@@ -124,3 +124,4 @@ class Pvc(ObservedPVC, frozen=True, kw_only=True):
     """Whether the operator drained its node in order to remove it."""
     record: str = ""
     """Its copy of the cluster's record."""
+    initial_restore: InitialRestore | None = None

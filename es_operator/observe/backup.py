@@ -8,8 +8,11 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.sdk import CustomResource, Job, Key, ObjectMeta, Pod, SnapshotOutcome, World
-from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
+from common.snapshot.copies.observation import CopyPod
+from common.snapshot.copies.observe import with_copies
+from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills, ObservedSnapshots
 from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, read_result, snapshot_outcome
+from common.snapshot.restore import CREATED_BY_RESTORE, initial_restore_name
 from common.snapshot.result import decode_result
 from common.snapshot.search import BackupSearch
 from common.snapshot.search_observe import observe_search, schedule_locations
@@ -19,7 +22,7 @@ from es_operator.api.snapshots import SnapshotSummary
 from es_operator.objects.backup import RESTORE_APPLICATION, SNAPSHOT_APPLICATION, job_pod_template, with_node_user
 from es_operator.objects.names import OPERATOR
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
-from es_operator.observation.restore import RestoreResult
+from es_operator.observation.restore import RestoreReport, RestoreResult
 
 
 def _parse_snapshot_result(message: str, schedule: str) -> SnapshotOutcome[SnapshotSummary] | None:
@@ -66,6 +69,21 @@ def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
     )
 
 
+def with_scheduled_copies(
+    snapshots: ObservedSnapshots[SnapshotSummary],
+    resource: CustomResource,
+    hub: v1.ElasticsearchClusterSpec,
+    world: World,
+) -> ObservedSnapshots[SnapshotSummary]:
+    """Add the copies. The nodes must be able to read what a Job writes to a PVC."""
+    labels = names.labels(OPERATOR, SNAPSHOT_APPLICATION, resource.kind.key, resource.metadata.name)
+    destinations = [to for s in hub.snapshots if s.copy is not None for to in (s.destination, s.copy.destination)]
+    pod = job_pod_template(hub) if destinations else {}
+    for destination in destinations:
+        pod = with_node_user(pod, destination)
+    return with_copies(snapshots, resource, world, hub.snapshots, CopyPod("es_operator", labels, pod, hub.jobs))
+
+
 def observe_backup_search(
     key: Key, resource: CustomResource, hub: v1.ElasticsearchClusterSpec, world: World
 ) -> BackupSearch:
@@ -83,6 +101,41 @@ def observe_backup_search(
 
 def was_restored(cluster: ObjectMeta, world: World) -> bool:
     """Whether a restore into this cluster, and not into an earlier one of its name, has succeeded."""
+    return bool(_successful_restores(cluster, world))
+
+
+def _successful_restores(cluster: ObjectMeta, world: World) -> list[CustomResource]:
+    """Return them in the order of their completion."""
     restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
     succeeded = (restore for restore in restores if restore.status.get("phase") == "Succeeded")
-    return any(restore.status.get("completionTime", "") >= cluster.creation_timestamp for restore in succeeded)
+    own = (restore for restore in succeeded if restore.status.get("completionTime", "") >= cluster.creation_timestamp)
+    return sorted(own, key=lambda restore: restore.status.get("completionTime", ""))
+
+
+def _initial_restore(cluster: ObjectMeta, world: World) -> CustomResource | None:
+    """Return the restore for spec.restoreFrom, or the one whose template the cluster comes from."""
+    if (own := world.resource(Key(v1_restore.KIND.key, cluster.namespace, initial_restore_name(cluster)))) is not None:
+        return own
+    restores = world.runs(v1_restore.KIND, cluster.namespace, cluster.name)
+    return next((one for one in restores if one.metadata.uid == cluster.annotations.get(CREATED_BY_RESTORE)), None)
+
+
+def initial_restore_phase(cluster: ObjectMeta, world: World) -> str:
+    """Return the phase of the restore that the cluster was created for; empty if there is none."""
+    restore = _initial_restore(cluster, world)
+    return "" if restore is None else str(restore.status.get("phase", "Pending"))
+
+
+def observe_restore_report(cluster: ObjectMeta, world: World) -> RestoreReport:
+    """Observe the restore that the cluster was created for or, if that has failed, the first that has succeeded."""
+    restore = _initial_restore(cluster, world)
+    if restore is None or restore.status.get("phase") == "Failed":
+        restore = next(iter(_successful_restores(cluster, world)), restore)
+    if restore is None:
+        return RestoreReport()
+    return RestoreReport(
+        name=restore.metadata.name,
+        parts=tuple(restore.status.get("parts", ())),
+        skipped=tuple(restore.status.get("skipped", ())),
+        ancestry=restore.status.get("ancestry", ""),
+    )

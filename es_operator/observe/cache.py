@@ -15,13 +15,12 @@ from common.kube import resource as kinds
 from common.operations.observe import observe_operations
 from common.sdk import CustomResource, Destination, Key, World
 from common.snapshot.observe import observe_snapshot_jobs
-from common.snapshot.restore import initial_restore_name
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
 from common.workload.manifests import decode_or, has_previous_owner
 from common.workload.names import APPLICATION as APPLICATION_LABEL
 from common.workload.names import MANAGED_BY
 from common.workload.pvc import observe_pvc
-from es_operator.api import enterprises_v1, v1, v1_restore
+from es_operator.api import enterprises_v1, v1
 from es_operator.api.enterprises_v1_storage import class_parameters
 from es_operator.api.enterprises_v1_types import ClusterSpec
 from es_operator.api.secret_references import pod_secrets, s3_secret_names
@@ -47,7 +46,15 @@ from es_operator.observation.layout import Layout
 from es_operator.observation.repositories import key_source
 from es_operator.observation.volume_move import decode_progress, with_extra_node
 from es_operator.observation.workloads import Pvc
-from es_operator.observe.backup import SNAPSHOT_JOBS, observe_backup_search, observe_drills, was_restored
+from es_operator.observe.backup import (
+    SNAPSHOT_JOBS,
+    initial_restore_phase,
+    observe_backup_search,
+    observe_drills,
+    observe_restore_report,
+    was_restored,
+    with_scheduled_copies,
+)
 from es_operator.observe.operations import is_restoring, observe_backup_operations
 from es_operator.observe.workloads import parse_companion, parse_deployment, parse_pod, parse_stateful_set
 
@@ -62,6 +69,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
     workloads += [parse_deployment(d) for d in deployments if names.AUXILIARY_LABEL not in d.metadata.labels]
     layout = with_extra_node(names.layout_of(key, resource, hub), decode_progress(resource.metadata.annotations))
     snapshots = observe_snapshot_jobs(key, resource, world, s3_secret_names(hub), SNAPSHOT_JOBS)
+    snapshots = with_scheduled_copies(snapshots, resource, hub, world)
     return Observation(
         key=key,
         resource=resource.kind.resource,
@@ -89,7 +97,8 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         reported_operations=reported_running(resource),
         drills=observe_drills(key, resource, world),
         now=world.now,
-        initial_restore_phase=_initial_restore_phase(resource.metadata, world) if hub.restore_from else "",
+        initial_restore_phase=initial_restore_phase(resource.metadata, world),
+        restore_report=observe_restore_report(resource.metadata, world),
         was_restored=was_restored(resource.metadata, world),
         is_restoring=is_restoring(key, world),
         backup_search=observe_backup_search(key, resource, hub, world),
@@ -100,11 +109,6 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         edited=resource.submitted is None
         and 0 < (resource.status.get("observedGeneration") or 0) < resource.metadata.generation,
     )
-
-
-def _initial_restore_phase(cluster: kube.ObjectMeta, world: World) -> str:
-    restore = world.resource(Key(v1_restore.KIND.key, cluster.namespace, initial_restore_name(cluster)))
-    return "" if restore is None else str(restore.status.get("phase", "Pending"))
 
 
 def _auxiliary_objects(
@@ -139,6 +143,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
         bootstrap=state.BootstrapState(state.SUSPENDED_KEY in data, data.get(state.RESTART_KEY, "")),
         takeover=decode_or(data[state.TAKEOVER_KEY], state.TakeoverRecord()) if state.TAKEOVER_KEY in data else None,
         kept_settings=state.decode_kept_settings(data),
+        initial_restore=state.decode_initial_restore(data, state.INITIAL_RESTORE_KEY),
     )
 
 
@@ -153,7 +158,16 @@ def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
     drained = found.metadata.annotations.get(names.DRAINED_ANNOTATION) == found.metadata.uid
     record = found.metadata.annotations.get(names.CLUSTER_RECORD_ANNOTATION, "")
     volume = msgspec.structs.asdict(observe_pvc(found))
-    return Pvc(**volume, group=group, node=node, created=created, of_pod=of_pod, drained=drained, record=record)
+    return Pvc(
+        **volume,
+        group=group,
+        node=node,
+        created=created,
+        of_pod=of_pod,
+        drained=drained,
+        record=record,
+        initial_restore=state.decode_initial_restore(found.metadata.annotations, state.INITIAL_RESTORE_ANNOTATION),
+    )
 
 
 def _keystore_state(found: kube.Object | None) -> state.KeystoreState | None:

@@ -19,6 +19,7 @@ from es_operator.observation.config import (
     read_ledger,
     read_record_error,
 )
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observe.cache import find_cluster, observe_cached
 from es_operator.observe.cluster import current_credentials, ready_addresses
 from es_operator.rules.config_ownership import recovered_ledger
@@ -66,6 +67,8 @@ async def config_client(
         raise _NotReady("is hibernated")
     if cluster.hub.paused or not addresses or not cluster.cluster_uuid:
         raise _NotReady("is paused" if cluster.hub.paused else "is not running yet")
+    if is_closed(cluster):
+        raise _NotReady("waits for its initial restore")
     if world.offline:
         raise Unreachable("its Secrets cannot be read")
     async with connect(addresses, await current_credentials(*found, world)) as client:

@@ -17,6 +17,7 @@ from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.snapshots import RestoreSource
 from es_operator.objects.repository_needs import recorded_access
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.repositories import (
     CA_KEY,
     PROBE_APPLICATION,
@@ -64,8 +65,10 @@ def _digest(certificates: bytes | None) -> str:
 
 def _requested(observed: Observation, world: World) -> Iterator[Destination | None]:
     namespace, name = observed.key.namespace, observed.key.name
-    if observed.hub.restore_from is not None and not observed.cluster_uuid:
+    if observed.hub.restore_from is not None and (not observed.cluster_uuid or is_closed(observed)):
         yield _source_destination(observed.hub.restore_from, namespace, name, world)
+    if is_closed(observed):
+        yield from (found.location.destination for found in observed.backup_search.results or ())
     for restore in _unfinished(v1_restore.KIND, namespace, name, world):
         yield _source_destination(restore.source, namespace, name, world)
     for snapshot in _unfinished(v1_snapshot.KIND, namespace, name, world):

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import msgspec
+from msgspec.structs import replace
 
 from common.sdk import CustomResource, Destination, Key, World
 from common.snapshot.arguments import default_destination
 from es_operator.api import v1_snapshot
+from es_operator.api.snapshots import IndexSchedule
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.client.cluster import RequestFailed, Unreachable, connect
 from es_operator.objects.backup import repository_for
-from es_operator.observation.restore import Recoveries, SnapshotLocation
+from es_operator.observation.recovery_sources import RecoverySources, destination_id
+from es_operator.observation.restore import Recoveries, SnapshotLocation, SourceRepository
 from es_operator.observe.cache import find_cluster, observe_cached
 from es_operator.observe.cluster import current_credentials, ready_addresses
 
@@ -35,7 +40,25 @@ def locate_snapshot(spec: ElasticsearchRestoreSpec, namespace: str, world: World
             return _cluster_location(*found, destination, source.key or "")
     if destination is None:
         return f"The snapshot location is unknown. Set spec.source.destination or add a schedule to {name}."
-    return _destination_location(destination, f"{namespace}/{name}", source.key or "")
+    schedules = found[1].hub.snapshots if found is not None and found[1].spec is not None else ()
+    own = tuple(schedules) if _is_scheduled(destination, schedules) else ()
+    return replace(_destination_location(destination, f"{namespace}/{name}", source.key or ""), schedules=own)
+
+
+def _is_scheduled(destination: Destination, schedules: Sequence[IndexSchedule]) -> bool:
+    """Another cluster's schedules may have the same names and other indices."""
+    return destination_id(destination) in {destination_id(schedule.destination) for schedule in schedules}
+
+
+def locate_sources(recorded: RecoverySources, schedules: Sequence[IndexSchedule]) -> tuple[SourceRepository, ...] | str:
+    """Return the repositories that the search has selected, or a message if the cluster no longer names one."""
+    copies = [schedule.copy.readable(schedule.destination) for schedule in schedules if schedule.copy is not None]
+    destinations = [*(schedule.destination for schedule in schedules), *copies]
+    known = {destination_id(destination): destination for destination in reversed(destinations)}
+    for source in recorded.sources:
+        if source.destination not in known:
+            return f"No schedule has the destination of {source.path} any more. Delete this restore to search again."
+    return tuple(SourceRepository(one.path, one.until, known[one.destination]) for one in recorded.sources)
 
 
 def _locate_on_demand_snapshot(name: str, namespace: str, world: World) -> SnapshotLocation | str:
@@ -59,7 +82,14 @@ def _cluster_location(key: Key, cluster: CustomResource, destination: Destinatio
     path = repository_for(key, uid, destination).base_path
     access = (destination.secret_name, destination.service_account_name, destination.web_identity, destination.volume)
     earlier = path.endswith(f"/{uid}") and any(access)
-    return SnapshotLocation(destination=destination, base_path=path, key=snapshot, earlier_paths=earlier)
+    return SnapshotLocation(
+        destination=destination,
+        base_path=path,
+        key=snapshot,
+        earlier_paths=earlier,
+        cluster_id=str(cluster.status.get("clusterUUID", "")),
+        schedules=tuple(cluster.hub.snapshots) if cluster.spec is not None else (),
+    )
 
 
 def _destination_location(destination: Destination, below: str, key: str) -> SnapshotLocation:
@@ -85,6 +115,6 @@ async def restore_progress(cluster: Key, resource: CustomResource, restore_uid: 
 def recovered_percent(response: object, repository: str) -> str:
     """Compute the percentage of recovered bytes from a `_recovery` response."""
     found = msgspec.convert(response, dict[str, Recoveries])
-    sizes = [s.index.size for i in found.values() for s in i.shards if s.source.repository == repository]
+    sizes = [s.index.size for i in found.values() for s in i.shards if s.source.repository.startswith(repository)]
     total = sum(s.total_in_bytes for s in sizes)
     return f"{100 * sum(s.recovered_in_bytes for s in sizes) // total}%" if total else ""

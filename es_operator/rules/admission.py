@@ -15,6 +15,7 @@ from common.operations.report import OPERATION_WAITS
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan, Reason, admitted_steps, format_names
 from es_operator.api.versions import Version
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import is_closed
 
 START_TIMEOUT_SECONDS = 1800.0
 """How long snapshots wait once a pod is ready. A shard may never start, or only the operator may be locked out."""
@@ -51,6 +52,8 @@ def with_admission(observed: Observation, plan: Plan, operation: Operation) -> P
 
 
 def _creation(observed: Observation) -> Operation | None:
+    if is_closed(observed):
+        return Operation(OperationType.CREATE, "the initial restore", started=True)
     if observed.cluster_uuid or observed.taking_over or _is_overdue(observed):
         return None
     if observed.environment.offline and observed.workloads:

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from common.control.verdict import failing
 from common.sdk import Apply, Condition, Delete, SpecFinding, Step
 from common.snapshot.arguments import default_destination
+from common.snapshot.copies.rules import copy_steps
 from common.snapshot.jobs import job_name
 from common.snapshot.observation import SNAPSHOTS_CONDITION
 from common.snapshot.rules import (
@@ -26,6 +27,7 @@ from es_operator.api.versions import Version
 from es_operator.objects.backup import snapshot_cron_job, snapshot_cron_job_name, snapshot_job, verification_job
 from es_operator.objects.repository_needs import desired_volumes
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.repositories import key_source
 from es_operator.rules.keystore import s3_keys_blocker
 from es_operator.rules.repositories import (
@@ -51,6 +53,7 @@ def snapshot_steps(observed: Observation, *, suspend: bool = False) -> Iterator[
         if not (unreachable and schedule.name in existing):
             manifest = snapshot_cron_job(observed, replace(schedule, suspend=suspended or unreachable), client)
             yield Step(Apply(manifest), f"Applying snapshot schedule {schedule.name}")
+    yield from copy_steps(observed.snapshots, suspend=suspend)
     yield from _verification_steps(observed)
     yield from delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, kept)
 
@@ -143,7 +146,7 @@ def pre_upgrade_snapshot(observed: Observation, desired: Version) -> PendingSnap
     metadata.generation, so each upgrade request gets a new snapshot. The caller applies the result's `job`. Source:
     Elasticsearch, "Upgrade Elasticsearch".
     """
-    if default_destination(observed.hub.snapshots) is None:
+    if default_destination(observed.hub.snapshots) is None or is_closed(observed):
         return None
     return require_snapshot(
         observed.snapshots,

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 
+import msgspec
 from msgspec.structs import replace
 
-from common.sdk import Apply, Plan, Refused, Step
+from common.sdk import Apply, Plan, Refused, Step, timestamp
 from common.snapshot.arguments import default_destination, without_empty
+from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
 from common.snapshot.rules import delete_obsolete_drills, schedules_with_drills
 from common.snapshot.search import Application, Origin
@@ -20,28 +23,34 @@ from es_operator.objects.backup import cron_job_prefix
 from es_operator.objects.restore import drill_cron_job
 from es_operator.observation.calls import AskForRestore
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import exists, initial_restore
+from es_operator.observation.recovery_sources import SOURCES_ANNOTATION, RecordedSource, RecoverySources, destination_id
 from es_operator.observation.upgrade import Release
 from es_operator.rules.backup import usable_schedules
+from es_operator.rules.initial_restore import needs_another_attempt
+from es_operator.rules.repositories import unsupported_destination
 
 ELASTICSEARCH = Application(package="es_operator", reference="es", takes_over_prefix=False)
-"""Two clusters that write to one repository corrupt it, so only the user can say that its owner is gone."""
+"""Two clusters that write to one repository corrupt it, so a successor gets its own."""
 
 
 def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     """Create the ElasticsearchRestore for spec.restoreFrom, which then waits for the first master.
 
-    It is never created once any trace of the cluster exists, because it would overwrite newer data. It must therefore
-    be the first step. Raises Refused if the source is unknown, since the cluster would otherwise stay empty.
+    It is never created for a cluster that has been open to clients, because it would overwrite newer data. Raises
+    Refused if the source is unknown, since the cluster would otherwise stay empty.
     """
     requested, found = observed.hub.restore_from, observed.backup_search.newest
-    if requested is None or _exists(observed):
+    if requested is None or (exists(observed) and not needs_another_attempt(observed)):
         return ()
     _require_support(observed, requested)
+    annotations = {}
     if requested.optional:
         if found is None:
             return ()
         destination = replace(found.location.destination, prefix=found.backup.prefix)
-        requested = replace(requested, optional=False, destination=destination, key=found.backup.name)
+        requested = replace(requested, optional=False, destination=destination, before=timestamp(observed.now))
+        annotations[SOURCES_ANNOTATION] = msgspec.json.encode(_recovery_sources(observed)).decode()
     source = without_nulls(to_unstructured(_resolve_source(observed, requested)))
     del source["optional"]
     contents = without_empty({field: source.pop(field) for field in ("indices", "includeGlobalState", "featureStates")})
@@ -49,8 +58,26 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
         # A new node creates system indices, from 8.18 also the security index. None of them holds anything to save.
         contents |= {"featureStates": [ALL_FEATURE_STATES], "skipSafetySnapshot": True}
     name, spec = initial_restore_name(observed.meta), {"clusterName": observed.key.name, "source": source, **contents}
-    call = AskForRestore(name, initial_restore_manifest(KIND.resource, observed.resource, observed.meta, spec))
+    manifest = json.loads(initial_restore_manifest(KIND.resource, observed.resource, observed.meta, spec))
+    manifest["metadata"] |= without_empty({"annotations": annotations})
+    call = AskForRestore(name, json.dumps(manifest, sort_keys=True))
     return (Step(call, f"Creating ElasticsearchRestore {name} for spec.restoreFrom"),)
+
+
+def _recovery_sources(observed: Observation) -> RecoverySources:
+    """Return what the search has selected. A second copy that the nodes cannot read counts only if it is the newest."""
+    search = observed.backup_search
+    sources: list[RecordedSource] = []
+    left_out = []
+    for source in search.decision.sources:
+        location = search.locations[source.destination]
+        unsupported = unsupported_destination(observed, location.destination, writes=False)
+        if sources and location.role == "copy" and unsupported is not None:
+            left_out.append(f"Snapshots in {location.url}: {unsupported.message}")
+        else:
+            sources.append(RecordedSource(destination_id(location.destination), source.newest.prefix, source.until))
+    ancestry = encode_ancestry(search.decision.ancestry) or ""
+    return RecoverySources(tuple(sources), ancestry, tuple(dict.fromkeys(left_out)))
 
 
 def _restores_everything(observed: Observation, requested: RestoreFrom) -> bool:
@@ -58,14 +85,10 @@ def _restores_everything(observed: Observation, requested: RestoreFrom) -> bool:
     return supported and not requested.feature_states and set(requested.indices) <= {"*", "_all"}
 
 
-def _exists(observed: Observation) -> bool:
-    return bool(observed.workloads or observed.claims or observed.record is not None or observed.cluster_uuid)
-
-
 def await_backup_search(observed: Observation) -> Plan | None:
     """Create nothing for an optional restore until it is known whether there is a backup."""
     requested = observed.hub.restore_from
-    if requested is None or not requested.optional or _exists(observed):
+    if requested is None or not requested.optional or exists(observed):
         return None
     _require_support(observed, requested)
     return await_search(observed.backup_search) if observed.backup_search.results is None else None
@@ -81,9 +104,14 @@ def data_origin(observed: Observation) -> Origin:
     requested = observed.hub.restore_from
     if observed.hub.paused:
         return "undecided"
-    if observed.was_restored or observed.takeover_record is not None:
+    if (record := initial_restore(observed)) is not None:
+        if record.pending:
+            return "optional" if requested is not None and requested.optional else "undecided"
+        if record.phase == "Skipped" and not observed.was_restored:
+            return "empty"
+    if record is not None or observed.was_restored or observed.takeover_record is not None:
         return "data"
-    if requested is None or (_exists(observed) and not observed.initial_restore_phase):
+    if requested is None or (exists(observed) and not observed.initial_restore_phase):
         return "empty"
     return "optional" if requested.optional else "undecided"
 

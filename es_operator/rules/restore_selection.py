@@ -8,8 +8,9 @@ names, and one conflict makes the server reject the whole restore. Sources: Rest
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
+from common.snapshot.coverage import in_scope
 from es_operator.api.snapshots import ALL_FEATURE_STATES, NO_FEATURE_STATES
 from es_operator.api.versions import Version
 from es_operator.observation.auth import SECURITY_INDEX
@@ -20,6 +21,7 @@ FIRST_WITH_FEATURE_STATES_ONLY = Version(8, 0, 0)
 IN_CLUSTER = "the cluster has its own"
 PROTECTED = "protected by the security plugin"
 NOT_IN_SNAPSHOT = "not in the snapshot"
+GLOBAL_STATE = "global state"
 # ILM puts a prefix such as shrink-abcd- before the name. OpenSearch puts no date in it.
 _BACKING_INDEX = re.compile(r"(?:.*?-)??\.[df]s-(.+?)(?:-\d{4}\.\d\d\.\d\d)?-\d{6}")
 
@@ -33,15 +35,18 @@ def select(
     *,
     renames: bool = False,
     protect_plugins: bool = False,
+    parts: Collection[str] | None = None,
 ) -> Selection:
     """Return what to restore. `protect_plugins` also skips the system indices of OpenSearch's plugins.
 
     Only wildcards skip anything. An index that is asked for by name is restored, or the server rejects it.
+    Given `parts`, it takes only those, because the others come from other snapshots.
     """
     terms = _terms(patterns)
     feature_of = {index: name for name, indices in snapshot.features.items() for index in indices}
     everything = not renames and selects_everything(patterns)
     restored_features = _features(snapshot, live, terms, features, everything=everything)
+    restored_features = tuple(name for name in restored_features if parts is None or feature_part(name) in parts)
     conflicts = _Conflicts(live)
     skipped = {t: NOT_IN_SNAPSHOT for t in terms if not t.startswith("-") and not _matches_any(t, snapshot)}
     indices: list[str] = []
@@ -52,7 +57,9 @@ def select(
         if term is None:
             continue
         named = "*" not in term or (term.startswith(".") and index != SECURITY_INDEX)
-        if term.startswith("-") or feature_of.get(index) in restored_features:
+        if parts is not None and (feature_part(feature_of[index]) if index in feature_of else name) not in parts:
+            excluded += [name, index]
+        elif term.startswith("-") or feature_of.get(index) in restored_features:
             excluded.append(index)  # given `*,-logs`, the server would still restore the data stream's backing indices
         elif index in feature_of and not (named and version < FIRST_WITH_FEATURE_STATES_ONLY):
             excluded.append(index)
@@ -77,6 +84,27 @@ def select(
 def selects_everything(patterns: Sequence[str]) -> bool:
     """Whether the patterns select all indices, apart from exclusions."""
     return all(term == "*" or term.startswith("-") for term in _terms(patterns))
+
+
+def is_selected(patterns: Sequence[str], name: str) -> bool:
+    """Whether the patterns select an index or a data stream."""
+    return in_scope(name, _terms(patterns))
+
+
+def part_of(index: str, data_streams: Collection[str]) -> str:
+    """Return the part of a snapshot that an index belongs to: its data stream if the snapshot has that, or itself."""
+    stream = data_stream_of(index)
+    return stream if stream is not None and stream in data_streams else index
+
+
+def feature_part(feature: str) -> str:
+    """Return the name of a feature state as a part."""
+    return f"feature state {feature}"
+
+
+def is_state(part: str) -> bool:
+    """Whether a part is the global state or a feature state. The name of an index has no space."""
+    return " " in part
 
 
 def data_stream_of(index: str) -> str | None:

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.sdk import Call, Condition, Gate, OperationType, Plan, Reason, format_names, timestamp, wait
-from common.snapshot.restore import initial_restore_name
 from common.snapshot.rules import (
     drill_condition,
     drill_status,
@@ -19,6 +18,7 @@ from common.snapshot.rules import (
 )
 from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation
+from es_operator.observation.initial_restore import is_closed
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules import remediation
@@ -28,6 +28,7 @@ from es_operator.rules.companions import companion_conditions, kibana_status
 from es_operator.rules.conditions import advisory_conditions
 from es_operator.rules.disks import flood_stage, volume_full
 from es_operator.rules.drain import await_termination, terminating_drained_nodes
+from es_operator.rules.initial_restore import RESTORING, awaited_restore, initial_restore_status
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.overrides import skipped_rules_condition
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
@@ -45,6 +46,7 @@ _EXPECTED_REASONS = frozenset({
 """Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
 HEALTH_POLL_SECONDS = 40.0  # so that a full disk is reported within a minute; a poll makes up to seven requests
 RECOVERY_POLL_SECONDS = 5.0  # while shards are recovering or moving
+FAILED_RESTORE_POLL_SECONDS = 15.0  # no watch reports that it was deleted for a retry
 
 
 def cluster_phase(observed: Observation) -> str:
@@ -84,6 +86,7 @@ def cluster_status(observed: Observation, plan: Plan) -> dict[str, object]:
         "pendingNodes": pending_nodes(observed, plan)[:MAX_PENDING_NODES],
         **drill_status(observed.drills),
         **kibana_status(observed),
+        **initial_restore_status(observed),
     }
 
 
@@ -198,6 +201,8 @@ def _available(observed: Observation) -> Condition:
     health = cluster_health(observed)
     if observed.rejected:
         return Condition("Available", "Unknown", "NotLetIn", "The nodes respond but reject the operator's password")
+    if health != UNKNOWN and is_closed(observed) and (restore := awaited_restore(observed)) is not None:
+        return Condition("Available", "False", restore.code, restore.message)
     if health in ("green", "yellow"):
         return Condition("Available", "True", "Answering", "Every shard has a started copy")
     if (full := volume_full(observed)) is not None:
@@ -227,7 +232,7 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
     if first is not None and observed.cluster_uuid:
         return Condition("Degraded", "True", first.code, first.message)
     available = _available(observed)
-    if available.status == "False" and observed.cluster_uuid:
+    if available.status == "False" and available.reason != RESTORING and observed.cluster_uuid:
         return Condition("Degraded", "True", available.reason, available.message)
     if (down := _nodes_down(observed)) is not None:
         return Condition("Degraded", "True", down.code, down.message)
@@ -272,24 +277,12 @@ def monitor_health(observed: Observation) -> Plan:
         return absent
     if observed.health is None:
         return Plan(requeue_after=RECOVERY_POLL_SECONDS)
-    if (restoring := _await_initial_restore(observed)) is not None:
-        return restoring
+    if (restore := awaited_restore(observed)) is not None:
+        delay = RECOVERY_POLL_SECONDS if restore.code == RESTORING else FAILED_RESTORE_POLL_SECONDS
+        return wait(restore.code, restore.message, delay)
     if observed.health.status == "red":
         message = f"{remediation.describe_unassigned_primaries(observed)}. {remediation.red_health_advice(observed)}."
         return Plan(reasons=(Reason("Red", message),), requeue_after=RECOVERY_POLL_SECONDS * 3)
     if going := terminating_drained_nodes(observed):
         return await_termination(observed, going)
     return Plan(requeue_after=RECOVERY_POLL_SECONDS if observed.health.busy else HEALTH_POLL_SECONDS)
-
-
-def _await_initial_restore(observed: Observation) -> Plan | None:
-    """A cluster with spec.restoreFrom is green while it is still empty, but does not match its spec yet."""
-    phase, name = observed.initial_restore_phase, initial_restore_name(observed.meta)
-    if observed.hub.restore_from is None or phase in ("", "Succeeded"):
-        return None
-    if phase == "Failed":
-        message = (
-            f"ElasticsearchRestore {name} for spec.restoreFrom failed. To retry, create another, then delete this one."
-        )
-        return wait("RestoreFailed", message, HEALTH_POLL_SECONDS)
-    return wait("Restoring", f"Waiting for ElasticsearchRestore {name}", RECOVERY_POLL_SECONDS)

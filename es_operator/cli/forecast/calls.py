@@ -28,6 +28,7 @@ InertCall = (
     calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
     | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
+    | calls.RecordInitialRestore
     | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.DropAuthority | tls.Trust
 )  # fmt: skip
 """These change nothing in the model."""

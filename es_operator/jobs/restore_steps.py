@@ -1,0 +1,184 @@
+"""Registers a repository for reading, selects from one snapshot, and starts its restore."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Collection, Sequence
+from itertools import accumulate
+
+import msgspec
+from msgspec.structs import replace
+
+from common.sdk import Failure
+from common.snapshot.storage import bucket_config_of
+from es_operator.api.snapshots import NO_FEATURE_STATES
+from es_operator.api.versions import Version
+from es_operator.client.restore_target import read_inventory
+from es_operator.client.snapshots import REQUEST_REJECTED, SnapshotClient, SnapshotInfo
+from es_operator.jobs import safety
+from es_operator.jobs.repository import (
+    ensure_repository,
+    repository_settings,
+)
+from es_operator.jobs.restore_request import RestoreRequest
+from es_operator.observation.auth import SECURITY_INDEX
+from es_operator.observation.restore import Inventory, Selection, SourceRepository
+from es_operator.rules.restore_selection import select
+
+log = logging.getLogger(__name__)
+SNAPSHOT_MISSING, INDEX_EXISTS = "SnapshotMissing", "IndexExists"
+FEATURE_STATES_UNSUPPORTED, GLOBAL_STATE_UNSUPPORTED = "FeatureStatesUnsupported", "GlobalStateUnsupported"
+INDEX_PROTECTED, NOTHING_TO_RESTORE = "IndexProtected", "NothingToRestore"
+TWO_WRITE_INDICES = "more than one write index"
+NODE_FILTER_SETTINGS = [
+    f"index.routing.allocation.{kind}.{by}"
+    for kind in ("require", "include", "exclude")
+    for by in ("_name", "_id", "_ip", "_host", "_host_ip", "_publish_ip")
+]
+"""Index settings that name nodes of the source cluster. If restored, they would leave shards unassigned."""
+DRILL_IGNORED_SETTINGS = ["index.routing.allocation.*", "index.lifecycle.*"]
+"""A drill's only node has to take every shard, and ILM must not delete or shrink an index before it is verified."""
+ALLOCATION_SETTINGS = ("enable", "awareness.*", "exclude.*", "include.*", "require.*")
+"""Settings to reset after restoring global state: the source cluster may have been draining a node."""
+
+
+async def register_source(
+    snapshots: SnapshotClient, request: RestoreRequest, name: str, source: SourceRepository
+) -> None:
+    """Register a repository as read-only, because it may have only one writer."""
+    if source.destination is None:
+        place = request.place
+        settings = repository_settings(place, source.path, request.client)
+    else:
+        place = bucket_config_of(source.destination, "")
+        settings = repository_settings(place, source.path, source.client)
+    await ensure_repository(snapshots, name, settings | {"readonly": "true"}, provider=place.provider)
+
+
+def fitting_lines(lines: Sequence[str], max_bytes: int) -> tuple[str, ...]:
+    """Return as many lines as the termination message has room for, and log the others."""
+    fitting = sum(size <= max_bytes for size in accumulate(len(msgspec.json.encode(line)) for line in lines))
+    if fitting == len(lines):
+        return tuple(lines)
+    log.info("The status has no room for part of the result", extra={"lines": lines[fitting:]})
+    return (*lines[:fitting], f"{len(lines) - fitting} more; see the log of the Job")
+
+
+def select_snapshot(found: Sequence[SnapshotInfo], request: RestoreRequest, base: str) -> SnapshotInfo:
+    """Return the named snapshot, or else the newest successful one, with data if any of them has some."""
+    before = request.cutoff
+    if not request.key:
+        found = [s for s in found if s.state == "SUCCESS" and not s.snapshot.startswith(safety.PREFIX)]
+    candidates = [s for s in found if s.taken < before]
+    if not candidates:
+        missing = f"Snapshot {request.key} was not found" if request.key else "No successful snapshot was found"
+        raise Failure(SNAPSHOT_MISSING, f"{missing} in {request.place.bucket}/{base}")
+    return ([s for s in candidates if not s.empty] or candidates)[-1]
+
+
+def select_contents(
+    chosen: SnapshotInfo,
+    live: Inventory,
+    version: Version,
+    request: RestoreRequest,
+    parts: Collection[str] | None = None,
+    *,
+    protect_plugins: bool = False,
+) -> Selection:
+    """Return what the request takes from the snapshot. A drill may replace the system indices of its own node."""
+    if request.drill:
+        live = replace(live, features=dict.fromkeys(live.features, frozenset()))
+    patterns, features, renames = request.indices, request.feature_states, bool(request.rename_pattern)
+    return select(
+        chosen.contents,
+        live,
+        version,
+        patterns,
+        features,
+        renames=renames,
+        protect_plugins=protect_plugins,
+        parts=parts,
+    )
+
+
+async def start_restore(
+    snapshots: SnapshotClient,
+    request: RestoreRequest,
+    chosen: SnapshotInfo,
+    parts: Collection[str] | None = None,
+    restored: Collection[str] = (),
+    *,
+    aliases: bool = True,
+) -> Selection:
+    """Start the restore. If the server rejects it, try again for as long as that leads to a different selection.
+
+    A new node creates its own indices at any moment, and the security plugin does not reveal which ones it protects.
+    The indices that an earlier attempt has `restored` are not the cluster's own.
+    """
+    tried: list[Selection] = []
+    refusal, forbidden = None, False
+    while True:
+        live = (await read_inventory(snapshots)).without(restored)
+        selection = select_contents(chosen, live, snapshots.version, request, parts, protect_plugins=forbidden)
+        if refusal is not None and selection in tried:
+            raise _with_remedy(refusal, snapshots.version)
+        tried.append(selection)
+        if not (selection.indices or selection.features or request.global_state):
+            return selection
+        body = _restore_body(request, chosen, selection, snapshots.version)
+        if not aliases:
+            body["include_aliases"] = False
+        try:
+            await snapshots.restore(request.repository, chosen.snapshot, body)
+        except Failure as refused:
+            if refused.reason != REQUEST_REJECTED:
+                raise
+            refusal, forbidden = refused, forbidden or _is_forbidden(refused, snapshots.version)
+        else:
+            return selection
+
+
+def _restore_body(
+    request: RestoreRequest, chosen: SnapshotInfo, selection: Selection, version: Version
+) -> dict[str, object]:
+    body: dict[str, object] = {
+        "indices": selection.expression,
+        "ignore_unavailable": True,
+        "partial": chosen.state == "PARTIAL" and bool(request.key),
+        "include_global_state": request.global_state,
+        "ignore_index_settings": DRILL_IGNORED_SETTINGS if request.drill else NODE_FILTER_SETTINGS,
+    }
+    if version.has_feature_states:
+        # Otherwise global state replaces the live system indices, whatever `indices` and the renaming say.
+        body["feature_states"] = list(selection.features) or [NO_FEATURE_STATES]
+    if request.rename_pattern:
+        # An alias on both the old and the renamed index would double what searches find.
+        body |= {"rename_pattern": request.rename_pattern, "rename_replacement": request.rename_replacement}
+        body["include_aliases"] = False
+    if request.drill:
+        body["index_settings"] = {"index.number_of_replicas": 0}
+    return body
+
+
+def _is_forbidden(refused: Failure, version: Version) -> bool:
+    return version.is_opensearch and "security_exception" in refused.message
+
+
+def _with_remedy(refused: Failure, version: Version) -> Failure:
+    if "open index with same name" in refused.message:
+        return Failure(INDEX_EXISTS, f"{refused.message}. Delete the index or set spec.rename.")
+    if TWO_WRITE_INDICES in refused.message:
+        return Failure(INDEX_EXISTS, f"{refused.message}. Set spec.rename, which restores no aliases.")
+    if _is_forbidden(refused, version):
+        return Failure(
+            INDEX_PROTECTED,
+            f"OpenSearch's security plugin rejected the restore. It never allows {SECURITY_INDEX} or other protected "
+            f"system indices: remove them from spec.indices. {refused.message}",
+        )
+    return refused
+
+
+async def reset_allocation_settings(snapshots: SnapshotClient) -> None:
+    """Remove the allocation settings that came with the global state."""
+    settings = {f"cluster.routing.allocation.{name}": None for name in ALLOCATION_SETTINGS}
+    await snapshots.request("PUT", "/_cluster/settings", {"persistent": settings})

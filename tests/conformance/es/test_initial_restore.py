@@ -1,0 +1,152 @@
+"""A cluster that is created for a restore has no client and no schedule until it has its data."""
+
+import msgspec
+import pytest
+
+from common.kube.resource import CONFIG_MAP, CRON_JOB, PVC, STATEFUL_SET
+from common.snapshot.lineage.model import Inventory, decode_ancestry
+from common.snapshot.list_program import search_result
+from common.snapshot.listing import COMPLETE, PROGRAM, StoredSnapshot
+from common.snapshot.restore import SKIP_INITIAL_RESTORE
+from common.testing.conformance.scenario import open_scenario
+from common.testing.kubernetes.documents import at, condition_of, name_of
+from common.testing.kubernetes.pods import ProcessExit
+from es_operator.api import v1_config
+from es_operator.cli import APPLICATION
+from es_operator.jobs.restore import parser
+from tests.conformance.es.adapter import ElasticsearchAdapter
+
+GIB = 1 << 30
+SERVICES = ("db-es", "extra")
+LOST = StoredSnapshot(
+    name="last", prefix="default/db/lost", time="2020-01-01T00:00:00Z", state=COMPLETE, owner_uid="lost"
+)
+
+
+class Recovering(ElasticsearchAdapter):
+    def __init__(self, kubernetes):
+        super().__init__(kubernetes)
+        self.backup = LOST
+        self.fails = False
+        self.may_serve = False
+        self.restores = []
+
+    def manifest(self):
+        manifest = super().manifest()
+        manifest["spec"] |= {"restoreFrom": {"optional": True}, "extraServices": [{"name": "extra"}]}
+        return manifest
+
+    def run_job(self, pod):
+        program = pod.container["name"]
+        if program == PROGRAM:
+            return msgspec.json.encode(search_result(Inventory(backups=(self.backup,)), "default/db")).decode()
+        if program != "restore":
+            assert self.may_serve, "a snapshot Job ran before the restore"
+            return (yield from super().run_job(pod))
+        self.restores.append(parser().parse_args([word for word in pod.container["args"] if word.startswith("--")]))
+        if self.fails:
+            raise ProcessExit('{"reason": "RestoreIncomplete"}', 2)
+        result = yield from super().run_job(pod)
+        self.may_serve = True
+        return result
+
+    def tick(self):
+        super().tick()
+        if not self.may_serve:
+            assert not any(list(self.kubernetes.endpoints(name)) for name in SERVICES)
+            assert not self.api.all(CRON_JOB)
+            assert condition_of(self.user.cluster, "Ready").get("status") != "True"
+
+
+@pytest.fixture
+def scenario():
+    with open_scenario(Recovering) as scenario:
+        yield scenario
+
+
+def snapshot_option(scenario, name):
+    (cron_job,) = scenario.kubernetes.api.all(CRON_JOB)
+    args = at(cron_job, "spec", "jobTemplate", "spec", "template", "spec", "containers", 0, "args")
+    return next((word.partition("=")[2] for word in args if word.startswith(f"--{name}=")), "")
+
+
+def fail_restore(scenario):
+    scenario.adapter.fails = True
+    scenario.user.submit()
+    assert scenario.wait(600, lambda: condition_of(scenario.user.cluster, "Stalled").get("reason") == "RestoreFailed")
+    scenario.adapter.fails = False
+    return condition_of(scenario.user.cluster, "Stalled")["message"]
+
+
+def test_recovery_survives_a_recreation_and_a_cluster_that_has_served_stays_open(scenario):
+    scenario.user.submit()
+    assert scenario.wait(600, lambda: scenario.adapter.restores)
+    scenario.request("recreate")
+    scenario.request("snapshot")
+    scenario.settle()
+    first, second = scenario.adapter.restores
+    assert first.closed_since == second.closed_since != ""
+    assert [source.path for source in second.sources] == [LOST.prefix]
+
+    scenario.kubernetes.api.delete(CONFIG_MAP, "db-es-config")
+    assert not scenario.wait(60, lambda: not list(scenario.kubernetes.endpoints("extra")))
+    scenario.request("recreate")
+    scenario.finish()
+    assert len(scenario.adapter.restores) == 2
+    assert decode_ancestry(snapshot_option(scenario, "ancestry")).forks[0].ids == ("lost",)
+
+
+def test_deleting_the_failed_restore_retries_it(scenario):
+    message = fail_restore(scenario)
+    (failed,) = scenario.kubernetes.api.all(APPLICATION.restore)
+    assert name_of(failed) in message
+    scenario.kubernetes.api.delete(APPLICATION.restore, name_of(failed))
+    scenario.settle()
+    assert scenario.user.cluster["status"]["initialRestore"]["phase"] == "Restored"
+
+
+def test_only_the_annotation_of_this_resource_opens_it_without_its_data(scenario):
+    scenario.user.annotate(SKIP_INITIAL_RESTORE, "uid-of-an-earlier-resource")
+    message = fail_restore(scenario)
+    uid = scenario.user.cluster["metadata"]["uid"]
+    assert f"{SKIP_INITIAL_RESTORE}={uid}" in message
+    scenario.adapter.may_serve = True
+    scenario.user.annotate(SKIP_INITIAL_RESTORE, uid)
+    scenario.settle()
+    assert condition_of(scenario.user.cluster, "EarlierBackupsIgnored")["status"] == "True"
+    assert not snapshot_option(scenario, "ancestry")
+
+
+def test_declared_configuration_waits(scenario):
+    fail_restore(scenario)
+    kind = v1_config.KIND.resource
+    config = {
+        "apiVersion": kind.api_version,
+        "kind": kind.kind,
+        "metadata": {"name": "c"},
+        "spec": {"clusterName": "db"},
+    }
+    scenario.user.apply(config, plan=False)
+    scenario.wait(10)
+    assert "initial restore" in condition_of(scenario.kubernetes.api.get(kind, "c"), "Synced")["message"]
+
+
+def test_cluster_from_the_template_of_a_restore_is_closed_too(scenario):
+    spec = scenario.user.manifest["spec"]
+    source = {"destination": spec["snapshots"][0]["destination"]}
+    scenario.user.run(APPLICATION.restore, {"clusterName": "db", "source": source, "template": spec})
+    assert scenario.wait(600, lambda: list(scenario.kubernetes.endpoints("db-es")))
+    assert scenario.adapter.may_serve
+
+
+def test_volumes_are_as_large_as_they_had_grown_within_the_limit(scenario):
+    scenario.adapter.backup = msgspec.structs.replace(LOST, group_volume_bytes=(("all", 30 * GIB),))
+    scenario.user.manifest["spec"]["nodeSets"][0]["storage"]["maxSize"] = "20Gi"
+    scenario.user.submit()
+    api = scenario.kubernetes.api
+    assert scenario.wait(600, lambda: api.all(PVC))
+    created = {one["metadata"]["uid"] for one in api.all(PVC) + api.all(STATEFUL_SET)}
+    assert scenario.wait(600, lambda: api.all(CRON_JOB))
+    scenario.hold()
+    assert snapshot_option(scenario, "volume") == f'["all", {20 * GIB}]'
+    assert {one["metadata"]["uid"] for one in api.all(PVC) + api.all(STATEFUL_SET)} == created

@@ -1,0 +1,68 @@
+"""A fake cluster with several repositories, whose snapshots hold the indices that it has.
+
+tests/integration/es_releases/test_recovery.py checks what it assumes against real nodes.
+"""
+
+import json
+from collections import defaultdict
+
+from common.snapshot.coverage import in_scope
+from tests.support.es.snapshot_api import DONE, Elasticsearch, error
+
+
+class RecoveryApi(Elasticsearch):
+    def __init__(self, *indices):
+        super().__init__("s3-a")
+        self.target.indices = set(indices)
+        self.stored = defaultdict(dict)
+        """The snapshots by bucket and base path."""
+        self.origins = {}
+        """The snapshot of each restored index."""
+        self.restarted = False
+        """Whether the nodes have forgotten their recoveries."""
+
+    def successor(self):
+        """Return an empty cluster with the same buckets."""
+        new = RecoveryApi()
+        new.stored = self.stored
+        new.clock = self.clock + 60
+        return new
+
+    def _answer(self, method, parts, body):
+        if parts[0] == "_snapshot" and parts[1] in self.repositories:
+            settings = self.repositories[parts[1]]["settings"]
+            self.snapshots = self.stored[settings["bucket"], settings["base_path"]]
+        if method == "DELETE" and len(parts) == 1:
+            del self.restored[parts[0]], self.origins[parts[0]]
+            self.damaged.discard(parts[0])
+            return 200, DONE
+        return super()._answer(method, parts, body)
+
+    def _asked(self, parts):
+        answer = super()._asked(parts)
+        if parts == ["_recovery"]:
+            for name, index in answer.items():
+                (shard,) = index["shards"]
+                shard["source"] = {} if self.restarted else shard["source"] | {"snapshot": self.origins[name]}
+        for name, index in answer.get("metadata", {}).get("indices", {}).items():
+            created = 1 if name in self.restored else int(self.clock + 1) * 1000
+            index["settings"] = {"index": {"creation_date": str(created)}}
+        return answer
+
+    def _take(self, name, body):
+        if len(json.dumps(body.get("metadata"), separators=(",", ":"), ensure_ascii=False).encode()) > 1024:
+            return error(400, "action_request_validation_exception", "metadata must be smaller than 1024 bytes")
+        answer = super()._take(name, body)
+        opened = {*self.target.indices, *self.restored} - self.closed
+        self.snapshots[name]["indices"] = sorted(one for one in opened if in_scope(one, body["indices"].split(",")))
+        self.snapshots[name]["write_aliases"] = dict(self.target.write_aliases)
+        return answer
+
+    def _restore(self, repository, name, body):
+        answer = super()._restore(repository, name, body)
+        aliases = self.snapshots[name]["write_aliases"] if body.get("include_aliases", True) else {}
+        for index in self.restored.keys() - self.origins.keys():
+            self.origins[index] = name
+            if index in aliases:
+                self.target.write_aliases[index] = aliases[index]
+        return answer

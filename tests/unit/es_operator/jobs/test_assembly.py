@@ -1,0 +1,186 @@
+"""A recovery takes each part from the newest snapshot that covers it."""
+
+from contextlib import suppress
+
+import msgspec
+import pytest
+
+from common.control.condition import timestamp
+from common.snapshot.api import Destination
+from common.snapshot.failure import Failure
+from common.snapshot.lineage.model import decode_ancestry
+from common.snapshot.manifest import Owner
+from common.snapshot.result import MAX_MESSAGE_BYTES
+from common.snapshot.storage import BucketConfig
+from es_operator.observation.restore import SourceRepository
+from tests.support.es.recovery_api import RecoveryApi
+from tests.unit.es_operator.jobs import test_restore
+from tests.unit.es_operator.jobs.test_backup import OWNER, _no_pauses, make_request, take  # noqa: F401
+
+PATH = "ns/c/u-1"
+
+
+async def run(es, schedule, *indices, version="8.19.0", owner=OWNER, **more):
+    return await take(es, make_request(schedule=schedule, label=schedule, indices=indices, **more), version, owner)
+
+
+async def restore(es, **more):
+    return await test_restore.restore_snapshot(es, test_restore.make_request(**more))
+
+
+async def recover(es, **more):
+    return await restore(es, closed_since=timestamp(es.clock), **more)
+
+
+def schedules(es):
+    """Return the schedule that each index was restored from."""
+    return {index: snapshot.partition("-")[2] for index, snapshot in es.origins.items()}
+
+
+async def lost_shop(version="8.19.0"):
+    es = RecoveryApi("orders", "orders-old", "customers")
+    await run(es, "nightly", version=version)
+    es.target.indices.remove("orders-old")
+    await run(es, "hourly", "orders*", version=version)
+    return es.successor()
+
+
+async def test_each_index_comes_from_its_newest_snapshot_and_a_deleted_one_stays_deleted():
+    es = await lost_shop()
+    result = await recover(es)
+    assert schedules(es) == {"orders": "hourly", "customers": "nightly"}
+    assert result.parts == (
+        "orders: snapshot 20261125t025511z-hourly of 2026-11-25T02:56:11Z",
+        "customers: snapshot 20261125t025411z-nightly of 2026-11-25T02:55:11Z",
+    )
+    assert result.skipped == (
+        "orders-old: deleted, according to a later snapshot",
+        "global state: includeGlobalState is not set",
+    )
+    assert decode_ancestry(result.ancestry).forks[0].ids == (OWNER.uid,)
+    assert es.repositories == {}
+
+
+@pytest.mark.parametrize(("known", "deleted"), [((("hourly", ["orders*"]),), True), ((), False)])
+async def test_snapshot_without_metadata_proves_a_deletion_only_if_its_schedule_is_known(known, deleted):
+    es = await lost_shop("7.2.0")
+    await recover(es, schedules=known)
+    assert es.origins.keys() - {"orders-old"} == {"orders", "customers"}
+    assert ("orders-old" not in es.origins) == deleted
+
+
+async def test_named_snapshot_is_restored_alone():
+    es = await lost_shop()
+    await recover(es, key="20261125t025511z-hourly")
+    assert schedules(es) == {"orders": "hourly"}
+
+
+async def test_drill_verifies_all_that_a_recovery_would_take():
+    es = await lost_shop()
+    es.damaged = {"customers"}
+    with pytest.raises(Failure, match=r"RestoreIncomplete.*customers"):
+        await restore(es, drill=True)
+
+
+async def test_restore_into_a_running_cluster_names_what_only_other_snapshots_have():
+    es = await lost_shop()
+    assert (await restore(es)).skipped[0].startswith("customers: in snapshot 20261125t025411z-nightly")
+    assert (await restore(es.successor(), indices=("customers",))).key.endswith("nightly")
+
+
+async def test_states_come_from_the_newest_snapshot_only():
+    es = await lost_shop()
+    for snapshot in es.stored["backups", PATH].values():
+        snapshot["indices"].append(".security-7")
+        snapshot["feature_states"] = [{"feature_name": "security", "indices": [".security-7"]}]
+    await recover(es, global_state=True, feature_states=("all",))
+    requests = [(body["include_global_state"], body["feature_states"]) for body in es.bodies if "indices" in body]
+    assert requests == [(True, ["security"]), (False, ["none"])]
+
+
+async def test_ancestor_in_another_bucket_counts_up_to_the_fork():
+    first = RecoveryApi("orders", "customers")
+    await run(first, "nightly", place=BucketConfig(bucket="other"))
+    ancestor = SourceRepository(PATH, timestamp(first.clock), Destination(bucket="other"), "s3-a")
+    await run(first, "later", place=BucketConfig(bucket="other"))
+    second = first.successor()
+    await recover(second, sources=(ancestor,))
+    await run(second, "hourly", "orders", owner=Owner(uid="u-2", cluster_id="c-2"))
+    third = second.successor()
+    await recover(third, sources=(SourceRepository(PATH), ancestor))
+    assert schedules(third) == {"orders": "hourly", "customers": "nightly"}
+
+
+async def test_source_without_snapshots_fails_the_recovery():
+    es = await lost_shop()
+    with pytest.raises(Failure, match="SnapshotMissing"):
+        await recover(es, sources=(SourceRepository(PATH), SourceRepository("gone")))
+    assert not es.restored
+
+
+async def test_partial_snapshot_counts_for_its_complete_indices():
+    es = RecoveryApi("a", "b")
+    await run(es, "complete")
+    es.state = "PARTIAL"
+    with suppress(Failure):
+        await run(es, "partial")
+    es = es.successor()
+    await recover(es)
+    assert schedules(es) == {"a": "complete", "b": "partial"}
+
+
+@pytest.mark.parametrize("restarted", [False, True])
+async def test_next_attempt_replaces_only_what_is_incomplete(restarted):
+    es = await lost_shop()
+    es.damaged = {"customers"}
+    with pytest.raises(Failure, match="RestoreIncomplete"):
+        await recover(es)
+    es.restarted = restarted
+    result = await recover(es)
+    assert result.indices == 2
+    assert [line for line in es.log if line.startswith("DELETE") and "_snapshot" not in line] == ["DELETE customers"]
+    assert any(line.startswith("orders: kept from an earlier attempt") for line in result.skipped) == restarted
+
+
+async def test_index_that_came_from_no_snapshot_fails_the_recovery():
+    es = await lost_shop()
+    es.target.indices.add("orders")
+    with pytest.raises(Failure, match="IndexExists"):
+        await recover(es)
+
+
+async def test_former_write_index_is_restored_without_its_alias():
+    es = RecoveryApi("logs-1", "users")
+    es.target.write_aliases = {"logs-1": "logs", "users": "people"}
+    await run(es, "nightly")
+    es.target.indices.add("logs-2")
+    es.target.write_aliases = {"logs-2": "logs", "users": "people"}
+    await run(es, "hourly", "logs-2")
+    new = es.successor()
+    await recover(new)
+    assert new.origins.keys() == es.target.indices
+    assert new.target.write_aliases == es.target.write_aliases
+
+
+async def test_closed_indices_are_recovered_although_their_names_exceed_the_metadata():
+    archives = {f"archive-{n}-{'é' * 100}" for n in range(100)}
+    es = RecoveryApi("orders", "deleted", *archives)
+    await run(es, "nightly")
+    es.closed = set(archives)
+    es.target.indices.remove("deleted")
+    await run(es, "nightly")
+    es = es.successor()
+    result = await recover(es)
+    assert es.origins.keys() == {"orders", *archives}
+    assert len(msgspec.json.encode(result)) < MAX_MESSAGE_BYTES
+    assert not any("closed" in line for line in result.skipped)
+
+
+async def test_snapshots_of_an_emptied_cluster_hide_nothing():
+    es = RecoveryApi("orders")
+    await run(es, "nightly")
+    es.target.indices.clear()
+    await run(es, "hourly")
+    es = es.successor()
+    await recover(es)
+    assert schedules(es) == {"orders": "nightly"}

@@ -11,6 +11,7 @@ PROGRAMS = (
     ),
     JobCommand("snapshot", "take a snapshot and upload it (run by Jobs)", "prom_operator.jobs.backup"),
     JobCommand("restore", "restore a snapshot to an empty volume (run by Jobs)", "prom_operator.jobs.restore"),
+    JobCommand("drill", "query a restored snapshot (run by Jobs)", "prom_operator.jobs.drill"),
     JobCommand("copy-volume", "copy a volume to an empty one (run by Jobs)", "prom_operator.jobs.copy_volume"),
     JobCommand("check-room", "check the free space of a volume (run by Jobs)", "prom_operator.jobs.check_room"),
     JobCommand("list-snapshots", "list the stored snapshots (run by Jobs)", "prom_operator.jobs.listing"),

@@ -3,77 +3,148 @@
 from __future__ import annotations
 
 import io
+import os
 import re
-import shutil
 import tarfile
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from pathlib import Path
 
 import msgspec
 from msgspec import Struct
 
 from common.sdk import Failure
+from common.snapshot.volume_errors import remove
 
 CHUNK_BYTES = 1 << 20
+SYNC_BYTES = 64 << 20
+"""Dirty pages count towards the pod's memory limit."""
 _TAR_BLOCK_BYTES = 512  # tar pads every entry to a multiple of this
 BLOCK_NAME = re.compile(r"[0-9A-HJKMNP-TV-Z]{26}")
 """A block's directory is named with a ULID."""
-_MEMBER = re.compile(BLOCK_NAME.pattern + r"/(meta\.json|index|tombstones|chunks/\d{6})")
+BLOCK_FILE = re.compile(BLOCK_NAME.pattern + r"/(meta\.json|index|tombstones|chunks/\d{6})")
 """The files of a block. Source: Prometheus, tsdb/docs/format."""
 NOT_BLOCKS, CHANGED = "NotBlocks", "SnapshotChanged"
 
 
-class BlockMeta(Struct, frozen=True, rename="camel"):
-    """The time range in a block's meta.json, in milliseconds since the epoch."""
+class TimeSpan(Struct, frozen=True, rename="camel"):
+    """The time range of a block, in milliseconds since the epoch. The end is exclusive."""
 
     min_time: int
     max_time: int
 
 
+class Compaction(Struct, frozen=True):
+    """How a block was made."""
+
+    level: int = 1
+    parents: tuple[TimeSpan, ...] = ()
+
+
+class BlockStats(Struct, frozen=True, rename="camel"):
+    """The counts in a block's meta.json."""
+
+    num_samples: int = 0
+    num_tombstones: int = 0
+
+
+class BlockMeta(TimeSpan, frozen=True, rename="camel"):
+    """A block's meta.json."""
+
+    ulid: str = ""
+    stats: BlockStats = BlockStats()
+    compaction: Compaction = Compaction()
+
+
 def read_blocks(directory: Path) -> list[BlockMeta]:
     """Return the metadata of the blocks in a directory."""
-    return [msgspec.json.decode(m.read_bytes(), type=BlockMeta) for m in sorted(directory.glob("*/meta.json"))]
+    return [_read_meta(path) for path in sorted(directory.glob("*/meta.json"))]
+
+
+def _read_meta(path: Path) -> BlockMeta:
+    try:
+        return msgspec.json.decode(path.read_bytes(), type=BlockMeta)
+    except (msgspec.MsgspecError, UnicodeDecodeError) as error:
+        raise Failure(NOT_BLOCKS, f"The meta.json of block {path.parent.name} is invalid: {error}") from None
 
 
 def block_files(directory: Path) -> list[Path]:
     """Return the files of all blocks in a directory."""
     return sorted(
-        p for p in directory.rglob("*") if p.is_file() and _MEMBER.fullmatch(p.relative_to(directory).as_posix())
+        p for p in directory.rglob("*") if p.is_file() and BLOCK_FILE.fullmatch(p.relative_to(directory).as_posix())
     )
+
+
+def read_file(path: Path) -> Iterator[bytes]:
+    """Yield a file in chunks."""
+    with path.open("rb") as content:
+        while chunk := content.read(CHUNK_BYTES):
+            yield chunk
+
+
+def write_file(path: Path, chunks: Iterable[bytes]) -> None:
+    """Write a file and sync it. The caller syncs its directory."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    synced = 0
+    with path.open("wb") as file:
+        for chunk in chunks:
+            file.write(chunk)
+            if file.tell() - synced >= SYNC_BYTES:
+                os.fdatasync(file)
+                synced = file.tell()
+        file.flush()
+        os.fsync(file.fileno())
 
 
 def pack(directory: Path) -> Iterator[bytes]:
     """Yield a tar archive of the blocks in chunks."""
-    for path in block_files(directory):
-        member = tarfile.TarInfo(path.relative_to(directory).as_posix())
-        member.size, member.mode = path.stat().st_size, 0o644
+    paths = block_files(directory)
+    return pack_files((path.relative_to(directory).as_posix(), path.stat().st_size, read_file(path)) for path in paths)
+
+
+def pack_files(files: Iterable[tuple[str, int, Iterable[bytes]]]) -> Iterator[bytes]:
+    """Yield a tar archive in chunks, given the name, size and contents of each file."""
+    for name, size, chunks in files:
+        member = tarfile.TarInfo(name)
+        member.size = size
+        member.mode = 0o644
         yield member.tobuf(tarfile.GNU_FORMAT)
-        left = member.size
-        with path.open("rb") as content:
-            while chunk := content.read(CHUNK_BYTES):
-                left -= len(chunk)
-                yield chunk
+        left = size
+        for chunk in chunks:
+            left -= len(chunk)
+            yield chunk
         if left:
-            raise Failure(CHANGED, f"{path} changed while it was being read")
-        yield bytes(-member.size % _TAR_BLOCK_BYTES)
+            raise Failure(CHANGED, f"{name} changed while it was being read")
+        yield bytes(-size % _TAR_BLOCK_BYTES)
     yield bytes(2 * _TAR_BLOCK_BYTES)
 
 
-def unpack(chunks: Iterable[bytes], into: Path) -> None:
-    """Extract an archive. Only block files are accepted, so write access to the bucket cannot reach other paths."""
-    stream = _Reader(chunks)
+def unpack(chunks: Iterable[bytes], into: Path, wanted: Callable[[BlockMeta], bool] | None = None) -> None:
+    """Extract the wanted blocks of an archive, except those that the directory already has."""
+    skipped = {path.name for path in into.glob("*")}
     try:
-        with tarfile.open(fileobj=stream, mode="r|", bufsize=CHUNK_BYTES) as archive:
-            for member in archive:
-                content = archive.extractfile(member) if _MEMBER.fullmatch(member.name) and member.isreg() else None
-                if content is None:
-                    raise Failure(NOT_BLOCKS, f"Archive entry {member.name[:100]!r} is not part of a TSDB block")
-                path = into / member.name
-                path.parent.mkdir(parents=True, exist_ok=True)
-                with path.open("wb") as file:
-                    shutil.copyfileobj(content, file, CHUNK_BYTES)
+        for name, contents in _entries(chunks):
+            ulid, _, file = name.partition("/")
+            if ulid in skipped:
+                continue
+            write_file(into / name, contents)
+            # A block's time range follows its data in the archive.
+            if file == "meta.json" and wanted is not None and not wanted(_read_meta(into / name)):
+                remove(into / ulid)
+                skipped.add(ulid)
     except tarfile.TarError as error:
         raise Failure(NOT_BLOCKS, f"The snapshot is not a valid tar archive: {error}") from None
+
+
+def _entries(chunks: Iterable[bytes]) -> Iterator[tuple[str, Iterator[bytes]]]:
+    """Only block files are accepted, so write access to the bucket cannot reach other paths."""
+    stream = _Reader(chunks)
+    with tarfile.open(fileobj=stream, mode="r|", bufsize=CHUNK_BYTES) as archive:
+        for member in archive:
+            content = archive.extractfile(member) if BLOCK_FILE.fullmatch(member.name) and member.isreg() else None
+            if content is None:
+                raise Failure(NOT_BLOCKS, f"Archive entry {member.name[:100]!r} is not part of a TSDB block")
+            yield member.name, iter(partial(content.read, CHUNK_BYTES), b"")
     while stream.read(CHUNK_BYTES):
         pass  # the checksum covers the whole object
 

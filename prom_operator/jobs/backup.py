@@ -1,4 +1,4 @@
-"""`python -m prom_operator snapshot`: take a TSDB snapshot, upload it as one object, and delete it locally."""
+"""`python -m prom_operator snapshot`: take a TSDB snapshot, upload it, and delete it locally."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ import logging
 import socket
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import partial
 from pathlib import Path
+from typing import Literal, get_args
 
 import msgspec
 
@@ -16,6 +16,7 @@ from common.sdk import Failure
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import add_snapshot, upload_object
 from common.snapshot.entrypoint import (
+    MAX_MESSAGE_LENGTH,
     UploadRequest,
     bucket_config_from,
     owner_from,
@@ -24,13 +25,17 @@ from common.snapshot.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
-from common.snapshot.failure import PERMANENT_REASONS
+from common.snapshot.failure import PERMANENT_REASONS, STORAGE_FULL
 from common.snapshot.manifest import Manifest
-from common.snapshot.result import encode_with_newest
+from common.snapshot.result import encode_with_newest, shorten
 from common.snapshot.storage import Storage
 from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
 from prom_operator.jobs.archive import block_files, pack, read_blocks
+from prom_operator.jobs.blocks.collect import collect_blocks
+from prom_operator.jobs.blocks.upload import BlockUpload
+from prom_operator.jobs.coverage import read_retention, record_coverage
 from prom_operator.jobs.replica_choice import add_replica_options, leave_to_other_replica
+from prom_operator.jobs.restore_volume import read_record
 from prom_operator.jobs.shard_identity import shard_owner
 from prom_operator.jobs.volume import WRONG_VOLUME, remove_leftovers, temporary_snapshot, volume_id
 from prom_operator.server.observation.job_results import SnapshotResult, summarize
@@ -43,6 +48,7 @@ HEALTH_INTERVAL_SECONDS = 10.0
 MAX_DOWN_SECONDS = 60.0
 """How long the server may be unreachable before the Job releases its volume."""
 PERMANENT_FAILURES = PERMANENT_REASONS | {ADMIN_API_OFF, WRONG_VOLUME}
+Format = Literal["Archive", "Incremental"]
 
 
 class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
@@ -52,6 +58,9 @@ class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
     data: Path
     """The TSDB directory."""
     shard: int = 0
+    shards: int = 0
+    """The shard count; 0 if it is unknown."""
+    format: Format = "Archive"
     label: str = ""
     """The suffix of the object key."""
     run: str = ""
@@ -64,48 +73,104 @@ def take_snapshot(
     """Take a snapshot and apply retention. On Failure, no complete snapshot was written."""
     remove_leftovers(request.data, request.run, clock() - request.longest)
     bucket = open_storage(request.place)
-    upload = partial(_upload, request, bucket, clock, timeout)
-    manifest, deleted, newest, warning = add_snapshot(bucket, request, upload, clock)
+    if (restored := read_record(request.data)) is not None:
+        request = msgspec.structs.replace(request, ancestry=restored.ancestry or request.ancestry)
+    run = _Run(request, bucket, clock, timeout)
+    try:
+        manifest, deleted, newest, warning = add_snapshot(bucket, request, run.upload, clock)
+    except Failure as failed:
+        if failed.reason == STORAGE_FULL:
+            collect_blocks(bucket, request.prefix, clock)
+        raise
+    # Also for an archive, because the schedule may have been incremental before.
+    warnings = (warning, collect_blocks(bucket, request.prefix, clock), run.warning)
     done = SnapshotResult(
-        bucket=bucket.name, shard=request.shard, taken=summarize(manifest), deleted=deleted, warning=warning
+        bucket=bucket.name,
+        shard=request.shard,
+        taken=summarize(manifest),
+        uploaded=run.uploaded_bytes,
+        deleted=deleted,
+        warning=shorten("\n".join(filter(None, warnings)), MAX_MESSAGE_LENGTH),
     )
     return done, newest
 
 
-def _upload(request: SnapshotRequest, bucket: Storage, clock: Callable[[], float], timeout: float) -> Manifest:
-    server = PrometheusClient(request.url)
-    version = retry_failures(server.version, timeout)
-    moment = clock()
-    with temporary_snapshot(request.data, request.run, lambda: server.snapshot(request.longest), moment) as directory:
-        found = read_blocks(directory)
-        if not found:
-            raise Failure(NO_SAMPLES, f"{server.url} has no samples yet; try again after it has scraped a target")
-        size = sum(path.stat().st_size for path in block_files(directory))
-        log.info("Packing the blocks", extra={"blocks": len(found), "bytes": size})
-        chunks = while_healthy(pack(directory), server.is_healthy)
-        manifest = upload_object(bucket, request, f"{request.label}.tar", chunks, moment, size)
-    min_time, max_time = min(block.min_time for block in found), max(block.max_time for block in found)
-    return msgspec.structs.replace(manifest, version=version, min_time=min_time, max_time=max_time)
+class _Run:
+    """Has the server write a snapshot, and stores it in the requested format."""
+
+    def __init__(self, request: SnapshotRequest, bucket: Storage, clock: Callable[[], float], timeout: float) -> None:
+        self._request = request
+        self._bucket = bucket
+        self._clock = clock
+        self._timeout = timeout
+        self._server = PrometheusClient(request.url)
+        self.uploaded_bytes = 0
+        self.warning = ""
+
+    def upload(self) -> Manifest:
+        request = self._request
+        server = self._server
+        version = retry_failures(server.version, self._timeout)
+        moment = self._clock()
+        with temporary_snapshot(request.data, request.run, lambda: server.snapshot(request.longest), moment) as taken:
+            blocks = read_blocks(taken)
+            if not blocks:
+                raise Failure(NO_SAMPLES, f"{server.url} has no samples yet; try again after it has scraped a target")
+            coverage = record_coverage(request.data, blocks, read_retention(server), request.shard, request.shards)
+            manifest = self._store(taken, moment)
+        return msgspec.structs.replace(
+            manifest,
+            version=version,
+            min_time=min(block.min_time for block in blocks),
+            max_time=max(block.max_time for block in blocks),
+            coverage=coverage,
+        )
+
+    def _store(self, directory: Path, moment: float) -> Manifest:
+        request = self._request
+        if request.format == "Archive":
+            size = sum(path.stat().st_size for path in block_files(directory))
+            log.info("Packing the blocks", extra={"bytes": size})
+            chunks = while_healthy(pack(directory), self._server.is_healthy)
+            return upload_object(self._bucket, request, f"{request.label}.tar", chunks, moment, size)
+        upload = BlockUpload(self._bucket, request, directory, _HealthGuard(self._server.is_healthy).watch)
+        manifest = upload.run(request.label, moment)
+        self.uploaded_bytes = upload.uploaded_bytes
+        self.warning = upload.warning
+        return manifest
+
+
+class _HealthGuard:
+    """Fails the streams of a run if the server stays down.
+
+    Its pod may have moved to another node, where it cannot start while this Job holds the ReadWriteOnce volume
+    ("Multi-Attach error"). A snapshot is not worth an outage that lasts as long as the upload.
+    """
+
+    def __init__(self, is_healthy: Callable[[], bool], clock: Callable[[], float] = time.monotonic) -> None:
+        self._is_healthy = is_healthy
+        self._clock = clock
+        self._last_check = self._last_healthy = clock()
+
+    def watch(self, chunks: Iterable[bytes]) -> Iterator[bytes]:
+        for chunk in chunks:
+            yield chunk
+            if self._clock() - self._last_check >= HEALTH_INTERVAL_SECONDS:
+                self._check()
+
+    def _check(self) -> None:
+        if self._is_healthy():
+            self._last_healthy = self._clock()
+        self._last_check = self._clock()
+        if self._last_check - self._last_healthy > MAX_DOWN_SECONDS:
+            raise Failure(VOLUME_RELEASED, "Upload stopped: Prometheus is down and may need its volume on another node")
 
 
 def while_healthy(
     chunks: Iterable[bytes], is_healthy: Callable[[], bool], clock: Callable[[], float] = time.monotonic
 ) -> Iterator[bytes]:
-    """Pass chunks through, and fail if the server stays down.
-
-    Its pod may have moved to another node, where it cannot start while this Job holds the ReadWriteOnce volume
-    ("Multi-Attach error"). A snapshot is not worth an outage that lasts as long as the upload.
-    """
-    last_check = last_healthy = clock()
-    for chunk in chunks:
-        yield chunk
-        if clock() - last_check < HEALTH_INTERVAL_SECONDS:
-            continue
-        if is_healthy():
-            last_healthy = clock()
-        last_check = clock()
-        if last_check - last_healthy > MAX_DOWN_SECONDS:
-            raise Failure(VOLUME_RELEASED, "Upload stopped: Prometheus is down and may need its volume on another node")
+    """Pass chunks through, and fail if the server stays down."""
+    return _HealthGuard(is_healthy, clock).watch(chunks)
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -130,6 +195,8 @@ def parser() -> argparse.ArgumentParser:
     command.add_argument("--data", required=True, type=Path, metavar="FOLDER", help="TSDB directory of the replica")
     command.add_argument("--prefix", required=True, help="key prefix of the shard's snapshots")
     command.add_argument("--shard", type=int, default=0, metavar="NUMBER", help="shard of the replica")
+    command.add_argument("--shards", type=int, default=0, metavar="COUNT", help="shard count of the Prometheus")
+    command.add_argument("--format", default="Archive", choices=get_args(Format), help="how the blocks are stored")
     command.add_argument("--volume-uid", default="", help="UID of the PVC, which identifies the prefix's owner")
     command.add_argument("--label", required=True, help="suffix of the object key")
     # A pod's name is its Job's name plus a suffix.

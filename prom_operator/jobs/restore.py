@@ -1,39 +1,45 @@
-"""`python -m prom_operator restore`: restore a snapshot onto the empty volume of a new Prometheus."""
+"""`python -m prom_operator restore`: restore snapshots onto the empty volume of a new Prometheus."""
 
 from __future__ import annotations
 
 import argparse
 import logging
-import shutil
+import time
 from collections.abc import Sequence
 from datetime import datetime
 from pathlib import Path
 
 import msgspec
-from msgspec import Struct
+from msgspec.structs import replace
 
-from common.sdk import Failure
-from common.snapshot import failure
+from common.sdk import Failure, timestamp
 from common.snapshot.backends import open_storage
+from common.snapshot.backups_program import open_apart
 from common.snapshot.catalog import Catalog
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
-from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL
+from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, VOLUME_TOO_SMALL, Ignoring
+from common.snapshot.lineage.graph import Lineage
+from common.snapshot.lineage.model import Ancestry, decode_ancestry
+from common.snapshot.lineage.store import read_inventory
+from common.snapshot.listing import StoredSnapshot, describe_manifest
 from common.snapshot.manifest import Manifest
-from common.snapshot.storage import BucketConfig, HashingStream, Storage
-from common.snapshot.volume_errors import remove, translate_volume_errors
-from prom_operator.jobs.archive import BLOCK_NAME, NOT_BLOCKS, unpack
-from prom_operator.server.observation.job_results import RestoreResult
+from common.snapshot.result import MAX_MESSAGE_BYTES, shorten
+from common.snapshot.storage import Storage
+from common.snapshot.volume_errors import translate_volume_errors
+from prom_operator.config.version import parse
+from prom_operator.jobs.archive import NOT_BLOCKS
+from prom_operator.jobs.coverage import shard_count
+from prom_operator.jobs.listing import SNAPSHOT_MISSING, all_snapshots, restored_together
+from prom_operator.jobs.restore_download import Damaged, Download, Downloader
+from prom_operator.jobs.restore_request import RestoreRequest
+from prom_operator.jobs.restore_sources import Recovery
+from prom_operator.jobs.restore_volume import NOT_EMPTY, RestoreRecord, TargetVolume
+from prom_operator.server.observation.job_results import RestoreResult, RestoreSource
 
 log = logging.getLogger(__name__)
 
-SNAPSHOT_MISSING = "SnapshotMissing"
-NOT_EMPTY = "VolumeNotEmpty"
 SHARD_MISMATCH = "OtherShards"
-IN_PROGRESS_FILE = ".restoring"
-"""Marks the directory's contents as an incomplete restore, which is safe to delete."""
-DONE_FILE = "restored.json"
-"""The manifest of the restored snapshot. Prometheus ignores it."""
-FILESYSTEM_ENTRIES = frozenset({"lost+found"})
+MAX_NOTE_BYTES = 400
 PERMANENT_FAILURES = PERMANENT_REASONS | {
     SNAPSHOT_MISSING,
     NOT_EMPTY,
@@ -44,52 +50,84 @@ PERMANENT_FAILURES = PERMANENT_REASONS | {
 }
 
 
-class RestoreRequest(Struct, frozen=True, kw_only=True):
-    """The inputs of a restore Job."""
-
-    data: Path
-    place: BucketConfig
-    prefix: str
-    """The prefix that all shards share."""
-    shard: int = 0
-    shards: int = 1
-    """The shard count of the new Prometheus."""
-    key: str = ""
-    """The snapshot to restore; by default the newest complete one."""
-    schedule: str = ""
-    """Restricts the selection to this schedule."""
-    before: str = ""
-
-
 def restore_snapshot(request: RestoreRequest) -> RestoreResult:
     """Download the blocks unless that is already done. On Failure, the directory is empty or unchanged."""
-    done = request.data / DONE_FILE
-    if done.is_file() and not (request.data / "wal").exists():
-        restored = msgspec.json.decode(done.read_bytes(), type=Manifest)
-        if request.key in ("", restored.key):  # an earlier pod of this Job finished but could not report
-            return RestoreResult(key=restored.key, version=restored.version)
-    _require_empty(request.data)
-    _clear(request.data)  # the leftovers of an interrupted run would reduce the free space
+    volume = TargetVolume(request.data)
+    record = volume.unused_restore()
+    # An earlier pod of this Job may have finished without being able to report.
+    is_done = record is not None and (record.key == request.key if request.key else record.id == request.restore_id)
+    if record is None or not is_done:
+        volume.require_empty(replace=request.replace)
+        restore = _restore_combined if request.sources and not request.key else _restore_one
+        record = restore(request, volume)
+    if not request.sources and not request.restore_id:
+        return RestoreResult(key=record.key, version=record.version)
+    return RestoreResult(**{name: getattr(record, name) for name in RestoreResult.__struct_fields__})
+
+
+def _restore_one(request: RestoreRequest, volume: TargetVolume) -> RestoreRecord:
     bucket = open_storage(request.place)
-    _check_shard_count(bucket, request)
-    chosen = choose_snapshot(bucket, request)
-    if chosen.size > shutil.disk_usage(request.data).free:
-        raise Failure(VOLUME_TOO_SMALL, f"{chosen.key} needs {chosen.size} bytes; restore to a larger volume")
-    log.info("Restoring snapshot", extra={"key": chosen.key, "bytes": chosen.size})
-    flag = request.data / IN_PROGRESS_FILE
-    flag.touch()
-    stream = HashingStream(bucket.contents(chosen.key))
     try:
-        unpack(stream, request.data)
-        if stream.sha256 != chosen.sha256:
-            raise Failure(failure.CHECKSUM_MISMATCH, f"{chosen.key} does not match its checksum; use another snapshot")
-    except BaseException:
-        _clear(request.data)
-        flag.unlink()
+        chosen = choose_snapshot(bucket, request)
+    except Failure as failed:
+        if failed.reason == SNAPSHOT_MISSING:
+            _check_shard_count(bucket, request)
         raise
-    done.write_bytes(msgspec.json.encode(chosen))
-    flag.unlink()
-    return RestoreResult(key=chosen.key, version=chosen.version)
+    _check_shard_count(bucket, request, shard_count(chosen.covers))
+    downloads = [Download(bucket, chosen)]
+    with Downloader(volume, hold=request.hold).staged(downloads):
+        ancestry = request.ancestry or _ancestry(bucket, describe_manifest(chosen, request.prefix))
+        record = replace(_describe(request, downloads), ancestry=ancestry)
+        volume.commit(record)
+    return record
+
+
+def _ancestry(bucket: Storage, chosen: StoredSnapshot) -> Ancestry:
+    """The branch starts after the last snapshot of the run, so that it includes those of the other shards."""
+    listed = all_snapshots(bucket, chosen.prefix)
+    run = [chosen]
+    with Ignoring(SNAPSHOT_MISSING):
+        run += restored_together(chosen, listed or run)
+    lineage = Lineage(read_inventory(bucket, chosen.prefix, listed))
+    return lineage.ancestry_from(replace(chosen, time=max(one.time for one in run)), timestamp(time.time()))
+
+
+def _restore_combined(request: RestoreRequest, volume: TargetVolume) -> RestoreRecord:
+    recovery = Recovery(request)
+    # A user's own restore can be corrected. The manifest of a lost Prometheus must work as it is.
+    if request.restore_id and not request.replace:
+        _check_shard_count(open_apart(request.place), request, recovery.shards)
+    downloader = Downloader(volume, hold=request.hold)
+    while True:
+        downloads = recovery.downloads()
+        if not downloads and (earlier := volume.unused_restore()) is not None and earlier.key:
+            return earlier  # its snapshots are gone, so the volume has the only copy
+        record = replace(
+            _describe(request, downloads),
+            left_out=tuple(shorten(note, MAX_NOTE_BYTES) for note in recovery.left_out()),
+            damage=recovery.damage(),
+            ancestry=request.ancestry or recovery.ancestry(timestamp(time.time())),
+        )
+        try:
+            with downloader.staged(downloads):
+                volume.commit(record)
+        except Damaged as damaged:
+            log.warning("Skipping a damaged snapshot", extra={"error": damaged.message})
+            recovery.exclude(damaged)
+        else:
+            return record
+
+
+def _describe(request: RestoreRequest, downloads: Sequence[Download]) -> RestoreRecord:
+    versions = [download.manifest.version for download in downloads]
+    parsed = {number: version for version in versions if (number := parse(version)) is not None}
+    return RestoreRecord(
+        id=request.restore_id,
+        key=downloads[0].manifest.key if downloads else "",
+        version=parsed[max(parsed)] if parsed else "",
+        shard=request.shard,
+        parts=tuple(download.part for download in downloads),
+    )
 
 
 def choose_snapshot(bucket: Storage, request: RestoreRequest) -> Manifest:
@@ -106,28 +144,19 @@ def choose_snapshot(bucket: Storage, request: RestoreRequest) -> Manifest:
     raise Failure(SNAPSHOT_MISSING, f"{what} in {bucket.name}/{below}/{cutoff}")
 
 
-def _require_empty(data: Path) -> None:
-    """Refuse to overwrite existing data, which may be the only copy."""
-    found = sorted(p.name for p in data.iterdir() if p.name not in FILESYSTEM_ENTRIES)
-    ours = IN_PROGRESS_FILE in found and all(
-        name in (IN_PROGRESS_FILE, DONE_FILE) or BLOCK_NAME.fullmatch(name) for name in found
-    )
-    if found and not ours:
-        message = f"The volume already has data ({', '.join(found[:3])}); restore under another name, or delete its PVC"
-        raise Failure(NOT_EMPTY, message)
-
-
-def _check_shard_count(bucket: Storage, request: RestoreRequest) -> None:
-    """Require the same shard count, because restoring fewer shards would silently omit data."""
+def _check_shard_count(bucket: Storage, request: RestoreRequest, recorded: int = 0) -> None:
+    """Require the shard count of the snapshot or of the bucket, because fewer shards would silently omit data."""
     existing = len(bucket.folders(f"{request.prefix}/shard-"))
-    if existing not in (0, request.shards):
-        raise Failure(SHARD_MISMATCH, f"Shard count mismatch: set spec.template.shards to {existing}, as in the bucket")
+    if existing and request.shards not in (existing, recorded):
+        remedy = f"set spec.template.shards to {recorded or existing}, as in the bucket"
+        raise Failure(SHARD_MISMATCH, f"Shard count mismatch: {remedy}")
 
 
-def _clear(data: Path) -> None:
-    for path in data.iterdir():
-        if path.name not in FILESYSTEM_ENTRIES and path.name != IN_PROGRESS_FILE:
-            remove(path)
+def _fit(result: RestoreResult) -> RestoreResult:
+    """Omit the oldest parts that the termination message has no room for. The log and the volume have all."""
+    while result.parts and len(msgspec.json.encode(result)) > MAX_MESSAGE_BYTES:
+        result = replace(result, parts=result.parts[:-1], more_parts=result.more_parts + 1)
+    return result
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -136,7 +165,7 @@ def main(arguments: Sequence[str]) -> int:
 
     def work() -> RestoreResult:
         with translate_volume_errors(options.data):
-            return restore_snapshot(request_from(RestoreRequest, options))
+            return _fit(restore_snapshot(request_from(RestoreRequest, options)))
 
     return run_restore_job(work, PERMANENT_FAILURES, options.termination_log)
 
@@ -152,5 +181,24 @@ def parser() -> argparse.ArgumentParser:
     command.add_argument("--key", default="", help="key of the snapshot to restore; by default the newest")
     command.add_argument("--schedule", default="", metavar="NAME", help="select only snapshots of this schedule")
     command.add_argument("--before", default="", metavar="TIME", help="select only snapshots before this RFC 3339 time")
+    command.add_argument(
+        "--source",
+        dest="sources",
+        action="append",
+        default=[],
+        type=msgspec.json.Decoder(RestoreSource).decode,
+        metavar="JSON",
+        help="take each time range from the newest snapshot that has it in these destinations; repeatable",
+    )
+    command.add_argument("--owner-uid", default="", help="prefer this Prometheus in a source that names none")
+    command.add_argument("--retention", type=float, default=0.0, metavar="SECONDS", help="retention of the new server")
+    command.add_argument("--ancestry", type=decode_ancestry, metavar="JSON", help="the ancestry to store on the volume")
+    command.add_argument("--restore-id", default="", metavar="UID", help="identifies the attempts of one restore")
+    command.add_argument(
+        "--replace",
+        action="store_true",
+        help="accept any shard count, and replace another restore's data if no server has used it",
+    )
+    command.add_argument("--no-hold", dest="hold", action="store_false", help="do not protect snapshots from retention")
     add_termination_log_option(command)
     return command

@@ -1,4 +1,4 @@
-"""Ask a real promtool for its verdict on each of many rules."""
+"""Ask a real promtool for its verdict on each of many rules, or have it create blocks."""
 
 from __future__ import annotations
 
@@ -21,6 +21,16 @@ _ACCEPTED = re.compile(r"Checking (\d+)\n  SUCCESS")  # may follow a warning on 
 def promtool(version: str = PROMETHEUS_VERSION) -> Path:
     """Return the promtool of a Prometheus release. Without a cache, building it takes minutes."""
     return binaries("prometheus", version) / "promtool"
+
+
+def create_blocks(data: Path, samples: Iterable[str]) -> None:
+    """Write real blocks to a TSDB directory. A sample is a line such as `up 1 1767225600`."""
+    with tempfile.NamedTemporaryFile("w") as file:
+        file.writelines(f"{sample}\n" for sample in samples)
+        file.write("# EOF\n")
+        file.flush()
+        command = [promtool(), "tsdb", "create-blocks-from", "openmetrics", file.name, data]
+        subprocess.run(command, check=True, capture_output=True)
 
 
 def rule_errors(program: Path, rules: Iterable[Mapping[str, Any]], features: Iterable[str] = ()) -> list[str | None]:

@@ -9,7 +9,8 @@ import pytest
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.storage import BucketConfig
 from prom_operator.jobs import restore as module
-from prom_operator.jobs.restore import IN_PROGRESS_FILE, RestoreRequest, restore_snapshot
+from prom_operator.jobs.restore import RestoreRequest, restore_snapshot
+from prom_operator.jobs.restore_volume import IN_PROGRESS_FILE
 
 VOLUME = 100  # bytes
 
@@ -32,6 +33,12 @@ class Reachable:
 
     def folders(self, _: str) -> list[str]:
         return ["shard-0"]
+
+    def write(self, *_: object) -> bool:
+        return True
+
+    def size(self, _: str) -> int:
+        return 60
 
     def contents(self, _: str) -> Any:
         raise Reached

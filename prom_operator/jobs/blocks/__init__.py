@@ -1,0 +1,1 @@
+"""The incremental snapshot format, which docs/prometheus/snapshot-format.md describes."""

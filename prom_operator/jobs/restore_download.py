@@ -1,0 +1,139 @@
+"""Downloads the blocks that a restore has chosen, from snapshots of either format."""
+
+from __future__ import annotations
+
+import logging
+import shutil
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+from typing import NamedTuple
+
+from common.sdk import Failure
+from common.snapshot.catalog import hold_snapshot
+from common.snapshot.coverage import TimeRange
+from common.snapshot.failure import CHECKSUM_MISMATCH, VOLUME_TOO_SMALL
+from common.snapshot.manifest import Manifest
+from common.snapshot.storage import HashingStream, Storage
+from prom_operator.jobs.archive import NOT_BLOCKS, BlockMeta, unpack, write_file
+from prom_operator.jobs.blocks.index import Block, BlockFile, decode_index, is_incremental, read_index_body
+from prom_operator.jobs.blocks.store import BlockStore, folder_of
+from prom_operator.jobs.coverage import overlap
+from prom_operator.jobs.restore_volume import TargetVolume
+from prom_operator.server.observation.job_results import RestoredPart
+
+log = logging.getLogger(__name__)
+
+
+class Download(NamedTuple):
+    """What a restore takes from one snapshot."""
+
+    bucket: Storage
+    manifest: Manifest
+    ranges: tuple[TimeRange, ...] = ()
+    """Without any, all of it."""
+    avoided: tuple[TimeRange, ...] = ()
+    """The times that its blocks must not overlap."""
+
+    def includes(self, block: Block | BlockMeta) -> bool:
+        """Whether a block is needed. It is never cut, because Prometheus merges overlapping blocks."""
+        span = [(block.min_time, block.max_time)]
+        return not self.ranges or (overlap(span, self.ranges) and not overlap(span, self.avoided))
+
+    @property
+    def part(self) -> RestoredPart:
+        """Its entry in the result."""
+        ranges = self.ranges or ((self.manifest.min_time, self.manifest.max_time),)
+        return RestoredPart(self.manifest.key, self.manifest.time, ranges[0][0], ranges[-1][1])
+
+
+class Damaged(Failure):
+    """A snapshot was read, and is not intact."""
+
+    def __init__(self, download: Download, cause: Failure) -> None:
+        super().__init__(cause.reason, cause.message)
+        self.download = download
+
+
+class Downloader:
+    """The attempts of one Job to fill a volume."""
+
+    def __init__(self, volume: TargetVolume, *, hold: bool) -> None:
+        self._volume = volume
+        self._hold = hold
+        self._failed_files: dict[tuple[Storage, BlockFile], Failure] = {}
+        """Snapshots that share one of these are not downloaded."""
+
+    @contextmanager
+    def staged(self, downloads: Sequence[Download]) -> Iterator[None]:
+        """Download and verify the blocks, for the caller to commit. If several snapshots have one, the first wins."""
+        prepared = [self._prepare(download) for download in downloads]
+        with self._volume.staging() as directory:
+            for download, blocks in zip(downloads, prepared, strict=True):
+                log.info("Restoring snapshot", extra={"key": download.manifest.key, "ranges": download.ranges})
+                with _blaming(download):
+                    if blocks is None:
+                        _fetch_archive(download, directory)
+                    else:
+                        self._fetch_blocks(download, blocks, directory)
+            yield
+
+    def _prepare(self, download: Download) -> list[Block] | None:
+        """Hold a snapshot. If it is incremental, return the blocks that are needed."""
+        bucket = download.bucket
+        key = download.manifest.key
+        if not is_incremental(key):
+            if self._hold:
+                hold_snapshot(bucket, key)
+            return None
+        with _blaming(download):
+            store = BlockStore(bucket, folder_of(key))
+            # The index still exists after the listing, so retention has deleted none of its files.
+            body = read_index_body(bucket, download.manifest)
+            blocks = list(filter(download.includes, decode_index(key, body).blocks))
+            for file in (file for block in blocks for file in block.files):
+                if not store.objects(file):
+                    raise Failure(CHECKSUM_MISMATCH, f"{store.absent(file).message}; use another snapshot")
+                if (failed := self._failed_files.get((bucket, file))) is not None:
+                    raise failed
+        if self._hold:
+            hold_snapshot(bucket, key, body)
+        return blocks
+
+    def _fetch_blocks(self, download: Download, blocks: Sequence[Block], directory: Path) -> None:
+        present = {path.name for path in directory.iterdir()}
+        files = [file for block in blocks if block.ulid not in present for file in block.files]
+        _require_room(download, sum(file.size for file in files), directory)
+        store = BlockStore(download.bucket, folder_of(download.manifest.key))
+        for file in files:
+            try:
+                write_file(directory / file.path, store.contents(file))
+            except Failure as failed:
+                self._failed_files[download.bucket, file] = failed
+                raise
+
+
+def _fetch_archive(download: Download, directory: Path) -> None:
+    manifest = download.manifest
+    if not download.ranges:
+        _require_room(download, manifest.size, directory)
+    stream = HashingStream(download.bucket.contents(manifest.key))
+    unpack(stream, directory, download.includes if download.ranges else None)
+    if stream.sha256 != manifest.sha256:
+        raise Failure(CHECKSUM_MISMATCH, f"{manifest.key} does not match its checksum; use another snapshot")
+
+
+def _require_room(download: Download, size: int, directory: Path) -> None:
+    if size > shutil.disk_usage(directory.parent).free:
+        raise Failure(VOLUME_TOO_SMALL, f"{download.manifest.key} needs {size} bytes; restore to a larger volume")
+
+
+@contextmanager
+def _blaming(download: Download) -> Iterator[None]:
+    """Any other failure says nothing about the snapshot."""
+    try:
+        yield
+    except Failure as failed:
+        if failed.reason in (CHECKSUM_MISMATCH, NOT_BLOCKS):
+            raise Damaged(download, failed) from None
+        raise

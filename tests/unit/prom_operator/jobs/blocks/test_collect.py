@@ -1,0 +1,80 @@
+import os
+import shutil
+
+import pytest
+
+from common.snapshot.backends.volume import Volume
+from common.snapshot.failure import Failure
+from prom_operator.jobs.blocks.collect import collect_blocks
+from tests.support.prom.snapshots import FOLDER, FakeServer, block_keys, restore, write_block
+
+
+def compact(server):
+    for block in server.blocks:
+        shutil.rmtree(block)
+    return write_block(server.data, 0, 4)
+
+
+def test_block_goes_with_the_last_snapshot_of_any_schedule(config, server):
+    server.back_up(config, 4)
+    server.back_up(config, 5, schedule="other")
+    compacted = compact(server)
+    assert server.back_up(config, 6, count=1).deleted == 1
+    assert len(block_keys(config)) == 12
+    server.back_up(config, 7, "Archive", schedule="other", count=1)
+    assert block_keys(config) == block_keys(config, compacted)
+
+
+def test_blocks_of_a_former_owner_stay(config, bucket, server, tmp_path):
+    server.back_up(config, 4)
+    bucket.delete(f"{FOLDER}/.owner.json")
+    FakeServer(tmp_path / "next", (0, 5), uid="next").back_up(config, 5, count=1)
+    assert len(block_keys(config)) == 12
+
+
+def test_blocks_of_an_unreadable_manifest_stay(config, bucket, server):
+    bucket.write(server.back_up(config, 4).taken.key + ".json", b"{")
+    compact(server)
+    server.back_up(config, 1_000_000, count=1)
+    assert len(block_keys(config)) == 12
+
+
+def test_unreadable_index_stops_deletion_with_a_warning_but_not_the_backup(config, bucket, server):
+    key = server.back_up(config, 4).taken.key
+    bucket.write(key, b"{")
+    compact(server)
+    assert f"Cannot delete unused blocks: {key} is damaged" in server.back_up(config, 5, count=1).warning
+    assert len(block_keys(config)) == 12
+
+
+def test_hold_protects_the_blocks_until_it_expires_even_without_its_index(config, bucket, server, into):
+    server.back_up(config, 4)
+    key = restore(config, into).key
+    bucket.delete(key)
+    collect_blocks(bucket, FOLDER)
+    assert len(block_keys(config)) == 8
+    os.utime(f"{config.directory}/{key}.held", (0, 0))
+    collect_blocks(bucket, FOLDER)
+    assert block_keys(config) == []
+
+
+def test_other_objects_are_left_alone(config, bucket, server):
+    bucket.delete(server.back_up(config, 4).taken.key)
+    others = [f"{FOLDER}/.blocks/deleting.txt", f"{FOLDER}/.blocks/notes"]
+    for key in (*others, f"{FOLDER}/my.blocks"):
+        bucket.write(key, b"mine")
+    assert collect_blocks(bucket, FOLDER, lambda: 1e10) == ""
+    assert block_keys(config) == others
+
+
+def test_full_bucket_gets_room_although_it_takes_no_deletion_record(config, server, monkeypatch):
+    def refuse(*_, **__):
+        raise Failure("StorageFull", "quota")
+
+    server.back_up(config, 4)
+    compacted = compact(server)
+    server.back_up(config, 5)
+    monkeypatch.setattr(Volume, "write", refuse)
+    with pytest.raises(Failure, match="Retention deleted 1"):
+        server.back_up(config, 6, count=1)
+    assert block_keys(config) == block_keys(config, compacted)

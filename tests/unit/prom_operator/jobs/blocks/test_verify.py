@@ -1,0 +1,37 @@
+import pytest
+
+from common.snapshot.backends import open_storage
+from common.snapshot.failure import Failure
+from common.snapshot.list_program import ListRequest
+from prom_operator.jobs import backups
+from prom_operator.jobs.archive import pack
+from prom_operator.jobs.listing import all_snapshots
+from tests.support.prom.snapshots import PREFIX, block_keys, flip_byte, write_block
+
+
+def results(config, bucket):
+    checks = backups.verify(bucket, ListRequest(place=config, prefix=PREFIX), all_snapshots(bucket, PREFIX), True)
+    return [check.result for check in checks]
+
+
+@pytest.mark.parametrize("damage", [flip_byte, lambda config, key: open_storage(config).delete(key)])
+def test_damaged_file_fails_exactly_the_snapshots_that_share_it(config, bucket, server, damage):
+    server.back_up(config, 4)
+    block = write_block(server.data, 4, 6)
+    server.back_up(config, 6)
+    server.back_up(config, 7)
+    damage(config, block_keys(config, block)[0])
+    assert results(config, bucket) == ["Failed", "Failed", "OK"]
+    with pytest.raises(Failure, match=block.name):
+        list(backups.contents(bucket, all_snapshots(bucket, PREFIX)[0]))
+
+
+def test_damaged_index_and_unreadable_manifest_fail(config, bucket, server):
+    flip_byte(config, server.back_up(config, 4).taken.key)
+    bucket.write(server.back_up(config, 5).taken.key + ".json", b"{")
+    assert results(config, bucket) == ["Failed", "Failed"]
+
+
+def test_download_is_the_archive_of_the_same_blocks(config, bucket, server):
+    server.back_up(config, 4)
+    assert b"".join(backups.contents(bucket, all_snapshots(bucket, PREFIX)[0])) == b"".join(pack(server.data))

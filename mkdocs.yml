@@ -122,6 +122,7 @@ nav:
       - Back up and recover:
           - Back up: prometheus/backup.md
           - Restore: prometheus/restore.md
+          - Snapshot formats: prometheus/snapshot-format.md
       - Migrate:
           - Replace prometheus-operator: prometheus/migration.md
           - Install kube-prometheus-stack: prometheus/kube-prometheus-stack.md

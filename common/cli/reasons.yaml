@@ -249,8 +249,8 @@
     LeaderMustChange: The leader's volume would be deleted. | Make another member the leader.
     RestoreFailed: The restore Job failed. | Correct the cause, and delete the Job. To start without the data, set the
       annotation that the message names.
-    VolumesLost: The PVCs and the state are gone, but the resource is not. No member starts empty. | Delete the resource,
-      and create it again with an optional restore.
+    VolumesLost: The resource has outlived all PVCs that had its data, so no snapshot is taken. | As the message says,
+      confirm that the new PVCs have the data, or create the resource again with an optional restore.
     MarkVolume: The step that annotates a PVC with the ID and the origin of its data.
     StorageClassMissing: The StorageClass of the edit does not exist, so no volume moves. | Create it, or correct
       `spec.storage.storageClassName`.

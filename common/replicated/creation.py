@@ -131,11 +131,24 @@ def unmanaged_pvc_problem(app: ReplicatedApplication, observed: ClusterObservati
     )
 
 
+def unknown_data_problem(observed: ClusterObservation) -> Reason | None:
+    """Return what to do about a cluster that runs on new PVCs only. Its snapshots could expire those with the data."""
+    pvc = next((member.pvc for member in observed.members if not member.problem), None)
+    if pvc is None or not observed.spec.snapshots or not origin.has_only_new_volumes(observed):
+        return None
+    command = f"kubectl -n {observed.key.namespace} annotate pvc {pvc.name} {origin.DATA_ID}={origin.data_id(observed)}"
+    return Reason(
+        "VolumesLost",
+        f"All PVCs are new, so the cluster may be empty, and no snapshot is taken. If it has its data, run "
+        f"`{command}`. Otherwise delete the PVCs and the resource, {_RECOVER}",
+    )
+
+
 def remedy(observed: ClusterObservation) -> str:
     """Return what may help a cluster of which no member is healthy, or an empty string."""
     pvcs = [member.pvc for member in observed.members if member.pvc is not None]
     is_down = all(member.problem for member in observed.members)
-    if pvcs and is_down and all(origin.has_new_volume(observed, member) for member in observed.members if member.pvc):
+    if is_down and origin.has_only_new_volumes(observed):
         return (
             "All PVCs are new, so no member may have data to copy. Only if you are sure that they hold none, "
             f"delete them and the resource, {_RECOVER}"

@@ -77,10 +77,11 @@ def volume_marks(observed: ClusterObservation, origin: Origin | None) -> dict[st
 
 def missing_marks(app: ReplicatedApplication, observed: ClusterObservation) -> list[MarkVolume]:
     """Return the calls for the PVCs of the healthy members that stay."""
-    if observed.state.get(BOOTSTRAP) != "":
+    if observed.state.get(BOOTSTRAP) != "" or (observed.spec.snapshots and has_only_new_volumes(observed)):
         return []
     marks = volume_marks(observed, recorded(observed))
-    kept = (m for n, m in enumerate(observed.members) if n < observed.spec.size or app.is_leader(observed, m))
+    size = max(observed.spec.size, 2)  # while a single member moves, the extra one has the only copy
+    kept = (m for n, m in enumerate(observed.members) if n < size or app.is_leader(observed, m))
     return [
         MarkVolume(member.pvc.name, member.pvc.uid, marks)
         for member in kept
@@ -98,6 +99,12 @@ def has_new_volume(observed: ClusterObservation, member: Member) -> bool:
     if member.pvc is None or has_data(member):
         return False
     return _was_replicated(observed) or KEY in observed.state
+
+
+def has_only_new_volumes(observed: ClusterObservation) -> bool:
+    """Whether no PVC is left to copy from. A member that is healthy nevertheless may have started empty."""
+    members = [member for member in observed.members if member.pvc or member.has_unmanaged_pvc]
+    return bool(members) and all(has_new_volume(observed, member) for member in members)
 
 
 def first_copy(observed: ClusterObservation) -> Member | None:

@@ -44,7 +44,8 @@ def report(
 
 def _reasons(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan) -> tuple[Reason, ...]:
     """What needs manual action comes first, because a rule may only be waiting for its consequences."""
-    problems = filter(None, (creation.unmanaged_pvc_problem(app, observed), moves.problem(app, observed)))
+    unknown_data = creation.unknown_data_problem(observed)
+    problems = filter(None, (creation.unmanaged_pvc_problem(app, observed), unknown_data, moves.problem(app, observed)))
     reasons = plan.reasons or tuple(_unfinished(app, observed))[:1]
     if reasons and (remedy := creation.remedy(observed)):
         reasons = (replace(reasons[0], message=f"{reasons[0].message.rstrip('.')}. {remedy}"), *reasons[1:])

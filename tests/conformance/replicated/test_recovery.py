@@ -279,3 +279,25 @@ def test_marking_the_volumes_of_an_earlier_release_changes_no_pod_service_or_sch
         scenario.user.set("paused", None)
         scenario.finish()
         assert changed == {PVC, CONFIG_MAP, scenario.user.resource}
+
+
+def test_a_member_that_starts_on_a_new_volume_by_itself_is_saved_only_with_consent():
+    with backed_up({"size": 1}) as scenario:
+        adapter = scenario.adapter
+        lose_disk(scenario, "db-0")
+        adapter.acknowledged.clear()
+        scenario.hold()
+        scenario.kubernetes.volumes.of("data-db-0").data = frozenset()
+        scenario.wait(120)
+        assert adapter.condition("Ready")["reason"] == "VolumesLost"
+        assert cron_job(scenario)["suspend"]
+        advice = re.search(r"annotate pvc (\S+) (\S+)=([\w-]+)", adapter.condition("Stalled")["message"])
+        adapter.api.patch(PVC, advice[1], {"metadata": {"annotations": {advice[2]: advice[3]}}})
+        scenario.finish()
+
+
+def test_the_move_of_a_single_member_is_not_taken_for_a_loss():
+    with backed_up({"size": 1}, leader=None) as scenario:
+        scenario.request("move")
+        scenario.finish()
+        assert back_up(scenario)

@@ -15,6 +15,7 @@ from common.sdk import (
     Resource,
     doc,
 )
+from common.snapshot.api import SnapshotTime
 from common.snapshot.kinds import MESSAGE, PHASE, BaseRunStatus, run_kind
 
 
@@ -46,6 +47,22 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
             raise ValueError("keys cannot be combined with snapshotName or before; remove one of them")
 
 
+class RecoverySource(Struct, rename="camel", frozen=True, kw_only=True):
+    """The snapshots of one Prometheus in one destination."""
+
+    destination: Destination
+    ids: Annotated[list[str], doc("UIDs that the Prometheus has had.")] = []
+    until: Annotated[str, doc("Time after which its snapshots are not used.")] = ""
+
+
+class Recovery(Struct, rename="camel", frozen=True, kw_only=True):
+    """The backups of a lost Prometheus. The operator sets this for the annotation triad.dev/restore-from."""
+
+    sources: Annotated[list[RecoverySource], doc("Its snapshots and those of its ancestors, newest first.")] = []
+    ancestry: Annotated[str, doc("Encoded list of the servers that the data comes from.")] = ""
+    volume_bytes: Annotated[int, doc("Size of the PVCs in bytes, if the template requests less.")] = 0
+
+
 class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     """The snapshot to restore and the Prometheus to create. The restore runs once; later edits have no effect."""
 
@@ -53,6 +70,17 @@ class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     source: RestoreSource
     template: Annotated[Embedded, doc("Spec of the new Prometheus. It must set storage.volumeClaimTemplate.")]
     jobs: JobSettings = JobSettings()
+    recovery: Recovery | None = None
+
+
+class RestoredSamples(Struct, rename="camel", frozen=True, kw_only=True):
+    """The samples that were restored from one snapshot."""
+
+    shard: Annotated[int, doc("Index of the shard, starting at 0.")] = 0
+    key: Annotated[str, doc("Object key of the snapshot.")] = ""
+    time: SnapshotTime = ""
+    samples_from: Annotated[str, doc("Time of the first sample.")] = ""
+    samples_until: Annotated[str, doc("Time of the last sample.")] = ""
 
 
 class PrometheusRestoreStatus(BaseRunStatus, rename="camel", frozen=True):
@@ -61,6 +89,9 @@ class PrometheusRestoreStatus(BaseRunStatus, rename="camel", frozen=True):
     phase: Annotated[str, doc("Current phase: Pending, Restoring, Succeeded or Failed.")] = ""
     message: StatusMessage = ""
     keys: Annotated[list[str], doc("Object keys of the restored snapshots, one per shard.")] = []  # noqa: RUF012
+    parts: Annotated[list[RestoredSamples], doc("Which samples came from which snapshot.")] = []  # noqa: RUF012
+    left_out: Annotated[list[str], doc("What the backups hold but was not restored, and why.")] = []  # noqa: RUF012
+    ancestry: Annotated[str, doc("Encoded list of the servers that the data comes from.")] = ""
 
 
 KIND = run_kind(
@@ -70,7 +101,7 @@ KIND = run_kind(
     PrometheusRestoreStatus,
     columns=(PHASE, MESSAGE),
     doc="A one-time restore of a snapshot into a new Prometheus.",
-    revision=6,
+    revision=7,
     short_names=("promrestore",),
     target="prometheus",
 )

@@ -5,16 +5,16 @@ It is a separate kind so that it also works when prometheus-operator owns the mo
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 from msgspec import Struct
 
 from common.resources.fields import ObjectName, StatusMessage
-from common.sdk import Column, Destination, JobSettings, Readiness, Resource, Retention, doc
+from common.sdk import Column, CopySchedule, Destination, JobSettings, Readiness, Resource, Retention, doc
 from common.snapshot.api import (
-    CopySchedule,
     CopyStatuses,
     CronSchedule,
+    DrillStatus,
     LastSnapshotTime,
     SnapshotTime,
     StatusBucket,
@@ -34,6 +34,14 @@ class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
     time_zone: TimeZone = None
     jobs: JobSettings = JobSettings()
     copy: CopySchedule | None = None
+    format: Annotated[
+        Literal["Archive", "Incremental"],
+        doc("Archive, the default, stores each snapshot as one tar file. Incremental uploads each block only once."),
+    ] = "Archive"
+    drill: Annotated[
+        CronSchedule | None,
+        doc("Schedule, such as @weekly, for drills that restore each shard to a temporary server and query it."),
+    ] = None
 
     @property
     def cluster_name(self) -> str:
@@ -63,6 +71,12 @@ def shard_name(shard: int) -> str:
     return f"shard-{shard}"
 
 
+class ShardDrill(DrillStatus, rename="camel", frozen=True, kw_only=True):
+    """Result of the last restore drill of one shard."""
+
+    shard: Annotated[int, doc("Index of the shard, starting at 0.")] = 0
+
+
 class PrometheusSnapshotStatus(BaseRunStatus, rename="camel", frozen=True):
     """Observed state of the snapshots."""
 
@@ -71,6 +85,8 @@ class PrometheusSnapshotStatus(BaseRunStatus, rename="camel", frozen=True):
     bucket: StatusBucket = ""
     snapshots: Annotated[list[SnapshotInfo], doc("Stored snapshots, newest first.")] = []  # noqa: RUF012
     last_snapshot_time: LastSnapshotTime = ""
+    drill: DrillStatus | None = None
+    shard_drills: Annotated[list[ShardDrill], doc("The last restore drill of each shard.")] = []  # noqa: RUF012
     copies: CopyStatuses = []  # noqa: RUF012
 
 
@@ -81,7 +97,7 @@ KIND = run_kind(
     PrometheusSnapshotStatus,
     columns=(Column("Schedule", ".spec.schedule"), PHASE, Column("Last", ".status.lastSnapshotTime"), MESSAGE),
     doc="On-demand or scheduled snapshots of a Prometheus.",
-    revision=5,
+    revision=6,
     short_names=("promsnap",),
     target="prometheus",
     readiness=Readiness(

@@ -166,13 +166,18 @@
     SnapshotChanged: A file changed during the upload. | Take another snapshot.
     GaveWay: The Job stopped because Prometheus is down and may need its volume on another node. | Try again when
       Prometheus is running.
+    FullerReplica: The Job's replica is not ready or has less history than another, so another Job takes the snapshot. | If
+      this stays, check the Jobs of the replica that the message names.
     SourceMissing: The source of the restore cannot be resolved yet. | Check `spec.source`.
     PrometheusExists: A restore creates a new Prometheus, but the name is in use. | Use another `spec.prometheusName`.
     VolumeNotEmpty: The target volume already contains data. | Restore under another name, or delete the PVC.
     OtherShards: The snapshots have another number of shards. | Set `spec.template.shards` to that number.
     NotBlocks: The object is not an archive of Prometheus blocks. | Check the key.
     RestoreFailed: The PrometheusRestore for the annotation `triad.dev/restore-from` failed, so no pod starts. | Read its
-      status, fix the cause and delete it. The operator creates it again.
+      status, fix the cause and delete it. The operator creates it again. To start without the data, set the annotation
+      `triad.dev/skip-initial-restore` to the UID of the Prometheus.
+    RestoreUnfinished: The PVCs are left from a restore that did not finish, so no pod starts. | Set the annotation
+      `triad.dev/restore-from` to `optional` to repeat it, or `triad.dev/skip-initial-restore` to the UID of the Prometheus.
 - title: Prometheus volume moves
   text: The annotation `triad.dev/move` of a staging PVC has the phase. A failed Job reports a reason.
   entries:
@@ -186,6 +191,7 @@
     ReadReferences: Reads the Secret and ConfigMap keys that the configuration refers to.
     CreateConfiguration: Creates an empty configuration Secret for you to manage.
     CreateRestore: Creates the PrometheusRestore that a new Prometheus starts from.
+    RecordRestore: Records on a PVC that its restore has ended, and where the data came from.
     TellVerdicts: Reports on monitors and rules whether they were accepted or skipped.
     RefreshPods: Updates pods so that the kubelet refreshes their mounted files at once.
     CreateClaim: Creates a PVC for a restore.

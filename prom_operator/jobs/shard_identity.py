@@ -15,14 +15,14 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.catalog import OWNER_MARKER, read_owner
 from common.snapshot.failure import OBJECT_MISSING, Ignoring
+from common.snapshot.lineage.store import OWNER_MARKER, read_owner
 from common.snapshot.manifest import Owner
 from common.snapshot.storage import Storage
 
 log = logging.getLogger(__name__)
 
-VOLUMES_RECORD = ".volumes.json"
+VOLUMES_RECORD = ".owner-volumes.json"
 
 
 class VolumesRecord(Struct, frozen=True, rename="camel"):

@@ -6,14 +6,19 @@ from common.sdk import Plan
 from common.snapshot.search_rules import with_search
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.apply import apply, prometheus_status, refuse_invalid
-from prom_operator.controllers.prometheus.rules.initial_restore import PROMETHEUS, await_initial_restore, data_origin
+from prom_operator.controllers.prometheus.rules.initial_restore import (
+    PROMETHEUS,
+    await_initial_restore,
+    data_origin,
+    reported_search,
+)
 from prom_operator.server.analyze import analyze_workload
 
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one Prometheus or PrometheusAgent."""
     plan = analyze_workload(observed, refuse_invalid, _apply, prometheus_status)
-    return with_search(plan, observed.backup_search, PROMETHEUS, data_origin(observed))
+    return with_search(plan, reported_search(observed), PROMETHEUS, data_origin(observed))
 
 
 def _apply(observed: Observation) -> Plan:

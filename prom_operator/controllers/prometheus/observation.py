@@ -8,7 +8,7 @@ from functools import cached_property
 from msgspec import Raw, Struct
 
 from common.resources.renamed import RenamedFields
-from common.sdk import JsonDict, Version
+from common.sdk import JsonDict, ObjectMeta, Version
 from common.snapshot.search import BackupSearch
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
@@ -21,6 +21,7 @@ from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.config.version import parse
 from prom_operator.server.names import AGENT, SERVER, PrometheusNames
 from prom_operator.server.observation.bindings import BindingState
+from prom_operator.server.observation.restored_volumes import STATE_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 
 MAX_SHARDS = 1000  # each shard is a StatefulSet that every reconcile renders
@@ -33,7 +34,20 @@ class InitialRestore(Struct, frozen=True, kw_only=True):
     """Empty if there is none."""
     message: str = ""
     other_pvcs: bool = False
-    """Whether the Prometheus has PVCs that no such restore created."""
+    """Whether the Prometheus has PVCs that a server may have used."""
+    pvcs: tuple[ObjectMeta, ...] = ()
+    """All its PVCs that are not being deleted."""
+    writing: bool = False
+    """Whether a pod of the restore has not ended yet."""
+    left_out: tuple[str, ...] = ()
+    created_server: bool = False
+    """Whether another restore has filled the volumes, and has then created the Prometheus."""
+    ancestry: str = ""
+    """That of either restore, once it has succeeded."""
+
+    def pvcs_in(self, state: str) -> list[str]:
+        """Return the names of the PVCs in a state of restored_volumes.py."""
+        return sorted(pvc.name for pvc in self.pvcs if pvc.annotations.get(STATE_ANNOTATION) == state)
 
 
 class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=RenamedFields):

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.sdk import PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
+from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
 from common.snapshot.arguments import key_prefix
 from common.snapshot.restore import CREATED_BY_RESTORE, initial_restore_name
 from common.snapshot.search import BackupSearch, Location
-from common.snapshot.search_observe import observe_search
+from common.snapshot.search_observe import copy_location, observe_search
 from common.workload import names as common_names
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.api.agent import PrometheusAgentSpec, as_server
@@ -22,6 +22,7 @@ from prom_operator.controllers.prometheus.objects.replica import Replica, volume
 from prom_operator.controllers.prometheus.observation import InitialRestore, Observation
 from prom_operator.server.names import BY_KIND, OPERATOR, SNAPSHOT_APPLICATION
 from prom_operator.server.observation.defaults import prometheus_defaults
+from prom_operator.server.observation.restored_volumes import STATE_ANNOTATION, UNFINISHED
 from prom_operator.server.observation.selectors import is_config_unmanaged
 from prom_operator.server.observe import workload
 from prom_operator.server.observe.references import ReferenceCache
@@ -102,6 +103,7 @@ def _observe_backup_search(key: Key, resource: CustomResource, world: World) -> 
 
 
 def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Location]:
+    copies = []
     for snapshot in world.custom[v1_snapshot.KIND.key].of(key.namespace):
         name, schedule = snapshot.metadata.name, snapshot.spec
         if schedule is None or schedule.schedule is None or schedule.prometheus_name != key.name:
@@ -110,18 +112,46 @@ def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Loca
             labels = common_names.labels(OPERATOR, SNAPSHOT_APPLICATION, v1_snapshot.KIND.key, name[:63])
             prefix = key_prefix(schedule.destination, key.namespace, key.name)
             pod = Replica(key.name, spec, assigned_uids=world.assigns_uids).pod_template
-            yield Location(name, schedule.destination, prefix, labels, pod, schedule.jobs)
+            location = Location(name, schedule.destination, prefix, labels, pod, schedule.jobs)
+            yield location
+            if schedule.copy is not None:
+                copies.append(copy_location(key, location, schedule.copy))
+    yield from copies
 
 
 def _observe_initial_restore(key: Key, meta: ObjectMeta, world: World) -> InitialRestore:
-    """The PVCs of an earlier attempt to restore this Prometheus do not count as existing data."""
-    restore = world.custom[v1_restore.KIND.key].get(key.namespace, initial_restore_name(meta))
-    pvcs = (pvc.metadata for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp is None)
+    restore_key = Key(v1_restore.KIND.key, key.namespace, initial_restore_name(meta))
+    restore = world.custom[restore_key.kind].get(key.namespace, restore_key.name)
+    status = {} if restore is None else {"phase": "Pending", **restore.status}
+    pvcs = tuple(pvc.metadata for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp is None)
+    creator_uid = meta.annotations.get(CREATED_BY_RESTORE, "")
+    restores = world.runs(v1_restore.KIND, key.namespace, key.name) if creator_uid else ()
+    creator = next((one for one in restores if one.metadata.uid == creator_uid), None)
     return InitialRestore(
-        phase="" if restore is None else restore.status.get("phase", "Pending"),
-        message="" if restore is None else restore.status.get("message", ""),
-        other_pvcs=any(
-            CREATED_BY_RESTORE not in pvc.annotations or pvc.creation_timestamp < meta.creation_timestamp
-            for pvc in pvcs
-        ),
+        phase=status.get("phase", ""),
+        message=status.get("message", ""),
+        other_pvcs=_has_used_pvcs(pvcs, meta),
+        pvcs=pvcs,
+        writing=any(pod.status.phase not in ("Succeeded", "Failed") for pod in world.owned(restore_key, POD)),
+        left_out=tuple(status.get("leftOut") or ()),
+        created_server=any(_was_filled_by(pvc, creator_uid, creator) for pvc in pvcs),
+        ancestry=status.get("ancestry") or ("" if creator is None else creator.status.get("ancestry", "")),
     )
+
+
+def _was_filled_by(pvc: ObjectMeta, uid: str, restore: CustomResource | None) -> bool:
+    """A restore also fills the PVCs that an earlier attempt has created."""
+    is_older = restore is not None and pvc.creation_timestamp <= restore.metadata.creation_timestamp
+    return is_older or pvc.annotations.get(CREATED_BY_RESTORE) == uid
+
+
+def _has_used_pvcs(pvcs: Sequence[ObjectMeta], server: ObjectMeta) -> bool:
+    """The PVCs of an unfinished restore do not count. They are marked one at a time before the first pod starts."""
+    unfinished = any(pvc.annotations.get(STATE_ANNOTATION) == UNFINISHED for pvc in pvcs)
+
+    def is_used(pvc: ObjectMeta) -> bool:
+        if STATE_ANNOTATION in pvc.annotations:
+            return not unfinished
+        return CREATED_BY_RESTORE not in pvc.annotations or pvc.creation_timestamp < server.creation_timestamp
+
+    return any(map(is_used, pvcs))

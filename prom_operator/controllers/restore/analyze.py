@@ -29,6 +29,7 @@ from prom_operator.controllers.restore.observation import (
     RestoreRun,
     SnapshotLocation,
 )
+from prom_operator.controllers.restore.rules import restored_message, restored_status
 from prom_operator.server import names
 
 POLL_SECONDS = 3.0
@@ -86,10 +87,10 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
     desired = {on_demand_job_name(observed.meta, f"promrestore-{r.shard}-{r.number}"): r for r in observed.replicas}
     restored = {name for name, run in runs.items() if run.succeeded}  # the cache omits PVCs without our labels
     missing = (r for name, r in desired.items() if r.pvc_name not in observed.claims and name not in restored)
-    steps = [Step(CreateClaim(restore_pvc(r, observed.meta)), "Creating a PVC to restore to") for r in missing]
+    steps = [Step(CreateClaim(restore_pvc(r, observed)), "Creating a PVC to restore to") for r in missing]
     for name, replica in desired.items():
         if name not in runs:
-            task = restore_task(replica, location, observed.meta, observed.spec, observed.image)
+            task = restore_task(replica, location, observed)
             steps.append(Step(Apply(build_job(name, task)), "Restoring a snapshot to a PVC"))
     if steps:
         return _in_progress(observed, Reason("Restoring", "Restoring the volumes"), *steps)
@@ -131,8 +132,10 @@ def _in_progress(observed: RestoreObservation, reason: Reason, *steps: Step) -> 
 def _finished(observed: RestoreObservation, problem: Reason | None = None) -> Plan:
     keys = sorted({run.result.key for run in observed.runs if run.result.key})
     status = final_status(observed, problem) | {"keys": keys}
+    if problem is None:
+        status |= restored_status(observed)
     return Plan(status=status, conditions=(_final_condition(status),))
 
 
 def _final_condition(status: JsonDict) -> Condition:
-    return final_condition(status, "Restored", ", ".join(status.get("keys") or ())[:1000])
+    return final_condition(status, "Restored", restored_message(status))

@@ -2,36 +2,47 @@
 
 from __future__ import annotations
 
-from common.sdk import Manifest, ObjectMeta
+from msgspec.structs import replace
+
+from common.sdk import Manifest
 from common.snapshot.arguments import bucket_options, format_args, s3_mounts
 from common.snapshot.jobs import JobTemplate
 from common.snapshot.restore import CREATED_BY_RESTORE
 from common.workload import names as common_names
 from common.workload.manifests import owner_reference
-from prom_operator.api.v1_restore import KIND, PrometheusRestoreSpec
+from prom_operator.api.v1_restore import KIND, Recovery, RecoverySource
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.controllers.prometheus.objects.replica import Replica
+from prom_operator.controllers.prometheus.objects.restore_sources import with_sources
 from prom_operator.controllers.prometheus.objects.topology import node_selector
-from prom_operator.controllers.restore.observation import SnapshotLocation
+from prom_operator.controllers.restore.observation import RestoreObservation, SnapshotLocation
 from prom_operator.controllers.snapshot.objects import DEADLINE_SECONDS
 from prom_operator.server import names
 from prom_operator.server.objects.manifests import pvc_from_template
+from prom_operator.server.observation.restored_volumes import STATE_ANNOTATION, UNFINISHED
 
 APPLICATION = names.RESTORE_APPLICATION
 """A separate application label keeps these pods out of the Service and the replica count."""
 
 
-def restore_pvc(replica: Replica, owner: ObjectMeta) -> Manifest:
+def restore_pvc(replica: Replica, observed: RestoreObservation) -> Manifest:
     """Return the PVC that the StatefulSet would create, so that it uses this one."""
-    labels, annotations_ = names.SERVER.pod_selector(replica.name, replica.shard), {CREATED_BY_RESTORE: owner.uid}
-    return pvc_from_template(replica.pvc_template, owner.namespace, replica.pvc_name, labels, annotations_)
+    labels = names.SERVER.pod_selector(replica.name, replica.shard)
+    marks = {CREATED_BY_RESTORE: observed.meta.uid, STATE_ANNOTATION: UNFINISHED}
+    pvc = pvc_from_template(replica.pvc_template, observed.meta.namespace, replica.pvc_name, labels, marks)
+    size = (observed.spec.recovery or Recovery()).volume_bytes
+    if size <= replica.volume_bytes:
+        return pvc
+    resources = {**pvc["spec"].get("resources", {}), "requests": {"storage": str(size)}}
+    return {**pvc, "spec": {**pvc["spec"], "resources": resources}}
 
 
-def restore_task(
-    replica: Replica, location: SnapshotLocation, owner: ObjectMeta, spec: PrometheusRestoreSpec, image: str
-) -> JobTemplate:
-    """Return the template of the Job that restores one volume."""
-    prometheus, secrets = replica.spec, s3_mounts(location.destination)
+def restore_task(replica: Replica, location: SnapshotLocation, observed: RestoreObservation) -> JobTemplate:
+    """Return the template of the Job that restores one volume. Unless a key is given, it may need several snapshots."""
+    owner = observed.meta
+    spec = observed.spec
+    prometheus = replica.spec
+    recovery = spec.recovery or Recovery()
     labels = common_names.labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
     nodes = node_selector(prometheus, replica.shard)
     placement = {"affinity": _anti_affinity(prometheus.affinity, labels), "nodeSelector": nodes}
@@ -47,21 +58,27 @@ def restore_task(
         # All replicas must select the same snapshot, even if a new one is taken in the meantime.
         "before": None if key else spec.source.before or owner.creation_timestamp,
         "path-style": location.destination.path_style,
+        "restore-id": owner.uid,
+        "replace": observed.initial,
+        "retention": replica.retention_seconds,
+        "ancestry": recovery.ancestry or None,
     }
-    return JobTemplate(
+    task = JobTemplate(
         program="restore",
         namespace=owner.namespace,
         labels=labels,
         owner=owner_reference(KIND.resource, owner),
-        image=image,
+        image=observed.image,
         arguments=["prom_operator", "restore", *format_args(options)],
-        secrets=secrets,
+        secrets=s3_mounts(location.destination),
         longest=DEADLINE_SECONDS,
         pod_template=replica.pod_template,
         more=replica.pod_patch("restore", placement),
         settings=spec.jobs,
         location=location.destination,
     )
+    latest = RecoverySource(destination=replace(location.destination, prefix=location.prefix))
+    return task if location.keys else with_sources(task, recovery.sources or [latest])
 
 
 def _anti_affinity(affinity: dict[str, object] | None, labels: dict[str, str]) -> dict[str, object]:

@@ -59,7 +59,13 @@ from prom_operator.controllers.snapshot.observation import (
     SnapshotRun,
     SnapshotSource,
 )
-from prom_operator.controllers.snapshot.replicas import delete_spent_jobs, due_follow_up, fallbacks, follow_up_name
+from prom_operator.controllers.snapshot.rules.drills import drill_steps, with_drill_status
+from prom_operator.controllers.snapshot.rules.replicas import (
+    delete_spent_jobs,
+    due_follow_up,
+    fallbacks,
+    follow_up_name,
+)
 
 POSSIBLE, SUCCEEDED = "Possible", "Succeeded"
 PROMETHEUS_MISSING = "PrometheusMissing"
@@ -73,7 +79,8 @@ def analyze_snapshot(observed: SnapshotObservation) -> Plan:
     """Return the plan for a PrometheusSnapshot."""
     if observed.spec.schedule is None:
         return _on_demand(observed)
-    return with_copy_status(_scheduled(observed), observed.snapshots, idle=observed.hibernated)
+    plan = with_drill_status(_scheduled(observed), observed)
+    return with_copy_status(plan, observed.snapshots, idle=observed.hibernated)
 
 
 def blocker(observed: SnapshotObservation) -> Reason | None:
@@ -86,6 +93,8 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
         return Reason(INVALID_SCHEDULE, f"spec.schedule {schedule!r} is invalid: {problem}", field)
     if schedule is None and observed.spec.copy is not None:
         return Reason(INVALID_COPY, "spec.copy needs spec.schedule; add one, or use `triad backups copy`", "spec.copy")
+    if schedule is None and observed.spec.drill is not None:
+        return Reason(INVALID_SCHEDULE, "spec.drill needs spec.schedule; add one, or remove the drill", "spec.drill")
     if prometheus is None:
         message = f"Prometheus {name} does not exist in this namespace or is invalid"
         return Reason(PROMETHEUS_MISSING, message, "spec.prometheusName")
@@ -109,7 +118,7 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
     sources = (source for source in observed.sources if not _was_added(observed, source))
     desired = {_job_name(observed, source): source for source in sources}
     cleanup = delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set())
-    cleanup += (*delete_spent_jobs(observed), *copy_steps(observed.snapshots))
+    cleanup += (*delete_spent_jobs(observed), *copy_steps(observed.snapshots), *drill_steps(observed))
     if runs and runs.keys() >= desired.keys():
         return msgspec.structs.replace(_report_runs(observed, tuple(runs.values())), steps=cleanup)
     if (reason := blocker(observed)) is not None:
@@ -208,6 +217,7 @@ def _schedule_steps(observed: SnapshotObservation) -> Iterator[Step]:
     names = {manifest["metadata"]["name"] for manifest in cron_jobs}
     yield from delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, names)
     yield from copy_steps(observed.snapshots, suspend=observed.hibernated or not observed.deployed)
+    yield from drill_steps(observed)
     yield from delete_spent_jobs(observed)
     for source in observed.sources:
         if (name := due_follow_up(observed, source)) and _awaited(observed, source) is None:
@@ -270,7 +280,8 @@ def _report_runs(observed: SnapshotObservation, runs: Sequence[SnapshotRun]) -> 
     started = min(run.started for run in runs)
     if running := [run for run in runs if run.running]:
         return _with_possible(running_plan(next((run for run in running if run.complaint), running[0]), started))
-    status: JsonDict = {"phase": "Succeeded", "startTime": timestamp(started), "message": ""}
+    status: JsonDict = {"phase": "Succeeded", "startTime": timestamp(started)}
+    status["message"] = next((run.outcome.warning for run in runs if run.outcome and run.outcome.warning), "")
     status["completionTime"] = timestamp(max(r.ended for r in runs))
     status |= snapshot_status(observed.snapshots)
     status["bucket"] = next((r.outcome.bucket for r in runs if r.outcome and r.outcome.bucket), "")

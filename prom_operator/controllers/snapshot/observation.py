@@ -6,8 +6,9 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.sdk import Gate, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
-from common.snapshot.observation import OnDemandObservation
+from common.sdk import Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
+from common.snapshot.lineage.model import Ancestry
+from common.snapshot.observation import ObservedDrills, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.prometheus.objects.replica import Replica
@@ -42,6 +43,12 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     has_node: bool = False
     others: tuple[SnapshotSource, ...] = ()
     """The other replicas of the shard. Set only in the chosen one."""
+
+    @property
+    def grown_bytes(self) -> int:
+        """The size of the largest volume among this one and the `others`, or 0 if none has outgrown the spec."""
+        largest = max(source.volume_bytes for source in (self, *self.others))
+        return largest if largest > self.replica.volume_bytes else 0
 
     @property
     def mountable(self) -> bool:
@@ -79,6 +86,13 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     """By name, for all runs."""
     deployed: bool = False
     """Whether the Prometheus has a StatefulSet, which it gets only after its initial restore."""
+    shard_count: int = 1
+    """Includes the retained shards, which are not backed up but were not deleted either."""
+    containers: Mapping[int, JsonMapping] = {}
+    """The server's container in the StatefulSet of each shard."""
+    ancestry: Ancestry | None = None
+    drills: Mapping[int, ObservedDrills] = {}
+    """By shard."""
     missing_secret: str = ""
     gate: Gate = Gate()
     edit_waits: bool = False

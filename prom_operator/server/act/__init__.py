@@ -61,9 +61,8 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.CreateConfiguration(secret=secret):
             with suppress(Conflict):
                 await client.create(secret)
-        case calls.CreateRestore(manifest=manifest):
-            with suppress(Conflict):
-                await client.create(msgspec.json.decode(manifest), v1_restore.KIND.resource)
+        case calls.CreateRestore() | calls.RecordRestore():
+            await _act_on_restore(call, key, world, client)
         case calls.TellVerdicts(verdicts=states):
             await asyncio.gather(*(write_binding(key, ref, state, client, cache, world.now) for ref, state in states))
         case calls.DropKeys(kind=kind, name=name, uid=uid, keys=keys):
@@ -80,6 +79,17 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             await act_on_move(call, key.namespace, world, client)
         case _:
             raise TypeError(f"Unknown call: {type(call).__name__}")
+
+
+async def _act_on_restore(
+    call: calls.CreateRestore | calls.RecordRestore, key: Key, world: World, client: Client
+) -> None:
+    match call:
+        case calls.CreateRestore(manifest=manifest):
+            with suppress(Conflict):
+                await client.create(msgspec.json.decode(manifest), v1_restore.KIND.resource)
+        case calls.RecordRestore(claim=pvc, uid=uid, annotations=marks):
+            await _patch(PVC, pvc, {"metadata": {"uid": uid, "annotations": dict(marks)}}, key, world, client)
 
 
 async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Client) -> None:

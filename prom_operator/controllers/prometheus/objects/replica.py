@@ -6,6 +6,7 @@ from msgspec import Struct
 
 from common.sdk import JsonMapping, Manifest, Reason
 from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.config.syntax import duration_ms
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.server import names
 from prom_operator.server.objects.job_pod import job_pod_template
@@ -36,6 +37,16 @@ class Replica(Struct, frozen=True):
         found = workload.pvc_template(self.spec.storage, names.SERVER.database_volume(self.name))
         assert found is not None  # noqa: S101 - see volume_blocker
         return found
+
+    @property
+    def volume_bytes(self) -> int:
+        """The size that the volume claim template requests."""
+        return workload.requested_bytes(self.pvc_template) or 0
+
+    @property
+    def retention_seconds(self) -> int | None:
+        """For how long the server keeps samples; None unless the spec says so."""
+        return (duration_ms(self.spec.retention or "") or 0) // 1000 or None
 
     @property
     def pvc_name(self) -> str:

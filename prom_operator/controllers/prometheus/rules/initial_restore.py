@@ -5,17 +5,30 @@ The resource must stay valid for prometheus-operator's CRD, so an annotation tak
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from msgspec.structs import replace
 
-from common.sdk import Condition, Plan, Refused, Step, wait
-from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
-from common.snapshot.search import Application, Origin
+from common.sdk import Condition, Plan, Refused, Step, format_names, wait
+from common.snapshot.restore import (
+    SKIP_INITIAL_RESTORE,
+    initial_restore_name,
+    skips_initial_restore,
+)
+from common.snapshot.search import CONDITION, DISMISS_ANNOTATION, SELECTED, Application, BackupSearch, Origin
 from common.snapshot.search_rules import await_search
-from common.workload.manifests import to_unstructured
-from prom_operator.api import v1, v1_restore
+from prom_operator.controllers.prometheus.objects.recovery import recovery_manifest
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.prometheus.observation import Observation
-from prom_operator.server.observation.calls import CreateRestore
+from prom_operator.server.observation.calls import CreateRestore, RecordRestore
+from prom_operator.server.observation.restored_volumes import (
+    ABANDONED,
+    ANCESTRY_ANNOTATION,
+    COMPLETE,
+    STATE_ANNOTATION,
+    UNFINISHED,
+    stored_ancestry,
+)
 
 ANNOTATION, OPTIONAL = "triad.dev/restore-from", "optional"
 PROMETHEUS = Application(package="prom_operator", reference="prometheus", restores_in_place=False)
@@ -27,22 +40,58 @@ def data_origin(observed: Observation) -> Origin:
         return "undecided"
     if observed.initial_restore.phase == "Succeeded":
         return "data"
-    return "optional" if ANNOTATION in observed.meta.annotations and _is_new(observed) else "empty"
+    requested = ANNOTATION in observed.meta.annotations and not skips_initial_restore(observed.meta)
+    return "optional" if requested and _is_new(observed) else "empty"
+
+
+def _has_started(observed: Observation) -> bool:
+    return bool(observed.pods) or any(not shard.deleting for shard in observed.shards)
 
 
 def _is_new(observed: Observation) -> bool:
-    running = observed.pods or any(not shard.deleting for shard in observed.shards)
-    return not (running or observed.initial_restore.other_pvcs or observed.backup_search.concluded)
+    restore = observed.initial_restore
+    if _has_started(observed) or restore.other_pvcs or restore.created_server:
+        return False
+    return not observed.backup_search.concluded or (_lacks_data(observed) and not _found_no_backups(observed))
+
+
+def _found_no_backups(observed: Observation) -> bool:
+    reported = observed.backup_search.reported
+    return reported is not None and reported.reason == "NoEarlierBackups"
+
+
+def _lacks_data(observed: Observation) -> bool:
+    """Whether a restore has created PVCs, and is not known to have filled them."""
+    restore = observed.initial_restore
+    return bool(restore.pvcs_in(UNFINISHED)) and not (restore.phase == "Succeeded" or restore.created_server)
+
+
+def reported_search(observed: Observation) -> BackupSearch:
+    """Return the search, with what only the restore knows: that PVCs lack their data, or that it left some out."""
+    search = observed.backup_search
+    restore = observed.initial_restore
+    if _lacks_data(observed) or (restore.pvcs_in(ABANDONED) and not restore.pvcs_in(COMPLETE)):
+        return replace(search, inherits_data=False)
+    if not restore.left_out or search.reported is None or search.concluded:
+        return search
+    message = (
+        f"{search.reported.message.rstrip('.')}. PrometheusRestore {initial_restore_name(observed.meta)} left out: "
+        f"{format_names(restore.left_out, 3)}. To accept that, set the annotation {DISMISS_ANNOTATION}=true."
+    )
+    return replace(search, reported=Condition(CONDITION, "True", SELECTED, message))
 
 
 def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
     """Hold back the desired plan until the volumes are restored, or the schedules are known to have no backup."""
-    if data_origin(observed) != "optional":
-        return desired
-    _refuse_invalid(observed)
-    plan = _next_step(observed)
+    if _has_started(observed):
+        return replace(desired, steps=(*desired.steps, *_record_restore(observed)))
+    plan = None
+    if data_origin(observed) == "optional":
+        _refuse_invalid(observed)
+        plan = _next_step(observed)
+    plan = plan or _await_unfinished_volumes(observed)
     if plan is None:
-        return desired
+        return replace(desired, steps=(*_record_restore(observed), *desired.steps))
     reason = plan.reasons[0]
     checks = (condition for condition in desired.conditions if condition.type != "Reconciled")
     return replace(plan, conditions=(Condition("Reconciled", "Unknown", reason.code, reason.message), *checks))
@@ -61,25 +110,58 @@ def _refuse_invalid(observed: Observation) -> None:
 
 
 def _next_step(observed: Observation) -> Plan | None:
-    name, restore, search = initial_restore_name(observed.meta), observed.initial_restore, observed.backup_search
+    name = initial_restore_name(observed.meta)
+    restore = observed.initial_restore
+    results = observed.backup_search.results
     if restore.phase == "Failed":
-        return wait("RestoreFailed", f"PrometheusRestore {name} failed: {restore.message}. To retry, delete it.")
+        retry = "To retry, delete it. If you have changed spec.storage, delete its PVCs first"
+        return wait("RestoreFailed", f"PrometheusRestore {name} failed: {restore.message}. {retry}. {_skip(observed)}")
     if restore.phase:
         return wait("Restoring", f"Waiting for PrometheusRestore {name}: {restore.message}")
-    if search.results is None:
-        return await_search(search)
-    if search.newest is None:
+    if results is None:
+        return await_search(observed.backup_search)
+    if not results:
         return None
-    if observed.terminating_claims:
-        return wait("Restoring", "Waiting until the PVCs of a deleted Prometheus of this name are gone")
-    location = search.newest.location
-    source = {"destination": to_unstructured(replace(location.destination, prefix=location.prefix))}
-    spec = {
-        "prometheusName": observed.name,
-        "source": source,
-        "template": {},
-        "jobs": to_unstructured(location.settings),
-    }
-    manifest = initial_restore_manifest(v1_restore.KIND.resource, v1.PROMETHEUS, observed.meta, without_nulls(spec))
+    if observed.terminating_claims or restore.writing:
+        return wait("Restoring", "Waiting until the deleted PVCs and the pods of an earlier restore are gone")
     plan = wait("Restoring", f"Creating PrometheusRestore {name}")
-    return replace(plan, steps=(Step(CreateRestore(manifest), plan.reasons[0].message),))
+    return replace(plan, steps=(Step(CreateRestore(recovery_manifest(observed, results)), plan.reasons[0].message),))
+
+
+def _skip(observed: Observation) -> str:
+    return f"To start without the missing data, set the annotation {SKIP_INITIAL_RESTORE}={observed.meta.uid}"
+
+
+def _await_unfinished_volumes(observed: Observation) -> Plan | None:
+    """Start on the volumes of an unfinished restore only if the user says so, and once nothing writes to them."""
+    restore = observed.initial_restore
+    if restore.phase != "Succeeded" and (restore.writing or restore.phase in ("Pending", "Restoring")):
+        name = initial_restore_name(observed.meta)
+        return wait("Restoring", f"Waiting for PrometheusRestore {name} to stop. To cancel it, delete it")
+    withdrawn = restore.phase == "Failed" and ANNOTATION not in observed.meta.annotations
+    if not _lacks_data(observed) or withdrawn or skips_initial_restore(observed.meta):
+        return None
+    problem = f"The restore to PVC {format_names(restore.pvcs_in(UNFINISHED))} did not finish"
+    if restore.other_pvcs:
+        remedy = "The other PVCs have data, so it is not repeated"
+    elif _found_no_backups(observed):
+        remedy = "The schedules have no backups. To repeat it, correct their destinations and recreate the Prometheus"
+    else:
+        remedy = f"To repeat it from the backups of the schedules, set the annotation {ANNOTATION}={OPTIONAL}"
+    return wait("RestoreUnfinished", f"{problem}. {remedy}. {_skip(observed)}")
+
+
+def _record_restore(observed: Observation) -> Iterator[Step]:
+    """Record on the PVCs how the restore has ended. New ones get the ancestry too, because any one can be lost."""
+    restore = observed.initial_restore
+    ancestry = restore.ancestry or stored_ancestry(restore.pvcs)
+    in_use = {claim.name for claim in observed.claims}
+    for pvc in restore.pvcs:
+        marks = {}
+        if pvc.annotations.get(STATE_ANNOTATION) == UNFINISHED:
+            marks[STATE_ANNOTATION] = ABANDONED if _lacks_data(observed) else COMPLETE
+        if ancestry and (marks or pvc.name in in_use) and pvc.annotations.get(ANCESTRY_ANNOTATION) != ancestry:
+            marks[ANCESTRY_ANNOTATION] = ancestry
+        if marks:
+            call = RecordRestore(pvc.name, pvc.uid, tuple(marks.items()))
+            yield Step(call, f"Recording the restore on PVC {pvc.name}", quiet=True)

@@ -8,6 +8,7 @@ import msgspec
 
 from common.operations.report import OPERATION_WAITS
 from common.sdk import (
+    PVC,
     Admission,
     CustomResource,
     Destination,
@@ -18,6 +19,7 @@ from common.sdk import (
     World,
     timestamp,
 )
+from common.snapshot.lineage.model import decode_ancestry
 from common.snapshot.observe import (
     SnapshotJobFormat,
     observe_snapshot_jobs,
@@ -26,21 +28,24 @@ from common.snapshot.observe import (
 )
 from common.snapshot.on_demand import FINAL_PHASES
 from common.snapshot.result import decode_result
+from common.workload.pod_template import find_container
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.snapshot.observation import SnapshotObservation
 from prom_operator.controllers.snapshot.observe.copies import with_copy
+from prom_operator.controllers.snapshot.observe.drills import observe_drills
 from prom_operator.controllers.snapshot.observe.jobs import observe_job_sources
 from prom_operator.controllers.snapshot.observe.sources import (
     is_ready,
     observe_sources,
     running_spec,
 )
-from prom_operator.controllers.snapshot.replicas import counted_runs
-from prom_operator.server.names import SNAPSHOT_APPLICATION
+from prom_operator.controllers.snapshot.rules.replicas import counted_runs
+from prom_operator.server.names import SERVER, SNAPSHOT_APPLICATION
 from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary
 from prom_operator.server.observation.operations import shard_rollout
+from prom_operator.server.observation.restored_volumes import stored_ancestry
 from prom_operator.server.observe.gate import cached_gate
 from prom_operator.server.observe.shards import observe_shards
 from prom_operator.server.observe.views import find_referenced
@@ -63,6 +68,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         snapshots=await with_destinations(counted, key.namespace, [spec.destination], world),
         all_runs=snapshots.runs,
         jobs=jobs,
+        drills=observe_drills(key, resource, world),
         missing_secret=missing_secret(key.namespace, spec.destination, world),
     )
     server = Key(PROMETHEUS.key, key.namespace, spec.prometheus_name)
@@ -82,6 +88,9 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         request,
         prometheus=prometheus,
         sources=sources,
+        shard_count=max(count, len(shards)) if _retains_shards(prometheus) else count,
+        containers={number: find_container(shard.template, SERVER.container) for number, shard in shards.items()},
+        ancestry=decode_ancestry(stored_ancestry(pvc.metadata for pvc in world.owned(server, PVC))),
         deployed=bool(shards) or world.offline,
         not_ready=tuple(not_ready),
         gate=cached_gate(server, world),
@@ -92,8 +101,11 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
 def _shard_count(prometheus: PrometheusSpec, shards: Collection[int], *, removal_waits: bool) -> int:
     """Include the shards whose removal waits for this snapshot, or for the end of a pause."""
     desired = max(1, prometheus.shards)
-    retains = (prometheus.shard_retention_policy or {}).get("whenScaled") == "Retain"
-    return max(desired, len(shards)) if removal_waits and not retains else desired
+    return max(desired, len(shards)) if removal_waits and not _retains_shards(prometheus) else desired
+
+
+def _retains_shards(prometheus: PrometheusSpec) -> bool:
+    return (prometheus.shard_retention_policy or {}).get("whenScaled") == "Retain"
 
 
 def live_blocker(admission: Admission, world: World) -> Operation | None:

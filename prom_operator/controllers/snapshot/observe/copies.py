@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from common.sdk import CustomResource, Key, SnapshotSchedule, World
-from common.snapshot.copies.observation import CopyPod
+from common.sdk import CopyPod, CustomResource, Key, SnapshotSchedule, World
 from common.snapshot.copies.observe import with_copies
 from common.workload.names import labels
 from prom_operator.api.v1 import KIND as PROMETHEUS

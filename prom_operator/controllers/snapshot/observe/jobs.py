@@ -33,7 +33,12 @@ def newest_referrals(server: Key, world: World) -> dict[int, JobSource]:
 
 
 def scheduled_sources(server: Key, world: World) -> Iterator[JobSource]:
-    """Yield the replicas that the schedules of a server read, without their fallbacks."""
+    """Yield the replicas that the schedules of a server read, without their fallbacks.
+
+    With a backup PVC there are none, so that the snapshots return to the first replica. It may be bound to that node.
+    """
+    if any(one.spec.destination.volume for one in world.runs(v1_snapshot.KIND, server.namespace, server.name)):
+        return
     for key in _snapshot_keys(server, world):
         for cron_job in world.owned(key, CRON_JOB):
             source = _source(cron_job.metadata)

@@ -31,7 +31,7 @@ from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
 from prom_operator.controllers.snapshot.observation import SnapshotSource
 from prom_operator.controllers.snapshot.observe.jobs import newest_referrals, scheduled_sources
-from prom_operator.controllers.snapshot.replicas import choose_source
+from prom_operator.controllers.snapshot.rules.replicas import choose_source
 from prom_operator.server.names import SERVER
 from prom_operator.server.observation.operations import shard_rollout, volume_move
 from prom_operator.server.observation.shards import Shard

@@ -4,7 +4,7 @@ import pytest
 
 from common.sdk import Failure
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import claim_prefix
+from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
 from common.snapshot.storage import BucketConfig
 from prom_operator.jobs.shard_identity import shard_owner

@@ -55,6 +55,9 @@ def fallbacks(observed: SnapshotObservation, source: SnapshotSource) -> dict[str
 
     The first replica takes the name of the chosen one, so that a new choice deletes no CronJob with its Jobs.
     """
+    destination = observed.spec.destination
+    if destination.volume is not None and observed.snapshots.volumes.get(destination.name) != "shared":
+        return {}  # their Jobs would compete for the backup PVC from different nodes
     existing = {cron_job.name for cron_job in observed.snapshots.schedules}
     found = {}
     for other in source.others:

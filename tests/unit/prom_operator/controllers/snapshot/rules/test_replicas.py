@@ -157,3 +157,35 @@ def test_a_skipped_job_releases_its_pvc(world):
     finish(world, applied(scheduled(world))[1], SKIPPED)
     world.time += 60
     assert [gone.name for gone in actions(scheduled(world), Delete)] == [FALLBACK]
+
+
+def test_every_replica_gets_the_format_the_ancestry_and_the_size_of_the_largest_volume(world):
+    assert {options(cron_job).format for cron_job in applied(scheduled(world))} == {"Archive"}
+    pvc = world.pvcs["prometheus-x-1"]
+    pvc["metadata"]["annotations"] = {"triad.dev/ancestry": '{"forks":[[["lost"]]]}'}
+    pvc["spec"]["resources"] = {"requests": {"storage": "3Gi"}}
+    pvc["status"]["capacity"] = {"storage": "3Gi"}
+    world.put(pvc)
+    world.annotate({"triad.dev/release-backups-until": "2026-01-01T00:00:00Z"})
+    main, fallback = map(options, applied(request_snapshot(world, schedule="@daily", format="Incremental")))
+    for parsed in (main, fallback):
+        assert (parsed.format, parsed.volume_bytes, parsed.shards) == ("Incremental", 3 << 30, 1)
+        assert parsed.ancestry.forks[0].ids == ("lost",)
+        assert parsed.released_until
+
+
+def test_shrunken_coverage_is_reported_whichever_replica_was_read(world):
+    shrunken = msgspec.structs.replace(TAKEN, warning="CoverageShrank: shard-0 lacks a day")
+    finish(world, applied(scheduled(world))[1], shrunken)
+    reported = condition(scheduled(world), "SnapshotsSucceed")
+    assert (reported.status, reported.reason) == ("False", "CoverageShrank")
+
+
+def test_a_backup_pvc_is_mounted_on_another_node_only_while_the_first_replica_is_down(world):
+    spec = {"schedule": "@daily", "destination": {"volume": {"claimName": "backups"}}}
+    crash(world)
+    plan = request_snapshot(world, **spec)
+    assert replicas(plan) == {MAIN: 1}
+    world.put(*applied(plan))
+    world.put(world.pods["prometheus-x-0"])
+    assert replicas(request_snapshot(world, **spec)) == {MAIN: 0}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.snapshot.arguments import bucket_options, format_args, key_prefix, s3_mounts
+from common.snapshot.arguments import bucket_options, format_args, key_prefix, lineage_options, s3_mounts
 from common.snapshot.jobs import JobTemplate
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names as common_names
@@ -95,4 +95,7 @@ def _command_options(observed: SnapshotObservation, source: SnapshotSource) -> d
         "longest": round(spec.jobs.deadline(DEADLINE_SECONDS)),
         "path-style": destination.path_style,
         "peer-volume-uid": sorted(volumes),
+        "shards": observed.shard_count,
+        "format": spec.format,
+        **lineage_options({**meta.annotations, **owner.annotations}, observed.ancestry, chosen.grown_bytes),
     }

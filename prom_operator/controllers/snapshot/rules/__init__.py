@@ -1,0 +1,1 @@
+"""The rules of a PrometheusSnapshot, one subject per file."""

@@ -118,6 +118,7 @@ RELEASE = (
     _e2e("es-load", "es", "figures"),
     _e2e("opensearch", "es", "opensearch"),
     _e2e("prom-servers", "prom", "prom agent alertmanager snapshots data_safety reloads"),
+    _e2e("prom-recovery", "prom", "recovery"),
     _e2e(
         "prom-stack",
         "prom",

@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
+from functools import partial
 from typing import TypeVar
 
 import msgspec
@@ -14,6 +15,7 @@ import msgspec
 from common.cli.api import Api, Object
 from common.cli.backup.image import job_defaults
 from common.cli.backup.model import Place, Subject
+from common.cli.backup.outages import OUTAGE_SECONDS, despite_outage
 from common.cli.backup.places import require_references, url_of
 from common.cli.clusters import member_pods
 from common.cli.errors import CommandError
@@ -21,9 +23,8 @@ from common.kube.errors import ApiError, Forbidden
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import CORE_EVENT, JOB, POD
 from common.snapshot.api import Destination
-from common.snapshot.arguments import TARGET_MOUNT
-from common.snapshot.job_pods import access_patch
-from common.snapshot.jobs import SecretMount, build_job, job_name
+from common.snapshot.copies.objects import with_target_access
+from common.snapshot.jobs import build_job, job_name
 from common.snapshot.listing import PROGRAM, Listing, from_log
 from common.snapshot.observe import JOB_NAME, pod_start_error, read_result
 from common.snapshot.result import BaseResult
@@ -99,11 +100,18 @@ def bucket_job(
         job = api.create(JOB, manifest)
     except Forbidden as error:
         raise BucketError(f"Reading the bucket needs a Job in namespace {subject.namespace}: {error.message}") from None
+    continues = False
     try:
         yield BucketJob(api, job, program, defaults.image, timeout)
+    except ApiError as error:
+        continues = target is not None  # a copy is useful without its report, and Kubernetes deletes the Job later
+        if continues:
+            raise BucketError(f"{error.message}. Job {name} continues; run the command again for its result.") from None
+        raise
     finally:
-        with suppress(ApiError):
-            api.delete(JOB, subject.namespace, name, job["metadata"]["uid"])
+        if not continues:
+            with suppress(ApiError):
+                api.delete(JOB, subject.namespace, name, job["metadata"]["uid"])
 
 
 def listing_job(
@@ -127,15 +135,13 @@ def listing_job(
         at, subject.application.package, subject.namespace, defaults.image, query, timeout, program
     )
     if target is not None:
-        mounts = {TARGET_MOUNT: SecretMount(target.secret_name)} if target.secret_name else {}
-        more = access_patch(target, program)
-        template = msgspec.structs.replace(template, secrets={**template.secrets, **mounts}, more=more)
+        template = with_target_access(template, target)
     job = defaults.registry.manifest(build_job(name, template))
     job["metadata"] = {"name": name, "namespace": subject.namespace, "labels": {MANAGED_BY: MANAGER}}
     limits = {
         "activeDeadlineSeconds": max(1, round(timeout)),
         "backoffLimit": 0,
-        "ttlSecondsAfterFinished": TTL_SECONDS,
+        "ttlSecondsAfterFinished": TTL_SECONDS if program == PROGRAM else TTL_SECONDS + round(OUTAGE_SECONDS),
     }
     return job | {"spec": job["spec"] | limits}
 
@@ -147,6 +153,10 @@ class BucketJob:
         self._api, self._program, self._image, self._timeout = api, program, image, timeout
         self.namespace, self._name, self._uid = (str(job["metadata"][f]) for f in ("namespace", "name", "uid"))
         self._started, self._limit = time.monotonic(), min(timeout, START_SECONDS)
+
+    def read(self, request: Callable[[], T]) -> T:
+        """Make a request that is repeated during an outage of the API server. Raises ApiError."""
+        return despite_outage(request, self._started + self._timeout)
 
     def running_pod(self) -> str | None:
         """Wait until the program has started. Return the name of its pod, or None if it has exited."""
@@ -160,7 +170,7 @@ class BucketJob:
         if result.reason:
             raise BucketError(f"Cannot {action}: {result.reason}: {result.message}", checked=True)
         path = POD.path(self.namespace, pod["metadata"]["name"])
-        log = self._api.request("GET", f"{path}/log", query={"container": self._program})
+        log = self.read(partial(self._api.request, "GET", f"{path}/log", query={"container": self._program}))
         if (found := from_log(log, type_)) is not None:
             return found
         if f"invalid choice: '{self._program}'".encode() in log or b"unrecognized arguments: --" in log:
@@ -175,8 +185,8 @@ class BucketJob:
         api, namespace, name, problem = self._api, self.namespace, self._name, ""
         while time.monotonic() < self._started + self._limit:
             time.sleep(POLL_SECONDS if time.monotonic() < self._started + 60 else 6 * POLL_SECONDS)
-            current = api.get(JOB, namespace, name)  # first, so that the pods are not older than its result
-            pods = api.list_(POD, namespace, f"{JOB_NAME}={name}")
+            current = self.read(partial(api.get, JOB, namespace, name))  # first, so that the pods are not older
+            pods = self.read(partial(api.list_, POD, namespace, f"{JOB_NAME}={name}"))
             for pod in pods:
                 self._limit = self._timeout if "running" in self._state(pod) else self._limit
                 if reached(self._state(pod)):
@@ -186,7 +196,7 @@ class BucketJob:
                 remedy = "Give the operator's image with --image, and check the namespace's pull secrets."
                 raise BucketError(f"Cannot pull {self._image} for the Job that reads the bucket ({problem}). {remedy}")
             fields = f"involvedObject.uid={self._uid},reason=FailedCreate"
-            for event in () if pods else api.list_(CORE_EVENT, namespace, fields=fields):
+            for event in () if pods else self.read(partial(api.list_, CORE_EVENT, namespace, fields=fields)):
                 raise BucketError(f"The pod that reads the bucket was rejected: {event.get('message', '')}")
             end = None if current is None else _typed(current, Job).end
             if current is None or (end is not None and end.reason != "DeadlineExceeded"):

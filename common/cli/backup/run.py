@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import secrets
 import time
 from collections.abc import Callable
@@ -9,14 +10,14 @@ from dataclasses import dataclass
 
 from common.cli import terminal, units
 from common.cli.api import Api, Object
+from common.cli.backup.outages import despite_outage
 from common.cli.errors import INTERRUPTED, CommandError
-from common.kube.errors import ApiError, Unreachable
+from common.kube.errors import ApiError
 from common.kube.resource import Resource
 from common.snapshot.on_demand import FINAL_PHASES
 
 POLL_SECONDS = 1.0
 SILENT_OPERATOR_SECONDS = 20.0
-UNREACHABLE_SECONDS = 60.0  # a restore outlasts a dropped VPN connection
 
 
 @dataclass(frozen=True)
@@ -67,26 +68,25 @@ def _follow(api: Api, kind: Resource, created: Object, timeout: float) -> Object
     namespace, name, uid = (created["metadata"][field] for field in ("namespace", "name", "uid"))
     check = f"Check it with: kubectl -n {namespace} get {kind.plural}.{kind.group} {name} -o wide"
     continues = f"{kind.kind} {name} continues. {check}"
-    started = answered = time.monotonic()
+    started = time.monotonic()
+    deadline = started + (timeout or math.inf)
     shown = ""
     try:
         terminal.note(f"Created {kind.kind} {name}")
-        while not timeout or time.monotonic() - started < timeout:
+        while time.monotonic() < deadline:
             time.sleep(POLL_SECONDS)
             try:
-                resource, answered = api.get(kind, namespace, name), time.monotonic()
+                resource = despite_outage(lambda: api.get(kind, namespace, name), deadline)
             except ApiError as error:
-                transient = isinstance(error, Unreachable) or error.status == 429 or error.status >= 500
-                if transient and time.monotonic() - answered < UNREACHABLE_SECONDS:
-                    continue
                 raise CommandError(f"{error.message}. {continues}") from None
             if resource is None or resource["metadata"]["uid"] != uid:
                 raise CommandError(f"{kind.kind} {name} was deleted before it finished.")
             if (resource.get("status") or {}).get("phase") in FINAL_PHASES:
                 return resource
-            line = progress(resource.get("status") or {}, answered - started, namespace)
+            elapsed = time.monotonic() - started
+            line = progress(resource.get("status") or {}, elapsed, namespace)
             if line and line != shown:
-                terminal.note(terminal.Styled(f"{units.duration(answered - started):>5}  ", "dim"), shown := line)
+                terminal.note(terminal.Styled(f"{units.duration(elapsed):>5}  ", "dim"), shown := line)
     except KeyboardInterrupt:
         raise CommandError(f"Interrupted. {continues}", INTERRUPTED) from None
     raise CommandError(f"Timed out after {timeout:g}s. {continues}")

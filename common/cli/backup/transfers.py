@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import IO, Any
 
 import msgspec
+from kubernetes.stream.ws_client import PortForward
 
 from common.cli import terminal, units
 from common.cli.api import Api
@@ -26,11 +27,10 @@ from common.cli.terminal import Part, Styled
 from common.cli.tunnel import open_stream
 from common.kube.errors import ApiError
 from common.snapshot.api import Destination
-from common.snapshot.arguments import TARGET_CREDENTIALS_DIRECTORY
 from common.snapshot.backends.volume import publish_new
+from common.snapshot.copies.objects import copy_options, identity_conflict
 from common.snapshot.listing import LATEST
 from common.snapshot.report import DOWNLOAD_PORT, FRAME_HEADER_BYTES, PROGRAM, Report
-from common.snapshot.storage import bucket_config_of
 
 DEFAULT_TIMEOUT_SECONDS = 6 * 3600.0
 _STYLES = {"OK": "green", "Failed": "red", "Skipped": "yellow"}
@@ -96,12 +96,11 @@ def copy_backups(transfer: Transfer, fields: dict[str, Any]) -> int:
     to = parse_destination(fields, "--to")
     _require_separate(transfer, place, to)
     prefix, target = subject.feature.prefix(subject, to), replace(place, destination=to)
-    config = msgspec.json.encode(bucket_config_of(to, TARGET_CREDENTIALS_DIRECTORY)).decode()
     url = url_of(subject, target)
     terminal.note(f"Copying {url_of(subject, place)} (from {place.origin}) to {url}")
-    with transfer.job(place, {"action": "copy", "target": config, "target-prefix": prefix}, to) as job:
+    with transfer.job(place, copy_options(to, prefix), to) as job:
         report = job.result(f"copy to {url}", Report)
-    summary = f"Copied {report.copied} objects ({units.size(report.size)}), found {report.present}, and verified them."
+    summary = f"Copied {report.copied} objects ({units.size(report.size)}), verified them, and found {report.present}."
     counts = {"copied": report.copied, "present": report.present, "size": report.size}
     return transfer.finish(place, report, summary, target=destination_fields(to), **counts)
 
@@ -112,13 +111,10 @@ def _require_separate(transfer: Transfer, source: Place, to: Destination) -> Non
     for place in (source, *(place for place in find_places(transfer.api, subject) if place.schedule)):
         if place.destination.address(subject.feature.prefix(subject, place.destination)) == address:
             raise CommandError(f"--to: {address[1]} is the destination of {place.origin}. Choose another.", USAGE)
-    for flag, ours, theirs in (
-        ("--to-service-account", origin.service_account_name, to.service_account_name),
-        ("--to-role-arn", origin.web_identity, to.web_identity),
-    ):
-        if ours and theirs and ours != theirs:
-            problem = "one pod reads and writes, and it has only one identity"
-            raise CommandError(f"{flag}: {problem}. Give the source's access to both, or use --to-secret.", USAGE)
+    if field := identity_conflict(origin, to):
+        flag = "--to-role-arn" if field == "webIdentity" else "--to-service-account"
+        problem = "one pod reads and writes, and it has only one identity"
+        raise CommandError(f"{flag}: {problem}. Give the source's access to both, or use --to-secret.", USAGE)
 
 
 def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
@@ -145,16 +141,22 @@ def download_backup(transfer: Transfer, snapshot: str, file: Path) -> int:
     return transfer.finish(place, report, summary, file=str(file), size=report.size, sha256=digest)
 
 
+def _connect(api: Api, job: BucketJob) -> PortForward | None:
+    """Return a connection to the Job, or None if it has ended."""
+    if (pod := job.running_pod()) is None:
+        return None
+    try:
+        return open_stream(api, job.namespace, pod, DOWNLOAD_PORT)
+    except ApiError:
+        if job.running_pod() is None:  # the Job's own error says more
+            return None
+        raise
+
+
 def _receive(api: Api, job: BucketJob, token: bytes, file: IO[bytes]) -> str:
     """Return the digest of the file; empty if the Job ends first. It listens only once it has chosen a snapshot."""
     digest = hashlib.sha256()
-    while (pod := job.running_pod()) is not None:
-        try:
-            forward = open_stream(api, job.namespace, pod, DOWNLOAD_PORT)
-        except ApiError:
-            if job.running_pod() is None:  # the Job's own error says more
-                break
-            raise
+    while (forward := job.read(lambda: _connect(api, job))) is not None:
         with closing(forward):
             remote = forward.socket(DOWNLOAD_PORT)
             with suppress(ConnectionError):

@@ -18,11 +18,9 @@ from common.snapshot.storage import HashingStream, Storage, StoredObject
 Contents = Callable[[Iterable[bytes]], Iterable[bytes]]
 """Passes a snapshot's plaintext through, and raises Failure if its own format shows damage."""
 _MANIFEST = re.compile(r".*\.(db|tar|blocks)(\.age)?\.json")
-OBJECT_ARCHIVED = "ObjectArchived"
 _KEY_FAILURES = frozenset({failure.KEY_MISSING, failure.KEY_INVALID})
 _STORAGE_FAILURES = (failure.PERMANENT_REASONS - _KEY_FAILURES) | {
     failure.ENDPOINT_UNREACHABLE,
-    OBJECT_ARCHIVED,
     failure.STORAGE_ERROR,
     failure.STORAGE_FULL,
     failure.TOKEN_EXPIRED,
@@ -83,7 +81,7 @@ def check_manifests(
 
 def failed_check(name: str, failed: Failure) -> Check:
     """Return the check of a damaged backup. Raises the failure if it says nothing about the backup."""
-    if failed.reason == OBJECT_ARCHIVED:
+    if failed.reason == failure.OBJECT_ARCHIVED:
         return Check(name, "Skipped", str(failed))
     if failed.reason in _STORAGE_FAILURES:
         raise failed

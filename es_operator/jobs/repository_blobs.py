@@ -13,10 +13,9 @@ from contextlib import suppress
 from itertools import chain
 
 from common.sdk import Failure
-from common.snapshot.failure import OBJECT_MISSING
+from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_MISSING
 from common.snapshot.parallel import transfer_slot
 from common.snapshot.storage import Storage, StoredObject
-from common.snapshot.verification import OBJECT_ARCHIVED
 
 DAMAGED = "The file does not match its checksum"
 MISSING = "The file is missing"

@@ -15,7 +15,7 @@ from common.operations.gate import Gate
 from common.resources.renamed import RenamedFields
 from common.snapshot.api import Destination
 from common.snapshot.backup_volumes import ClaimState
-from common.snapshot.copies.observation import ObservedCopies
+from common.snapshot.observed_copies import ObservedCopies
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult
 
 SCHEDULE_LABEL = "triad.dev/schedule"

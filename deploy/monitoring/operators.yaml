@@ -103,3 +103,19 @@ spec:
           annotations:
             summary: "The last successful snapshot of {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} old"
             description: Snapshots are failing or are not scheduled. Check the conditions of the resource.
+        - alert: BackupCopyFailing
+          expr: triad_copy_failing == 1
+          for: 30m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The second copy of the backups of {{ $labels.namespace }}/{{ $labels.name }} is failing"
+            description: Check the condition CopiesSucceed of the resource.
+        - alert: BackupCopyOld
+          expr: triad_copy_age_seconds > 2 * 86400
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "The backups of {{ $labels.namespace }}/{{ $labels.name }} were last copied {{ $value | humanizeDuration }} ago"
+            description: Check the condition CopiesSucceed of the resource.

@@ -139,6 +139,32 @@ tests:
             exp_annotations:
               summary: The last successful snapshot of a/b is 3d 0h 0m 0s old
               description: Snapshots are failing or are not scheduled. Check the conditions of the resource.
+  - name: a copy that has failed for three days fires
+    interval: 5m
+    input_series:
+      - series: triad_copy_failing{kind="EtcdCluster.data.triad.dev", namespace="a", name="b"}
+        values: 1x20
+      - series: triad_copy_failing{kind="EtcdCluster.data.triad.dev", namespace="a", name="c"}
+        values: 0x20
+      - series: triad_copy_age_seconds{kind="EtcdCluster.data.triad.dev", namespace="a", name="b"}
+        values: 259200x20
+      - series: triad_copy_age_seconds{kind="EtcdCluster.data.triad.dev", namespace="a", name="c"}
+        values: 86400x20
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: BackupCopyFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: EtcdCluster.data.triad.dev, namespace: a, name: b}
+            exp_annotations:
+              summary: The second copy of the backups of a/b is failing
+              description: Check the condition CopiesSucceed of the resource.
+      - eval_time: 40m
+        alertname: BackupCopyOld
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: EtcdCluster.data.triad.dev, namespace: a, name: b}
+            exp_annotations:
+              summary: The backups of a/b were last copied 3d 0h 0m 0s ago
+              description: Check the condition CopiesSucceed of the resource.
   - name: only a volume that fills within four days fires
     interval: 1m
     input_series:

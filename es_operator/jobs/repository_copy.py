@@ -8,17 +8,16 @@ from collections.abc import Collection, Iterable
 from common.sdk import Failure
 from common.snapshot.copying import COPY_DIFFERS, VERIFIED_EARLIER, Copier
 from common.snapshot.failure import OBJECT_LOCKED, OBJECT_MISSING, STORAGE_FULL, Ignoring
-from common.snapshot.list_program import ListRequest
 from common.snapshot.listing import COMPLETE, LATEST, StoredSnapshot, select
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.report import Check
-from common.snapshot.storage import BucketConfig
-from es_operator.jobs.listing import read_snapshots
+from es_operator.jobs.listing import stored_snapshots
 from es_operator.jobs.repository_cleanup import Cleanup
 from es_operator.jobs.repository_files import READ_ONLY_MARKER, RepositoryFiles
 from es_operator.jobs.repository_index import merge
 from es_operator.jobs.repository_transfer import FileTransfer
 from es_operator.jobs.restore import INDEX_LATEST_BLOB
+from es_operator.jobs.schedule_record import SCHEDULES_FOLDER
 
 
 class RepositoryCopy:
@@ -39,8 +38,10 @@ class RepositoryCopy:
         self._snapshots = _describe(self._target) | _describe(self._source)
         self._originals = set(self._source.index.snapshots)
         self._verified = self._listed if copier.marker.verified else self._listed - self._originals
-        # A source that shares no snapshot with its copy may have been emptied.
-        self._mirrors = not copier.marker.scheduled and bool(self._listed & self._originals)
+        restarted = f"{self._target.path} restarted"
+        if self._listed and self._listed.isdisjoint(self._originals):  # the source may have been emptied
+            copier.marker.set_checkpoint(restarted, self._target.generation)
+        self._mirrors = not copier.marker.scheduled and not copier.marker.checkpoint(restarted)
         self._failed: dict[str, str] = {}
         self._locked: dict[str, Lock] = {}
 
@@ -101,7 +102,7 @@ class RepositoryCopy:
         self._source.require_unchanged()
         added = uuids - self._failed.keys()
         self._verified |= added
-        self._copier.mirror(f"{self._source.root}.schedules/")
+        self._copier.mirror(self._source.root + SCHEDULES_FOLDER)
         self._publish(self._listed | added)
 
     def _prune(self) -> None:
@@ -163,7 +164,7 @@ class RepositoryCopy:
 
 
 def _describe(repository: RepositoryFiles) -> dict[str, StoredSnapshot]:
-    request = ListRequest(place=BucketConfig(bucket=repository.storage.name), prefix=repository.path)
-    listed = {one.name: one for one in read_snapshots(repository.storage, request) if one.prefix == repository.path}
+    found = stored_snapshots(repository.storage, repository.path)
+    listed = {one.name: one for one in found if one.prefix == repository.path}
     repository.require_unchanged()
     return {uuid: listed[entry.name] for uuid, entry in repository.index.snapshots.items()}

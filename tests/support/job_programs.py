@@ -60,8 +60,10 @@ class Jobs:
         assert result["exit"] == 0, result
         return {check.name: (check.result, check.message) for check in result["report"].checks}
 
-    def copy(self, target: BucketConfig, prefix: str) -> dict:
-        return self.run("backups", action="copy", target=msgspec.json.encode(target).decode(), target_prefix=prefix)
+    def copy(self, target: BucketConfig, prefix: str, **options) -> dict:
+        return self.run(
+            "backups", action="copy", target=msgspec.json.encode(target).decode(), target_prefix=prefix, **options
+        )
 
     def download(self, *tokens: bytes, select: str = "latest") -> tuple[dict, list[bytes | None]]:
         """Return the result, and what a client with each token receives: None unless the file is complete."""

@@ -195,6 +195,9 @@
     CopySuspended: A scheduled copy is suspended together with the snapshots, for example by hibernation. | If it lasts,
       resume or unpause the cluster.
     BackupCopyFailed: A scheduled copy failed (event). | The message gives the cause.
+    CopyIncomplete: A backup is damaged or could not be decrypted, and was not copied. The others were. | Run `triad backups
+      verify` on both sides, and delete what is damaged.
+    ChecksSkipped: A scheduled copy succeeded, but a backup is archived or partial. | The message names it.
     CopyDiffers: An object of a copy differs from its original. | Verify both, and delete the damaged one.
     DownloadInterrupted: The `triad` command did not receive the whole file. | Run it again.
     VirtualHostUnusable: "`pathStyle: false` is set with an IP address, or with HTTPS and dots in the bucket name. | Set

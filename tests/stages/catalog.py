@@ -146,6 +146,7 @@ RELEASE = (
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _e2e("lost-namespace", "recreation", "lost_namespace"),
     _e2e("destinations", "recreation", "destinations"),
+    _e2e("copies", "recreation", "copies"),
     Stage(
         "watched-namespaces",
         ".venv/bin/python -m pytest tests/integration/namespaces",

@@ -54,6 +54,7 @@ from es_operator.rules.operations import cluster_gate
 
 INDEPENDENT_RULES = (
     initial_restore.record_initial_restore,
+    restore.discard_search,
     storage.expand_volumes,
     storage.expand_full_volumes,
     auth.sync_mounted_secrets,

@@ -60,7 +60,8 @@ def with_scope(
 ) -> dict[str, str]:
     """Add the patterns of a snapshot that is about to start, and the indices that it may lack without a deletion.
 
-    A wildcard skips closed indices. To fit, their names become ever shorter prefixes, which prove fewer deletions.
+    Before Elasticsearch 8, and in OpenSearch, a wildcard skips closed indices. To fit, their names become ever shorter
+    prefixes, which prove fewer deletions.
     """
     scope = scope_of(patterns)
     scope += [f"-{name}" for name in _indirectly_excluded(scope, live)]
@@ -122,6 +123,8 @@ def covered_snapshots(
     """
     states = (state for found in repositories.values() for snapshot in found for state in snapshot.feature_states)
     system = {index for state in states for index in state.indices}
+    # An index that is known to be closed may have been so before anything was recorded.
+    closed = sorted({f"-{name}" for found in repositories.values() for one in found for name in unsaved_patterns(one)})
     parts: dict[str, Part] = {}
     covered = []
     for repository, found in repositories.items():
@@ -140,7 +143,7 @@ def covered_snapshots(
             whole = (*sorted(names - missing), *state_parts(snapshot, failed))
             coverage = Coverage(
                 parts=tuple(parts.setdefault(name, Part(name)) for name in whole),
-                scope=proven_scope(snapshot, derived),
+                scope=proven_scope(snapshot, [*derived, *closed]),
                 # The server leaves a data stream out of the list if one of its indices has failed.
                 missing=tuple(sorted({*missing, *filter(None, map(data_stream_of, failed))})),
             )

@@ -144,9 +144,11 @@ def read_mounted_credentials(folder: Path, host: str) -> Credentials | None:
 
 
 @asynccontextmanager
-async def connect_when_ready(host: str, timeout: float) -> AsyncIterator[tuple[SnapshotClient, str]]:
+async def connect_when_ready(
+    host: str, timeout: float, server_name: str = ""
+) -> AsyncIterator[tuple[SnapshotClient, str]]:
     """Wait until the cluster has a master, then yield a client and the cluster UUID. S3 errors get a remedy."""
-    async with connect([host], read_mounted_credentials(SECRETS_DIRECTORY, host)) as client:
+    async with connect([host], read_mounted_credentials(SECRETS_DIRECTORY, server_name or host)) as client:
         deadline = time.monotonic() + timeout
         while True:
             try:

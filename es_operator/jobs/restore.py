@@ -67,7 +67,7 @@ PERMANENT_FAILURES = PERMANENT_REASONS | {
 
 async def run_restore(request: RestoreRequest, timeout: float = CONNECT_TIMEOUT_SECONDS) -> RestoreResult:
     """Run the restore and wait until every shard has recovered. Raises Failure."""
-    async with connect_when_ready(request.host, timeout) as (snapshots, cluster_uuid):
+    async with connect_when_ready(request.host, timeout, request.server_name) as (snapshots, cluster_uuid):
         request = await asyncio.to_thread(_locate, request)
         base = request.base_path
         if base and request.cluster_id and not (request.sources or is_own_folder(base)):
@@ -102,15 +102,18 @@ def _locate(request: RestoreRequest) -> RestoreRequest:
         return request
     if request.below:
         bucket = open_storage(request.place)
-        located = with_sources(bucket, request, request.below) if request.recovers else request
+        located = with_sources(bucket, request, request.below)
         return located if located.sources else replace(request, base_path=newest_repository_path(bucket, request))
     prefix = request.base_path
     if request.earlier_paths and request.recovers:
         prefix = prefix.rpartition("/")[0]
     elif request.earlier_paths or is_own_folder(prefix):
         return request
-    if request.key or not prefix:
-        return request
+    return request if request.key or not prefix else _with_listed_sources(request, prefix)
+
+
+def _with_listed_sources(request: RestoreRequest, prefix: str) -> RestoreRequest:
+    """If only the nodes can reach the bucket, the base path is the only source, and the result says so."""
     try:
         return with_sources(open_storage(request.place), request, prefix)
     except Failure as failed:
@@ -145,9 +148,9 @@ def _other_paths(request: RestoreRequest, cluster_uuid: str) -> list[str]:
     base = request.base_path
     if request.earlier_paths:
         return find_earlier_paths(open_storage(request.place), base, cluster_uuid)
-    if request.key and not is_own_folder(base) and has_own_access(request.place, request.client):
-        return [source.path for source in with_sources(open_storage(request.place), request, base).sources]
-    return []
+    if not request.key or is_own_folder(base):
+        return []
+    return [source.path for source in _with_listed_sources(request, base).sources]
 
 
 async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, base: str) -> RestoreResult:
@@ -207,7 +210,9 @@ def _choose(found: Sequence[SnapshotInfo], request: RestoreRequest, base: str) -
     ]
     if holders and not any(is_selected(request.indices, name) for name in (*chosen.indices, *chosen.data_streams)):
         chosen = max((info for info, _ in holders), key=lambda info: info.taken)
-    return chosen, [f"{format_names(names)}: in {describe(info)}" for info, names in holders if info is not chosen]
+    elsewhere = [f"{format_names(names)}: in {describe(info)}" for info, names in holders if info is not chosen]
+    earlier = [f"Snapshots in {source.path}: only a new cluster gets those too" for source in request.sources[1:]]
+    return chosen, elsewhere + earlier
 
 
 async def _require_support(snapshots: SnapshotClient, request: RestoreRequest) -> None:

@@ -21,6 +21,8 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     """The parameters of one restore."""
 
     host: str
+    server_name: str = ""
+    """The name to expect in the certificate, if it is not the host."""
     place: BucketConfig
     base_path: str = ""
     below: str = ""
@@ -81,6 +83,7 @@ def parser() -> argparse.ArgumentParser:
     command = argparse.ArgumentParser(prog="es-operator restore", description="Restore indices from a snapshot.")
     add = command.add_argument
     add("--host", required=True, help="Service name or address of the cluster")
+    add("--server-name", default="", metavar="NAME", help="name to verify the certificate for (default: the host)")
     add_bucket_options(command)
     path = command.add_mutually_exclusive_group()
     path.add_argument("--base-path", default="", metavar="PATH", help="path of the repository in the bucket")

@@ -39,7 +39,7 @@ from es_operator.observation.backup import (
     SnapshotJobSpec,
 )
 from es_operator.observation.cluster import Observation
-from es_operator.observation.initial_restore import initial_restore, is_closed
+from es_operator.observation.initial_restore import initial_restore
 from es_operator.observation.repositories import key_source
 
 SNAPSHOT_APPLICATION = "elasticsearch-snapshot"
@@ -186,7 +186,8 @@ def job_target(observed: Observation) -> JobTarget:
         key=key,
         owner=owner_reference(observed.resource, observed.meta),
         uid=observed.meta.uid,
-        host=_job_host(observed),
+        host=service_name(key, observed.layout),
+        discovery_host=f"{observed.layout.discovery_service}.{key.namespace}.svc",
         image=observed.snapshots.image,
         access=JobCredentials(secrets.operator_user, secrets.http if tls.https else "") if tls.secured else None,
         pod_template=job_pod_template(observed.hub),
@@ -200,13 +201,6 @@ def _lineage_options(observed: Observation) -> dict[str, object]:
     ancestry = decode_ancestry(record.ancestry) if record is not None else None
     volumes = [json.dumps(volume) for volume in grown_volumes(observed).items()]
     return {**lineage_options(observed.meta.annotations, ancestry), "volume": volumes}
-
-
-def _job_host(observed: Observation) -> str:
-    """The discovery Service is headless, so it leads to the HTTP port of the masters while the others are closed."""
-    if is_closed(observed):
-        return f"{observed.layout.discovery_service}.{observed.key.namespace}.svc"
-    return service_name(observed.key, observed.layout)
 
 
 def job_pod_template(hub: ElasticsearchClusterSpec) -> Mapping[str, object]:

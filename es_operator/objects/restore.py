@@ -77,6 +77,8 @@ def restore_task(
     }
     if recovery is not None:
         options |= {
+            "host": target.discovery_host,
+            "server-name": target.host,
             "closed-since": recovery.closed_since,
             "source": [msgspec.json.encode(source).decode() for source in recovery.sources],
             "ancestry": recovery.ancestry or None,

@@ -46,6 +46,8 @@ class JobTarget(Struct, frozen=True, kw_only=True):
     pod_template: Mapping[str, object] = {}
     """The nodes' pod template, from which the Job inherits its user, identity and placement."""
     settings: JobSettings = JobSettings()
+    discovery_host: str = ""
+    """That Service is headless, so it leads to the HTTP port of the masters while the cluster is closed to clients."""
     lineage: Mapping[str, object] = {}
     """The options that tell a snapshot Job where the data came from, and how large its volumes are."""
 

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from common.sdk import OperationType, Plan, Reason, Step
 from common.snapshot.restore import SKIP_INITIAL_RESTORE, initial_restore_name, skips_initial_restore
+from common.snapshot.search import CONDITION as SEARCH_CONDITION
 from es_operator.observation.calls import RecordInitialRestore
 from es_operator.observation.cluster import Observation
 from es_operator.observation.initial_restore import initial_restore, is_closed
@@ -77,7 +78,7 @@ def awaited_restore(observed: Observation) -> Reason | None:
     if requested is None or (requested.optional and observed.backup_search.found_nothing):
         message = f"{closed}, because its initial restore has not finished. To retry, create an ElasticsearchRestore"
         return Reason(RESTORE_FAILED, f"{message}. {skip}")
-    return Reason(RESTORING, f"{closed} until its backups are selected and restored. {skip}")
+    return Reason(RESTORING, f"{closed} until its backups are restored; see {SEARCH_CONDITION}. {skip}")
 
 
 def _awaited_while_open(observed: Observation, name: str) -> Reason | None:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import msgspec
 from msgspec.structs import replace
 
-from common.sdk import Apply, Plan, Refused, Step, timestamp
+from common.sdk import Apply, Delete, Plan, Refused, Step, timestamp
 from common.snapshot.arguments import default_destination, without_empty
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.restore import initial_restore_manifest, initial_restore_name, without_nulls
@@ -23,7 +23,7 @@ from es_operator.objects.backup import cron_job_prefix
 from es_operator.objects.restore import drill_cron_job
 from es_operator.observation.calls import AskForRestore
 from es_operator.observation.cluster import Observation
-from es_operator.observation.initial_restore import exists, initial_restore
+from es_operator.observation.initial_restore import exists, initial_restore, is_closed
 from es_operator.observation.recovery_sources import SOURCES_ANNOTATION, RecordedSource, RecoverySources, destination_id
 from es_operator.observation.upgrade import Release
 from es_operator.rules.backup import usable_schedules
@@ -94,6 +94,15 @@ def await_backup_search(observed: Observation) -> Plan | None:
     return await_search(observed.backup_search) if observed.backup_search.results is None else None
 
 
+def discard_search(observed: Observation) -> Plan | None:
+    """Have the retry of a failed restore search again, because the fix may be to delete or add a repository."""
+    if observed.initial_restore_phase != "Failed" or not is_closed(observed):
+        return None
+    jobs = observed.backup_search.jobs.items()
+    deletions = (Delete("batch/v1", "Job", observed.key.namespace, name, job.uid) for name, job in jobs)
+    return Plan(tuple(Step(delete, "The restore of the search result has failed", quiet=True) for delete in deletions))
+
+
 def awaits_optional_restore(observed: Observation) -> bool:
     """Whether the cluster is still empty, although an optional restore has found a backup or may find one."""
     return data_origin(observed) == "optional" and not observed.backup_search.found_nothing
@@ -106,7 +115,8 @@ def data_origin(observed: Observation) -> Origin:
         return "undecided"
     if (record := initial_restore(observed)) is not None:
         if record.pending:
-            return "optional" if requested is not None and requested.optional else "undecided"
+            searches = requested is not None and requested.optional and observed.initial_restore_phase != "Failed"
+            return "optional" if searches else "undecided"
         if record.phase == "Skipped" and not observed.was_restored:
             return "empty"
     if record is not None or observed.was_restored or observed.takeover_record is not None:

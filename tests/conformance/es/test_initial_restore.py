@@ -85,6 +85,7 @@ def test_recovery_survives_a_recreation_and_a_cluster_that_has_served_stays_open
     scenario.request("snapshot")
     scenario.settle()
     first, second = scenario.adapter.restores
+    assert first.server_name.startswith("db-es."), "a user's certificate may name only that Service"
     assert first.closed_since == second.closed_since != ""
     assert [source.path for source in second.sources] == [LOST.prefix]
 
@@ -100,8 +101,10 @@ def test_deleting_the_failed_restore_retries_it(scenario):
     message = fail_restore(scenario)
     (failed,) = scenario.kubernetes.api.all(APPLICATION.restore)
     assert name_of(failed) in message
+    scenario.adapter.backup = msgspec.structs.replace(LOST, prefix="default/db/repaired")
     scenario.kubernetes.api.delete(APPLICATION.restore, name_of(failed))
     scenario.settle()
+    assert [source.path for source in scenario.adapter.restores[-1].sources] == ["default/db/repaired"]
     assert scenario.user.cluster["status"]["initialRestore"]["phase"] == "Restored"
 
 

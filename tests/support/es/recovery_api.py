@@ -1,4 +1,4 @@
-"""A fake cluster with several repositories, whose snapshots hold the indices that it has.
+"""A fake cluster with several repositories, whose snapshots hold its open indices, as before Elasticsearch 8.
 
 tests/integration/es_releases/test_recovery.py checks what it assumes against real nodes.
 """

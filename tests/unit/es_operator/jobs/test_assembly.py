@@ -184,3 +184,12 @@ async def test_snapshots_of_an_emptied_cluster_hide_nothing():
     es = es.successor()
     await recover(es)
     assert schedules(es) == {"orders": "nightly"}
+
+
+async def test_old_snapshot_proves_no_deletion_of_an_index_that_a_later_one_records_as_closed():
+    es = RecoveryApi("orders", "archive")
+    await run(es, "nightly", version="7.2.0")
+    es.closed = {"archive"}
+    await run(es, "nightly", version="7.2.0")
+    await run(es, "nightly", version="7.17.0")
+    assert (await recover(es.successor(), schedules=(("nightly", []),))).indices == 2

@@ -100,6 +100,7 @@ nav:
       - Back up and recover:
           - Back up: elasticsearch/backup.md
           - Restore: elasticsearch/restore.md
+          - Recovery: elasticsearch/recovery.md
           - Give nodes access to S3: elasticsearch/s3-access.md
           - Use other repositories: elasticsearch/repositories.md
       - Migrate:

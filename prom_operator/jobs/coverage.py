@@ -38,8 +38,10 @@ class History(Struct, frozen=True, kw_only=True):
     """What a volume had at a snapshot."""
 
     ranges: tuple[TimeRange, ...] = ()
-    deleted: tuple[TimeRange, ...] = ()
-    """The blocks of which the user has deleted every series."""
+    empty: tuple[TimeRange, ...] = ()
+    """The times that no block spans any more, although no sample was lost."""
+    head: TimeRange | None = None
+    """The range that was still in memory. It ends with a sample."""
     horizon: int = 0
     """Retention applies to the samples before this time."""
 
@@ -62,12 +64,14 @@ def record_coverage(data: Path, blocks: Sequence[BlockMeta], retention: Retentio
     previous = History()
     with suppress(OSError, msgspec.MsgspecError):
         previous = msgspec.json.decode(file.read_bytes(), type=History)
-    history = next_history(previous, blocks, retention)
+    last = max(blocks, key=lambda block: block.max_time)
+    head = None if (data / last.ulid).exists() else (last.min_time, last.max_time)
+    history = replace(next_history(previous, blocks, retention), head=head)
     with suppress(OSError):  # a full volume must not prevent the snapshot
         partial = file.with_suffix(".new")
         partial.write_bytes(msgspec.json.encode(history))
         partial.replace(file)
-    part = Part(f"shard-{shard}", _join((*history.ranges, *history.deleted)), history.horizon, RESOLUTION_MS)
+    part = Part(f"shard-{shard}", _join((*history.ranges, *history.empty)), history.horizon, RESOLUTION_MS)
     # The scope shows that no further shard existed, and says nothing about those that did.
     scope = ("shard-*", *(f"-shard-{number}" for number in range(shards))) if shards else ()
     return Coverage(parts=(part,), scope=scope)
@@ -90,10 +94,13 @@ def next_history(previous: History, blocks: Sequence[BlockMeta], retention: Rete
     lost_oldest = bool(previous.ranges) and previous.ranges[0][0] < start < previous.ranges[-1][1]
     if retention.deleted_by_size or (retention.by_size and lost_oldest):
         horizon = max(horizon, start)
-    deleted = list(previous.deleted)
+    empty = list(previous.empty)
     if retention.cleaned_tombstones:
-        deleted += _subtract(previous.ranges, ranges)
-    return History(ranges=ranges, deleted=_join(span for span in deleted if span[1] > horizon), horizon=horizon)
+        empty += _subtract(previous.ranges, ranges)
+    # The head spans an outage, which becomes a gap between its blocks. A damaged WAL loses the last sample instead.
+    if previous.head is not None and any(first < previous.head[1] <= end for first, end in ranges):
+        empty += _subtract([previous.head], ranges)
+    return History(ranges=ranges, empty=_join(span for span in empty if span[1] > horizon), horizon=horizon)
 
 
 def _block_ranges(block: BlockMeta, known_gaps: Sequence[TimeRange]) -> list[TimeRange]:

@@ -75,7 +75,10 @@ def _with_block_state(stores: Mapping[str, BlockStore], snapshot: StoredSnapshot
 def restored_together(selected: StoredSnapshot, found: Sequence[StoredSnapshot]) -> list[StoredSnapshot]:
     """Return each shard's snapshot that is nearest in time, because the Jobs of one run do not start at once."""
     count = shard_count(selected.covers) or 1 + max(s.shard or 0 for s in found)
-    shards = [[s for s in found if s.shard == shard and s.state == COMPLETE] for shard in range(count)]
+    shards = [
+        [s for s in found if s.shard == shard and s.state == COMPLETE]
+        for shard in range(max(count, 1 + (selected.shard or 0)))
+    ]
     if [] in shards:
         raise Failure(SNAPSHOT_MISSING, f"Shard {shards.index([])} has no complete snapshot under {selected.prefix}")
     return [min(shard, key=lambda s: (s != selected, abs(epoch(s.time) - epoch(selected.time)))) for shard in shards]

@@ -3,7 +3,7 @@ import shutil
 import pytest
 
 from prom_operator.jobs.archive import BlockMeta, Compaction, TimeSpan
-from prom_operator.jobs.coverage import History, Retention, next_history
+from prom_operator.jobs.coverage import History, Retention, next_history, record_coverage
 from prom_operator.jobs.listing import all_snapshots
 from tests.support.prom.snapshots import FORMATS, PREFIX, FakeServer, ms, write_block
 
@@ -27,6 +27,14 @@ def test_gap_survives_two_compactions_and_ends_with_a_backfill():
         history = next_history(history, [block], Retention())
     assert history.ranges == spans((0, 2), (4, 18))
     assert next_history(history, [block, *blocks((2, 4))], Retention()).ranges == spans((0, 18))
+
+
+@pytest.mark.parametrize(("resumed", "expected"), [(2.5, [(0, 4)]), (3.5, [(0, 2), (3.5, 4)])])
+def test_outage_that_the_head_spanned_is_no_loss_but_a_lost_wal_is(tmp_path, resumed, expected):
+    record_coverage(tmp_path, [BlockMeta(ms(0), ms(3), "head")], Retention(), 0, 1)
+    for _ in range(2):
+        coverage = record_coverage(tmp_path, blocks((0, 2), (resumed, 4)), Retention(), 0, 1)
+        assert coverage.parts[0].ranges == spans(*expected)
 
 
 def test_counter_shows_retention_by_size_at_the_first_snapshot_and_a_restart_does_not_undo_it():

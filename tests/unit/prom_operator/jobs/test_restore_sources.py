@@ -122,6 +122,11 @@ def test_lowered_shards(config, bucket, server, into, tmp_path):
     assert restore(config, tmp_path / "earlier", shards=2, **earlier).ancestry.forks[0].until == removed.time
 
 
+def test_snapshot_of_a_shard_that_was_being_removed_can_be_selected(config, bucket, server):
+    taken = [server.back_up(config, 4, shard=shard, shards=1).taken.key for shard in (0, 1)]
+    assert [s.key for s in read_snapshots(bucket, ListRequest(place=config, prefix=PREFIX, select=taken[1]))] == taken
+
+
 def test_shard_that_was_never_backed_up_is_named(config, server, into):
     server.back_up(config, 4, shards=2)
     assert recover(config, into, shard=1, shards=2).left_out == ("Shard 1 has no snapshot, and starts empty",)

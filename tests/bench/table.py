@@ -33,6 +33,7 @@ GROWTH = (
     "rss_peak_mb",
     "rss_peak_mb_ratio",
 )
+BLOCKS = ("blocks_mb", "first_s", "second_s", "upload_ratio", "memory_mb", "tenfold_memory_mb")
 STANDBY = ("database_mb", "writes_per_s", "lag_p50_s", "lag_max_s", "promotion_s", "restore_s", "ratio")
 MONITORS = ("all_configured_s", "burst_cpu_s", "touch_p50_ms", "touch_max_ms", "rss_end_mb", "idle_cpu_percent")
 MANY = (
@@ -103,6 +104,7 @@ ROWS = {
     "prometheus-rules": Row("## Many PrometheusRules", "**triad: Prometheus**", RULES),
     "prometheus-one": Row("## Prometheus", "**triad: one server with 1,000 monitors**", MONITORS),
     "prometheus-loaded": Row("## Prometheus reload latency", "**triad: Prometheus**", ("p50_s", "max_s")),
+    "prometheus-snapshots": Row("## Prometheus snapshots", "**S3: versitygw**", BLOCKS),
     "etcd-catch-up": Row("## etcd catch-up", "**triad: etcd**", CATCH_UP),
     "etcd-snapshots-s3": Row("## etcd snapshots", "**S3: versitygw**", SNAPSHOTS),
     "etcd-snapshots-azure": Row("## etcd snapshots", "**Azure: Azurite**", SNAPSHOTS),

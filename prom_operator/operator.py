@@ -40,6 +40,7 @@ from prom_operator.controllers.restore import observe as restore
 from prom_operator.controllers.restore.act import act as act_on_restore
 from prom_operator.controllers.restore.analyze import analyze_restore
 from prom_operator.controllers.snapshot import observe as snapshot
+from prom_operator.controllers.snapshot.act import act as act_on_snapshot
 from prom_operator.controllers.snapshot.analyze import analyze_snapshot
 from prom_operator.controllers.thanos_ruler.analyze import analyze as analyze_ruler
 from prom_operator.controllers.thanos_ruler.observe import observe as observe_ruler
@@ -102,7 +103,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         server((names.SERVER.kind, names.AGENT.kind), validating_rules(partial(observe, cache=cache)), analyze),
         server((alertmanager.KIND,), partial(observe_alertmanager, cache=cache), analyze_alertmanager),
         server((thanos_ruler.KIND,), validating_rules(partial(observe_ruler, cache=cache), thanos=True), analyze_ruler),
-        Reconciler((v1_snapshot.KIND,), snapshot.observe, analyze_snapshot),
+        Reconciler((v1_snapshot.KIND,), snapshot.observe, analyze_snapshot, act_on_snapshot),
         Reconciler((v1_restore.KIND,), restore.observe, analyze_restore, act_on_restore),
     )
     return Operator(

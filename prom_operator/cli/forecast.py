@@ -54,6 +54,7 @@ from prom_operator.config.references import Reference
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.controllers.prometheus.rules.initial_restore import data_origin
 from prom_operator.controllers.restore.observation import CreateClaim
+from prom_operator.controllers.snapshot.observation import DiscardJob
 from prom_operator.operator import operator as new_operator
 from prom_operator.server.names import RULER, SERVER
 from prom_operator.server.observation import calls
@@ -66,7 +67,7 @@ KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
     | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
     | calls.ResumeRollout | calls.CreateRestore | calls.ScaleShard | calls.MoveCall | CreateClaim | GrowClaim
-    | calls.ConfirmReplicas | calls.RecordRestore
+    | calls.ConfirmReplicas | calls.RecordRestore | DiscardJob
 )  # fmt: skip
 """The effects of these follow from the desired objects and the observation."""
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.sdk import Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
+from common.sdk import Call, Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
 from common.snapshot.lineage.model import Ancestry
 from common.snapshot.observation import ObservedDrills, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
@@ -104,3 +104,10 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     def hibernated(self) -> bool:
         """Whether hibernation has stopped the Prometheus."""
         return self.gate.find(OperationType.HIBERNATE) is not None
+
+
+class DiscardJob(Call, frozen=True):
+    """Delete a snapshot Job that has nothing to report, or whose pod cannot start."""
+
+    name: str
+    uid: str

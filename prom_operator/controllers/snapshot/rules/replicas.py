@@ -11,10 +11,16 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from common.sdk import JOB, Delete, Step
+from common.sdk import Step
 from common.snapshot.jobs import cron_job_name, job_name
 from prom_operator.api.v1_snapshot import shard_name
-from prom_operator.controllers.snapshot.observation import JobSource, SnapshotObservation, SnapshotRun, SnapshotSource
+from prom_operator.controllers.snapshot.observation import (
+    DiscardJob,
+    JobSource,
+    SnapshotObservation,
+    SnapshotRun,
+    SnapshotSource,
+)
 
 SAME_AGE_SECONDS = 3.0
 """PVCs that were created together differ by no more than this."""
@@ -117,7 +123,7 @@ def delete_spent_jobs(observed: SnapshotObservation) -> Iterator[Step]:
     follow_ups = set(map(follow_up_name, observed.jobs))
     for run in observed.all_runs:
         job = observed.jobs[run.name]
-        delete = Delete(JOB.api_version, JOB.kind, observed.key.namespace, run.name, run.uid)
+        delete = DiscardJob(run.name, run.uid)
         if run.running:
             if run.complaint and (job.shard, job.replica) in down:
                 yield Step(delete, f"Job {run.name} cannot start, because its replica is down", quiet=job.fallback)

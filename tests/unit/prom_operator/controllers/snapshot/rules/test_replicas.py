@@ -3,7 +3,8 @@
 import msgspec
 import pytest
 
-from common.sdk import Delete, timestamp
+from common.sdk import timestamp
+from prom_operator.controllers.snapshot.observation import DiscardJob
 from prom_operator.jobs.backup import parser
 from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary
 from prom_operator.server.observation.referral import Referral
@@ -148,15 +149,15 @@ def test_a_job_that_waits_for_a_lost_replica_does_not_block_its_cron_job(world):
     started, pod = job({**applied(scheduled(world))[0], "kind": "Job"}, b"", ended=False)
     world.put(started)
     world.put({**pod, "status": {"conditions": [{"type": "PodScheduled", "status": "False", "reason": "No node"}]}})
-    assert actions(scheduled(world), Delete) == []
+    assert actions(scheduled(world), DiscardJob) == []
     crash(world)
-    assert [gone.name for gone in actions(scheduled(world), Delete)] == [MAIN]
+    assert [gone.name for gone in actions(scheduled(world), DiscardJob)] == [MAIN]
 
 
 def test_a_skipped_job_releases_its_pvc(world):
     finish(world, applied(scheduled(world))[1], SKIPPED)
     world.time += 60
-    assert [gone.name for gone in actions(scheduled(world), Delete)] == [FALLBACK]
+    assert [gone.name for gone in actions(scheduled(world), DiscardJob)] == [FALLBACK]
 
 
 def test_every_replica_gets_the_format_the_ancestry_and_the_size_of_the_largest_volume(world):

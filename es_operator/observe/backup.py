@@ -7,8 +7,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.sdk import CustomResource, Job, Key, ObjectMeta, Pod, SnapshotOutcome, World
-from common.snapshot.copies.observation import CopyPod
+from common.sdk import CopyPod, CustomResource, Job, Key, ObjectMeta, Pod, SnapshotOutcome, World
 from common.snapshot.copies.observe import with_copies
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills, ObservedSnapshots
 from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, read_result, snapshot_outcome

@@ -1,93 +1,17 @@
 """The scenarios of an ElasticsearchConfig on real nodes, as loopback processes. They need Java 17 and Maven."""
 
-import os
-import shutil
-import signal
-import subprocess
-import tempfile
-import urllib.request
 import uuid
-from pathlib import Path
-from typing import NamedTuple
 
 import pytest
 
 from common.kube.address import ForwardedAddress
-from deploy.install.waiting import State, eventually
-from deploy.local.images import elasticsearch, opensearch
 from es_operator.client.cluster import connect
+from tests.integration.es_releases.conftest import HOST, RELEASES, TIMEOUT_SECONDS
 from tests.support.es.config import config_for
 from tests.support.es.config_api import COMPONENTS, PIPELINES, TEMPLATES
 from tests.support.es.config_scenarios import ItemScenarios, TemplateScenarios, existing, settings, template
-from tests.support.ports import free_port
 
-HOST = "127.0.0.1"
-NOBODY = 65534  # the servers refuse to run as root
-TIMEOUT_SECONDS = 300
-RELEASES = ("elasticsearch-6.8.23", "elasticsearch-7.17.29", "elasticsearch-8.19.0", "opensearch-2.19.4")
 pytestmark = pytest.mark.timeout(1200)
-
-
-class Node(NamedTuple):
-    release: str
-    port: int
-    transport_port: int
-
-
-def install(node, folder):
-    """Unpack and configure the server, and return its program."""
-    product, version = node.release.split("-")
-    pinned = (elasticsearch.ARCHIVES | opensearch.ARCHIVES)[version]
-    group = f"org.{product}.distribution.{'zip' if version.startswith('6') else 'integ-test-zip'}"
-    elasticsearch.extract(elasticsearch.downloaded(group, f"{product}:{version}", pinned), folder)
-    home = folder / node.release
-    for module in (home / "modules").iterdir():
-        if version.startswith("6") and module.name not in elasticsearch.MODULES_OF_6:
-            shutil.rmtree(module)
-    lines = (
-        "discovery.type: single-node",
-        f"network.host: {HOST}",
-        f"http.port: {node.port}",
-        f"transport.port: {node.transport_port}",
-        f"path.repo: {folder / 'snapshots'}",
-        "cluster.routing.allocation.disk.threshold_enabled: false",
-        "xpack.security.enabled: false" if (home / "modules" / "x-pack-core").exists() else "",
-    )
-    (home / "config" / f"{product}.yml").write_text("\n".join(lines))
-    (home / "config" / "log4j2.properties").write_text(elasticsearch.plain_logging())
-    return home / "bin" / product
-
-
-def responds(node, process):
-    if process.poll() is not None:
-        pytest.fail(f"{node.release} exited; see its output")
-    try:
-        with urllib.request.urlopen(f"http://{HOST}:{node.port}/_cluster/health?wait_for_status=green", timeout=60):
-            return State(True, "")
-    except OSError as error:
-        return State(False, str(error))
-
-
-@pytest.fixture(scope="module", params=RELEASES)
-def node(request):
-    node = Node(request.param, free_port(), free_port())
-    java = str(Path(shutil.which("java")).resolve().parents[1])
-    options = "-Xms400m -Xmx400m -XX:TieredStopAtLevel=1"
-    environment = {"PATH": os.environ["PATH"], "JAVA_HOME": java, "ES_JAVA_HOME": java}
-    environment |= {"ES_JAVA_OPTS": options, "OPENSEARCH_JAVA_OPTS": options}
-    with tempfile.TemporaryDirectory() as folder:
-        command = install(node, Path(folder))
-        scratch = tempfile.mkdtemp(dir=folder)
-        user = os.getuid() or NOBODY
-        subprocess.run(["chown", "-R", str(user), folder], check=True)
-        environment |= {"ES_TMPDIR": scratch, "OPENSEARCH_TMPDIR": scratch}
-        with subprocess.Popen([command], cwd=folder, env=environment, user=user, start_new_session=True) as process:
-            try:
-                eventually(lambda: responds(node, process), TIMEOUT_SECONDS, f"{node.release} to start")
-                yield node
-            finally:
-                if process.poll() is None:
-                    os.killpg(process.pid, signal.SIGKILL)
 
 
 class Server:

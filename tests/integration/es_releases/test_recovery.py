@@ -1,0 +1,175 @@
+"""The snapshot and restore Jobs on a real node. Deleting its indices stands in for the loss of a cluster."""
+
+import asyncio
+import os
+import time
+import uuid
+from contextlib import asynccontextmanager
+
+import pytest
+
+from common.control.condition import timestamp
+from common.kube.address import ForwardedAddress
+from common.snapshot.failure import Failure
+from common.snapshot.lineage.model import decode_ancestry
+from common.snapshot.manifest import Owner
+from common.snapshot.storage import BucketConfig
+from es_operator.api.versions import parse_version
+from es_operator.client.cluster import connect
+from es_operator.client.restore_target import read_inventory
+from es_operator.client.snapshots import SnapshotClient
+from es_operator.jobs import backup, recovery, repository, restore
+from tests.integration.es_releases.conftest import HOST, RELEASES
+
+pytestmark = pytest.mark.timeout(1200)
+PREFIX = "search"
+SCHEDULES = {"nightly": [], "hourly": ["orders*"]}
+ONE_SHARD = {"number_of_shards": 1, "number_of_replicas": 0}
+THROTTLE = "indices.recovery.max_bytes_per_sec"
+
+
+class Cluster:
+    def __init__(self, node, client):
+        self.node = node
+        self.client = client
+        self.api = SnapshotClient(client, parse_version(node.release.split("-")[1]))
+        self.folder = node.folder / "snapshots" / uuid.uuid4().hex
+        self.folder.mkdir(parents=True)
+        self.place = BucketConfig(provider="volume", bucket="backups", directory=str(self.folder))
+
+    @asynccontextmanager
+    async def connected(self, *_):
+        yield self.api, self.owner.cluster_id
+
+    async def lose(self):
+        await self.client.send("DELETE", "/_data_stream/*")
+        for name in (await read_inventory(self.api)).indices:
+            await self.client.send("DELETE", f"/{name}")
+        self.owner = Owner(uid=str(uuid.uuid4()), namespace="ns", name="c", cluster_id=uuid.uuid4().hex)
+        self.ancestry = None
+        await asyncio.sleep(1)  # times have whole seconds
+        self.created = timestamp(time.time())
+
+    async def write(self, *indices, **document):
+        for index in indices:
+            await self.client.send("PUT", f"/{index}", {"settings": ONE_SHARD}, 60)
+            await self.api.request("POST", f"/{index}/_doc?refresh=true", {"@timestamp": 1, **document})
+
+    async def counts(self):
+        rows = await self.api.request("GET", "/_cat/indices?format=json&h=index")
+        names = (row["index"] for row in rows if not row["index"].startswith("."))
+        return {name: (await self.api.request("GET", f"/{name}/_count"))["count"] for name in names}
+
+    async def snapshot(self, schedule, **more):
+        await asyncio.sleep(1)  # so do names
+        request = backup.SnapshotRequest(
+            host=HOST,
+            place=self.place,
+            base_path=PREFIX,
+            repository=self.owner.uid,
+            owner=self.owner,
+            ancestry=self.ancestry,
+            schedule=schedule,
+            label=schedule,
+            indices=SCHEDULES[schedule],
+            **more,
+        )
+        backup.claim_repository(request, self.owner)
+        self.node.own(self.folder)  # in a pod, the Job runs as the nodes' user
+        return (await backup.run_backup(request))[0]
+
+    async def restore(self, **more):
+        name = f"restore-{uuid.uuid4()}"
+        request = restore.RestoreRequest(host=HOST, place=self.place, base_path=PREFIX, repository=name, **more)
+        return await restore.run_restore(request)
+
+    async def recover(self, **more):
+        result = await self.restore(closed_since=self.created, **more)
+        self.ancestry = decode_ancestry(result.ancestry)
+        return result
+
+
+@pytest.fixture
+async def cluster(node, monkeypatch):
+    monkeypatch.setattr(recovery, "POLL_SECONDS", 0.1)
+    monkeypatch.setattr(repository, "POLL_SECONDS", (0.1, 0.1))
+    async with connect([ForwardedAddress(HOST, lambda _: (HOST, node.port))], None) as client:
+        cluster = Cluster(node, client)
+        monkeypatch.setattr(backup, "connect_when_ready", cluster.connected)
+        monkeypatch.setattr(restore, "connect_when_ready", cluster.connected)
+        await cluster.lose()
+        yield cluster
+
+
+async def test_second_recovery_combines_the_schedules_and_the_predecessor(cluster):
+    await cluster.write("orders", "orders-old", "customers")
+    await cluster.snapshot("nightly")
+    await cluster.api.request("DELETE", "/orders-old")
+    for orders in (2, 3):
+        await cluster.write("orders")
+        await cluster.snapshot("hourly")
+        await cluster.lose()
+        result = await cluster.recover(global_state=True, schedules=tuple(SCHEDULES.items()))
+        assert await cluster.counts() == {"orders": orders, "customers": 1}
+        assert [part.partition(":")[0] for part in result.parts] == ["orders, global state", "customers"]
+    assert len(list(cluster.folder.glob("**/index.latest"))) == 2
+
+
+async def test_drill_finds_the_repository_of_the_first_owner_of_a_prefix(cluster):
+    await cluster.write("orders")
+    await cluster.snapshot("nightly")
+    first = cluster.owner.cluster_id
+    await cluster.lose()
+    await cluster.restore(drill=True, cluster_id=first)
+    assert await cluster.counts() == {"orders": 1}
+
+
+async def test_index_that_a_client_has_created_is_never_replaced(cluster):
+    await cluster.write("orders", "orders")
+    await cluster.snapshot("nightly")
+    await cluster.lose()
+    await cluster.write("orders")
+    with pytest.raises(Failure, match="IndexExists"):
+        await cluster.recover()
+    assert await cluster.counts() == {"orders": 1}
+
+
+@pytest.mark.parametrize("node", RELEASES[-1:], indirect=True)
+async def test_closed_index_outlasts_retention_and_is_recovered_with_a_data_stream(cluster):
+    """Elastic's test distributions cannot delete a data stream."""
+    await cluster.api.request("PUT", "/_index_template/events", {"index_patterns": ["events"], "data_stream": {}})
+    await cluster.write("events", "customers")
+    await cluster.snapshot("nightly", count=1)
+    await cluster.api.request("POST", "/customers/_close")
+    await cluster.api.request("POST", "/events/_rollover")
+    await cluster.write("events")
+    result = await cluster.snapshot("nightly", count=1)
+    assert result.warning.startswith("CoverageShrank: The newest snapshot lacks customers.")
+    await cluster.lose()
+    for _ in ("the first pod", "its replacement"):
+        await cluster.recover()
+        assert await cluster.counts() == {"customers": 1}
+        assert (await cluster.api.request("GET", "/events/_count"))["count"] == 2
+
+
+@pytest.mark.parametrize("node", ["elasticsearch-8.19.0"], indirect=True)
+async def test_recovery_finishes_after_the_node_was_killed_in_the_middle_of_a_shard(cluster):
+    await cluster.write("orders")
+    await cluster.write("customers", blob=os.urandom(1 << 18).hex())
+    await cluster.snapshot("nightly")
+    await cluster.snapshot("hourly")
+    await cluster.lose()
+    await cluster.api.request("PUT", "/_cluster/settings", {"transient": {THROTTLE: "10kb"}})
+    first = asyncio.create_task(cluster.recover())
+    while "customers" not in await cluster.api.request("GET", "/_recovery"):
+        assert not first.done(), first.result()
+        await asyncio.sleep(0.5)
+    await asyncio.sleep(2)
+    first.cancel()
+    await asyncio.gather(first, return_exceptions=True)
+    cluster.node.kill()
+    await asyncio.to_thread(cluster.node.start)
+    await cluster.api.request("GET", "/_cluster/health/orders?wait_for_status=green&timeout=60s")
+    result = await cluster.recover()
+    assert await cluster.counts() == {"orders": 1, "customers": 1}
+    assert any(line.startswith("orders: kept from an earlier attempt") for line in result.skipped)

@@ -33,6 +33,8 @@ class Cleanup:
             self._delete(files, files)
             return
         expired = [name for name in files if (uuid := blobs.uuid_in(name)) and uuid not in kept]
+        if expired and any(self._repository.absent(folder, uuid) for uuid in kept):
+            return  # without its list, nothing shows which files a snapshot needs
         # The lists go last, so that the next run finds the shards in which an interrupted one has left data.
         shards = {blobs.shard_of(name) for name in expired}
         if self._delete(files, [name for shard in shards for name in self._unused_data(files, shard, kept)]):

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable
 
 from common.sdk import Failure
 from common.snapshot.copying import COPY_DIFFERS, VERIFIED_EARLIER, Copier
-from common.snapshot.failure import OBJECT_LOCKED, OBJECT_MISSING, STORAGE_FULL, Ignoring
+from common.snapshot.failure import ACCESS_DENIED, OBJECT_LOCKED, OBJECT_MISSING, STORAGE_FULL, Ignoring
 from common.snapshot.listing import COMPLETE, LATEST, StoredSnapshot, select
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.report import Check
@@ -101,7 +101,7 @@ class RepositoryCopy:
         self._failed |= FileTransfer(self._copier, self._source, self._target, uuids, self._listed).run()
         self._source.require_unchanged()
         added = uuids - self._failed.keys()
-        self._verified |= added
+        self._verified = (self._verified | added) - self._failed.keys()
         self._copier.mirror(self._source.root + SCHEDULES_FOLDER)
         self._publish(self._listed | added)
 
@@ -132,7 +132,7 @@ class RepositoryCopy:
         return {uuid for uuid in uuids if self._snapshots[uuid].key in keys}
 
     def _publish(self, kept: set[str]) -> None:
-        """Make these the snapshots of the copy. A read-only repository finds its index through `index.latest`."""
+        """Make these the snapshots of the copy."""
         storage = self._copier.target
         read_only = self._target.root + READ_ONLY_MARKER
         if kept != self._listed:
@@ -142,11 +142,13 @@ class RepositoryCopy:
         if not kept:
             return
         if kept == self._originals and not self._copier.marker.scheduled and storage.size(read_only) is not None:
-            self._copier.discard(read_only)
+            with Ignoring(OBJECT_LOCKED), Ignoring(ACCESS_DENIED):
+                storage.delete(read_only)
         key = self._target.root + INDEX_LATEST_BLOB
         latest = self._target.generation.to_bytes(8, "big")
         if storage.size(key) is None or storage.read(key) != latest:
-            storage.write(key, latest)
+            with Ignoring(OBJECT_LOCKED):  # only a reader that cannot list the repository needs it
+                storage.write(key, latest)
 
     def _write_index(self, kept: set[str]) -> None:
         copier = self._copier

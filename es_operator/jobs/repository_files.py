@@ -29,7 +29,7 @@ _SHARD_PATHS = "snapshot_shard_paths/"
 """OpenSearch lists the hashed paths of each index in a file of this folder. Source: SnapshotShardPaths."""
 
 
-class Folder(NamedTuple):
+class Folder(msgspec.Struct, frozen=True):
     """The files of one index with its shards, or without an ID those at the root."""
 
     index: str

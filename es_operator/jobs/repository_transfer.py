@@ -50,7 +50,7 @@ class FileTransfer:
         self._failed: dict[str, str] = {}
 
     def run(self) -> dict[str, str]:
-        """Return why each added snapshot that is not complete in the copy has failed. Raises Failure."""
+        """Return why each snapshot that is not complete in the copy has failed. Raises Failure."""
         list(in_parallel(self._copy_folder, self._source.folders(), MAX_INDICES, queued=2))
         if not self._leaves_unverified:
             self._copier.marker.set_checkpoint(self._checkpoint)
@@ -71,7 +71,8 @@ class FileTransfer:
         problems |= self._copy_files(pair, due, unverified)
         for name, problem in problems.items():
             key = self._source.root + index_folder(folder.index) + name
-            self._failed.update(dict.fromkeys(needs.get(name, ()), f"{key}: {problem}"))
+            affected = needs.get(name) or self._desired & {_snapshot_of(name)}
+            self._failed.update(dict.fromkeys(affected, f"{key}: {problem}"))
 
     def _read_needs(
         self, folder: Folder, pair: _Pair, added: set[str]
@@ -126,6 +127,8 @@ class FileTransfer:
         originals = pair.originals[name]
         if copies := pair.copies.get(name):
             problem = blobs.file_problem(copier.target, copies)
+            if problem == blobs.ARCHIVED and not self._is_unverified(pair, name):
+                return problem
             if not problem:
                 copier.count(present=len(copies))
                 return _DIFFERS if blobs.is_numbered(name) and not self._is_same(originals[-1], copies[-1]) else ""

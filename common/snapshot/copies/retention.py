@@ -44,7 +44,8 @@ class CopyRetention(Struct, frozen=True, kw_only=True):
             return set()
         needed = {piece.backup.key for piece in irreplaceable(good, self.released_until)}
         needed.add(next((one for one in good if not one.empty), good[0]).key)
-        found = expired(good, self.count, self.max_age, good[0].taken)
-        # An incomplete snapshot does not count, and goes once a complete one has followed it.
-        found += (one for one in series if one.state != COMPLETE and one.taken < good[0].taken)
+        limits = (self.count, self.max_age, good[0].taken)
+        found = expired(good, *limits)
+        # An incomplete snapshot displaces no other, and expires when it would as a complete one.
+        found += (one for one in series if one.state != COMPLETE and one in expired([*good, one], *limits))
         return {one.key for one in found} - needed

@@ -147,3 +147,28 @@ def test_hashed_paths_in_a_bucket_are_moved_below_the_copy(copy, source):
 def test_only_opensearch_3_is_told_to_use_fixed_paths():
     found = [with_fixed_paths({}, Version(major, 0, 0)) for major in (2, 3, 8)]
     assert found == [{}, {"shard_path_type": "FIXED"}, {}]
+
+
+def test_a_snapshot_that_can_no_longer_be_repaired_displaces_no_good_one(copy, source):
+    copy.run()
+    copy.target.delete("q/snap-u2.dat")
+    flip_byte(copy.source, "p/snap-u2.dat")
+    assert (copy.run(keep=1)["reason"], stored(copy)) == ("CopyIncomplete", "abc")
+
+
+def test_an_immutable_container_gets_every_snapshot(copy, source):
+    def is_refused(method, key):
+        return method in ("write", "upload", "delete") and copy.target.size(key) is not None
+
+    copy.run_failing(is_refused, "ObjectLocked")
+    source.take(3, "d")
+    assert (list(copy.run_failing(is_refused, "ObjectLocked")), days(copy)) == (["newest"], [1, 2, 3])
+
+
+def test_a_file_that_a_kept_snapshot_may_need_survives_the_loss_of_its_list(copy, source):
+    copy.run()
+    source.take(3, "d")
+    source.delete(2)
+    copy.target.delete(f"{SHARD}/snap-u2.dat")
+    copy.run(keep=2)
+    assert set(stored(copy)) >= set("bcd")

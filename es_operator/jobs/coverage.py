@@ -93,9 +93,10 @@ def unsaved_patterns(snapshot: SnapshotInfo) -> list[str]:
 
 def proven_scope(snapshot: SnapshotInfo, derived: Sequence[str]) -> tuple[str, ...]:
     """Return the scope that a snapshot has recorded, or else the derived one, without what it could not save."""
-    recorded = (snapshot.metadata or {}).get("indices") if "owner" in (snapshot.metadata or {}) else None
-    scope = derived if recorded is None else str(recorded).split(",")
-    return (*scope, *(f"-{name}" for name in unsaved_patterns(snapshot)), NO_STATES)
+    own = snapshot.metadata if snapshot.metadata is not None and "owner" in snapshot.metadata else {}
+    scope = str(own["indices"]).split(",") if "indices" in own else derived
+    features = [feature_part("*")] if own and snapshot.state == "SUCCESS" else []  # triad always saves all of them
+    return (*scope, *(f"-{name}" for name in unsaved_patterns(snapshot)), NO_STATES, *features)
 
 
 def failed_indices(snapshot: SnapshotInfo) -> set[str]:

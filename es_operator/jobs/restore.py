@@ -25,7 +25,7 @@ from es_operator.jobs.assembly import recover
 from es_operator.jobs.coverage import covered_snapshots
 from es_operator.jobs.listing import SNAPSHOT_BLOB_PREFIX, stored_snapshots
 from es_operator.jobs.ownership import has_own_access, is_own_folder, recorded_owner, successor_path
-from es_operator.jobs.recovery import RESTORE_INCOMPLETE, await_restore, restore_has_started
+from es_operator.jobs.recovery import RESTORE_INCOMPLETE, await_restore, await_running_restores, restore_has_started
 from es_operator.jobs.recovery_plan import describe, recovery_pieces, user_parts
 from es_operator.jobs.repository import (
     CONNECT_TIMEOUT_SECONDS,
@@ -71,6 +71,7 @@ async def run_restore(request: RestoreRequest, timeout: float = CONNECT_TIMEOUT_
         request = await asyncio.to_thread(_locate, request)
         base = request.base_path
         if base and request.cluster_id and not (request.sources or is_own_folder(base)):
+            await await_running_restores(snapshots, request.repository)  # an earlier pod's keeps the name in use
             try:
                 return await restore_from_path(snapshots, request, successor_path(base, request.cluster_id))
             except Failure as failed:

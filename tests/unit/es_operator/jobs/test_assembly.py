@@ -93,6 +93,9 @@ async def test_states_come_from_the_newest_snapshot_only():
     for snapshot in es.stored["backups", PATH].values():
         snapshot["indices"].append(".security-7")
         snapshot["feature_states"] = [{"feature_name": "security", "indices": [".security-7"]}]
+    nightly, _ = es.stored["backups", PATH].values()
+    nightly["indices"].append(".tasks")
+    nightly["feature_states"].append({"feature_name": "tasks", "indices": [".tasks"]})
     await recover(es, global_state=True, feature_states=("all",))
     requests = [(body["include_global_state"], body["feature_states"]) for body in es.bodies if "indices" in body]
     assert requests == [(True, ["security"]), (False, ["none"])]

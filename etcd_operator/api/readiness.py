@@ -5,6 +5,7 @@ from common.sdk import Readiness
 CLUSTER_READINESS = Readiness(
     stalled=frozenset(
         {
+            "BackupsDiverged",
             "CorruptionUnclear",
             "DataDoesNotFit",
             "DataLost",
@@ -18,6 +19,7 @@ CLUSTER_READINESS = Readiness(
             "RestartWouldLoseData",
             "RestoreFailed",
             "RollStalled",
+            "StandbyPromoted",
             "UpgradeRefused",
             "UpgradeStalled",
             "VolumesCannotGrow",

@@ -55,14 +55,19 @@ class Maintenance:
             with self._reporting("survey"):
                 self._store.bucket.reload_credentials()
                 pause = min(pause, self._survey())
+                self._report_promotion()  # last, so that an unreadable record delays no snapshot
             self._streamer.connected.wait(pause)
+
+    def _report_promotion(self) -> None:
+        """A promotion is most likely while etcd is down, and must then keep the cluster from being recovered."""
+        session = self._streamer.session
+        owner = self._request.owner if session is None else session.owner
+        self._progress.promotion = self._promotions.superseding(owner)
 
     def _survey(self) -> float:
         """Return the seconds until the next survey is needed."""
         session, timelines = self._streamer.session, self._store.timeline_ids()
         snapshots = self._store.snapshot_sizes()
-        owner = self._request.owner if session is None else session.owner
-        self._progress.promotion = self._promotions.superseding(owner)
         if session is None:
             if self._surveyed is None:  # what can be restored matters most while etcd is down
                 self._publish_windows("")

@@ -115,7 +115,7 @@ def test_old_primary_waits_until_it_becomes_a_standby(lost):
     lost.apply("east")
     lost.expect_condition("Superseded")
     lost.scenario.wait(60)
-    assert (lost.adapter.members(), lost.condition("Degraded")["reason"]) == ([], "StandbyPromoted")
+    assert (lost.adapter.members(), lost.condition("Stalled")["reason"]) == ([], "StandbyPromoted")
     assert "waits instead if a standby has been promoted" in lost.forecast().messages[1]
     lost.apply("east", size=3)
     assert (lost.forecast().blocked.code, lost.forecast().added) == ("StandbyPromoted", ())
@@ -191,6 +191,16 @@ def test_resource_is_recreated_in_the_middle_of_its_first_start(sites, restore):
     sites.recreate()
     sites.serve_and_back_up()
     assert sites.condition("EarlierBackupsIgnored")["reason"] == "NoEarlierBackups"
+
+
+@pytest.mark.parametrize("setting", ["paused", "hibernated"])
+@pytest.mark.parametrize("promote", [False, True])
+def test_standby_that_is_created_at_rest_gets_its_data(lost, setting, promote):
+    lost.apply("west", follows="east", promote=promote, **{setting: True})
+    lost.scenario.hold()
+    assert lost.adapter.members() == []
+    lost.apply("west", follows="east", promote=True, **{setting: None})
+    lost.serve_and_back_up()
 
 
 def test_resource_is_recreated_after_all_members_lost_their_data(sites):

@@ -18,7 +18,19 @@ from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster
-from tests.bench import applications, blocks, catch_up, command, continuous, plan, snapshots, standby, table, unrelated
+from tests.bench import (
+    applications,
+    blocks,
+    catch_up,
+    command,
+    continuous,
+    copies,
+    plan,
+    snapshots,
+    standby,
+    table,
+    unrelated,
+)
 from tests.bench.account import as_in_a_pod
 from tests.bench.baseline import bare_creator, moved, sample_objects
 from tests.bench.burst import seconds_until_created
@@ -75,6 +87,7 @@ def main() -> int:
         "--database-mb", type=int, default=1000, help="database size for etcd-snapshots-* and etcd-standby"
     )
     parser.add_argument("--blocks-mb", type=int, default=2000, help="size of the blocks for prometheus-snapshots")
+    parser.add_argument("--files", type=int, default=3000, help="number of files for copy")
     parser.add_argument("--rounds", type=int, default=3, help="repetitions of etcd-snapshots-*")
     parser.add_argument("--write", action="store_true", help="also write the results to docs/benchmarks.md")
     options = parser.parse_args()
@@ -130,6 +143,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
             asyncio.to_thread, snapshots.measure, provider, options.database_mb, options.rounds
         )
     runs["prometheus-snapshots"] = partial(asyncio.to_thread, blocks.measure, options.blocks_mb)
+    runs["copy"] = partial(asyncio.to_thread, copies.measure, options.files)
     runs["etcd-catch-up"] = partial(asyncio.to_thread, catch_up.measure)
     runs["etcd-startup"] = partial(applications.on_cluster, applications.startup)
     runs["etcd-upgrade"] = partial(applications.on_cluster, applications.upgrade)

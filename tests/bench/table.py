@@ -73,6 +73,7 @@ SNAPSHOTS = (
     "snapshot_s", "snapshot_ratio", "restore_ratio", "stopped_ratio", "encrypted_snapshot_percent",
     "encrypted_restore_percent", "memory_mb",
 )  # fmt: skip
+COPY = ("files", "rclone_s", "copy_s", "ratio", "rerun_s", "rerun_reads", "memory_mb")
 ASKED = ("requests_per_minute", "largest_kb")
 
 
@@ -109,6 +110,7 @@ ROWS = {
     "etcd-snapshots-s3": Row("## etcd snapshots", "**S3: versitygw**", SNAPSHOTS),
     "etcd-snapshots-azure": Row("## etcd snapshots", "**Azure: Azurite**", SNAPSHOTS),
     "etcd-snapshots-volume": Row("## etcd snapshots", "**Volume**", SNAPSHOTS),
+    "copy": Row("## Second copy", "**S3: versitygw**", COPY),
     "etcd-startup": Row("## etcd startup", "**triad: etcd**", READY),
     "etcd-upgrade": Row("## etcd under load", "**upgrade 3.5.35 to 3.6.16**", CLIENTS),
     "etcd-resize": Row("## etcd under load", "**resize 3 to 5 to 3**", CLIENTS),

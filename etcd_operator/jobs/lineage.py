@@ -8,8 +8,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from common.control.outcome import format_names
-from common.sdk import timestamp
+from common.sdk import format_names, timestamp
 from common.snapshot.catalog import Catalog
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.graph import Lineage

@@ -109,6 +109,21 @@ def test_two_failovers_and_failbacks_keep_the_data_and_the_backups(lost, restore
     lost.serve()
 
 
+@pytest.mark.parametrize("restore", [OPTIONAL, None])
+def test_failback_after_a_promotion_by_an_earlier_release(lost, restore):
+    lost.apply("west", follows="east", promote=True)
+    lost.live_and_get_lost()
+    storage = lost.adapter.jobs.storage
+    for record in [*storage.scan("east/.lineage/"), *storage.scan("west/.lineage/")]:
+        storage.delete(record.key)
+    lost.apply("east", follows="west", restore=restore)
+    lost.expect_condition("Standby")
+    lost.apply("east", follows="west", restore=restore, promote=True)
+    lost.live_and_get_lost()
+    lost.apply("east")
+    lost.serve()
+
+
 def test_old_primary_waits_until_it_becomes_a_standby(lost):
     lost.apply("west", follows="east", promote=True)
     lost.live_and_get_lost()

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.sdk import CustomResource, Key, SnapshotOutcome, World
-from common.snapshot.copies.observation import CopyPod
+from common.sdk import CopyPod, CustomResource, Key, SnapshotOutcome, World
 from common.snapshot.job_pods import with_container_user
 from common.snapshot.observe import SnapshotJobFormat, snapshot_outcome
 from common.snapshot.result import decode_result

@@ -35,7 +35,10 @@ class Keyring:
             return ()
         from pyrage import RecipientError, x25519
 
-        current = [str(identity.to_public()) for identity in self._identities(CURRENT_KEY)]
+        identities, invalid = self._identities([CURRENT_KEY])
+        if invalid:
+            raise Failure(KEY_INVALID, _describe_invalid(invalid))
+        current = [str(identity.to_public()) for identity in identities]
         if not current:
             remedy = "create it with age-keygen"
             raise Failure(KEY_MISSING, f"The Secret in clientEncryption has no age key in {CURRENT_KEY}; {remedy}")
@@ -85,27 +88,42 @@ class Keyring:
         if not self._secret.directory:
             remedy = "set the destination's clientEncryption.secretName to the Secret with its key"
             raise Failure(KEY_MISSING, f"{key} is encrypted; {remedy}")
-        identities = [identity for name in self._secret.names() for identity in self._identities(name)]
+        identities, invalid = self._identities(self._secret.names())
         try:
             yield identities
         except (DecryptError, OSError, LookupError) as error:
             if isinstance(error, LookupError) or "No matching keys" in str(error):
                 tried = ", ".join(str(identity.to_public()) for identity in identities[:5]) or "none"
                 problem = f"No key in the Secret in clientEncryption decrypts {key} (it has {tried})"
-                raise Failure(KEY_MISSING, f"{problem}; add the key that was current when it was written") from None
+                message = f"{problem}; add the key that was current when it was written"
+                if invalid:
+                    message += f". {_describe_invalid(invalid)}"
+                raise Failure(KEY_INVALID if CURRENT_KEY in invalid else KEY_MISSING, message) from None
             raise Failure(CHECKSUM_MISMATCH, f"{key} is truncated or altered, and cannot be decrypted") from None
 
-    def _identities(self, name: str) -> list[x25519.Identity]:
+    def _identities(self, names: Iterable[str]) -> tuple[list[x25519.Identity], list[str]]:
+        """Return the usable keys in these files, and the file of each unusable one."""
         from pyrage import IdentityError, x25519
 
-        try:
-            return [x25519.Identity.from_str(line) for line in self._lines(name) if line.startswith(_IDENTITY_PREFIX)]
-        except IdentityError:
-            problem = f"{name} in the Secret in clientEncryption has a key that is damaged or not of type X25519"
-            raise Failure(KEY_INVALID, f"{problem}; use the output of age-keygen, without -pq") from None
+        identities = []
+        invalid = []
+        for name in names:
+            for line in self._lines(name):
+                if not line.startswith(_IDENTITY_PREFIX):
+                    continue
+                try:
+                    identities.append(x25519.Identity.from_str(line))
+                except IdentityError:
+                    invalid.append(name)
+        return identities, invalid
 
     def _lines(self, name: str) -> list[str]:
         return [line.strip() for line in self._secret.text(name).splitlines()]
+
+
+def _describe_invalid(names: Sequence[str]) -> str:
+    problem = f"{names[0]} in the Secret in clientEncryption has a key that is damaged or not of type X25519"
+    return f"{problem}; use the output of age-keygen, without -pq"
 
 
 def key_suffix(recipients: Sequence[str]) -> str:

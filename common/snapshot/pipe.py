@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import io
 import threading
 from collections.abc import Callable, Iterable, Iterator
@@ -11,6 +12,7 @@ from queue import SimpleQueue
 from typing import IO, Any
 
 BATCH_BYTES = 1 << 20
+_workers: dict[_Pipe, threading.Thread] = {}
 
 
 def piped(run: Callable[[IO[bytes], IO[bytes]], object], chunks: Iterable[bytes]) -> Iterator[bytes]:
@@ -31,6 +33,7 @@ def piped(run: Callable[[IO[bytes], IO[bytes]], object], chunks: Iterable[bytes]
 
     worker = threading.Thread(target=work, daemon=True)
     worker.start()
+    _workers[pipe] = worker
     try:
         for batch in chain(_batches(chunks), repeat(b"")):
             while (output := pipe.outputs.get()) is not None:
@@ -41,8 +44,20 @@ def piped(run: Callable[[IO[bytes], IO[bytes]], object], chunks: Iterable[bytes]
                 yield output
             pipe.inputs.put(batch)
     finally:
+        _cancel(pipe)
+
+
+def _cancel(pipe: _Pipe) -> None:
+    if (worker := _workers.pop(pipe, None)) is not None:
         pipe.inputs.put(None)
         worker.join()
+
+
+@atexit.register
+def _cancel_abandoned() -> None:
+    """A traceback can keep a stream open. If its thread woke in Rust code during shutdown, the process would abort."""
+    for pipe in list(_workers):
+        _cancel(pipe)
 
 
 def read_ahead(chunks: Iterable[bytes]) -> Iterator[bytes]:

@@ -46,7 +46,7 @@ class Volume(Storage):
 
     def _failure(self, error: OSError, key: str) -> Failure:
         about = f"PVC {self.name}"
-        if isinstance(error, _MISSING) or error.errno == errno.ESTALE:  # on NFS, another pod has deleted the file
+        if isinstance(error, _MISSING) or (error.errno == errno.ESTALE and self._is_deleted(key)):
             return Failure(failure.OBJECT_MISSING, f"{about} does not contain {key}")
         if error.errno in (errno.ENOSPC, errno.EDQUOT):
             return Failure(failure.STORAGE_FULL, f"{about} is full; expand it, or lower the schedule's retention")
@@ -55,6 +55,14 @@ class Volume(Storage):
             remedy = f"make the volume readable and writable for {user}; NFS ignores fsGroup"
             return Failure(failure.ACCESS_DENIED, f"{about} denied access to {key} ({error.strerror}); {remedy}")
         return Failure(failure.STORAGE_ERROR, f"{about}: {key}: {error.strerror}; check that the volume is healthy")
+
+    def _is_deleted(self, key: str) -> bool:
+        """On NFS, a handle is stale if another pod has deleted the file, but also if the whole mount is broken."""
+        try:
+            self._path(key).stat()
+        except OSError as error:
+            return isinstance(error, _MISSING)
+        return False
 
     def _children(self, prefix: str) -> list[str]:
         """Return the keys in the prefix's folder that start with it, sorted. Those of folders end with a slash."""

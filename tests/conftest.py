@@ -15,6 +15,7 @@ from deploy.local.debian import NODE_PACKAGES
 from tests.stages import report
 
 os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
+os.environ["TRIAD_STORAGE_RETRY_SECONDS"] = "0"  # a test that stops its storage need not wait for minutes
 
 settings.register_profile(
     "triad",

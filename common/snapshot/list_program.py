@@ -40,6 +40,7 @@ from common.snapshot.listing import (
 )
 from common.snapshot.manifest import MANIFEST_SUFFIX, Owner
 from common.snapshot.result import BaseResult
+from common.snapshot.retry import INTERACTIVE_SECONDS
 from common.snapshot.search import NewestBackup
 from common.snapshot.storage import BucketConfig, Storage
 
@@ -89,7 +90,7 @@ def run_list_program(
         return listing if options.select else with_recovery(listing, inventory(bucket, listing), options.owner_uid)
 
     def work() -> BaseResult:
-        bucket = open_storage(bucket_config_from(options))
+        bucket = open_storage(bucket_config_from(options), INTERACTIVE_SECONDS)
         if options.newest:
             return _report_newest(bucket, options, inventory(bucket, list_(bucket, options.select)))
         sys.stdout.buffer.write(to_log(without_part_names(report(bucket))))

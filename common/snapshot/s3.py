@@ -5,46 +5,44 @@ boto3 is imported lazily, because the operators import this package only for its
 
 from __future__ import annotations
 
-import base64
-import hashlib
-from collections.abc import Iterable, Iterator, Mapping
-from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import closing, contextmanager
 from datetime import UTC, datetime
-from io import BytesIO
-from itertools import chain
-from typing import Any
+from functools import partial
+from io import SEEK_END, BytesIO
+from typing import TypeVar
 from urllib.parse import urlsplit
 
 from common.kube.json_types import JsonDict
 from common.snapshot import failure
 from common.snapshot.addressing import virtual_host_error
-from common.snapshot.failure import Failure
+from common.snapshot.failure import Failure, Unavailable
+from common.snapshot.multipart import content_md5
 from common.snapshot.object_lock import Lock, LockReader
-from common.snapshot.pages import requested_objects
-from common.snapshot.s3_errors import ServerError, agent_failure, bucket_failure, connection_remedy, summarize
-from common.snapshot.s3_session import AwsSecret, create_session
-from common.snapshot.storage import (
-    CONNECT_SECONDS,
-    MAX_ATTEMPTS,
-    PART_BYTES,
-    READ_SECONDS,
-    STREAM_FOLDER,
-    BucketConfig,
-    Storage,
-    StoredObject,
+from common.snapshot.remote import Download, Page, PageQuery, RemoteStorage
+from common.snapshot.retry import Retrier
+from common.snapshot.s3_clients import S3Clients
+from common.snapshot.s3_errors import (
+    ServerError,
+    agent_failure,
+    bucket_failure,
+    connection_remedy,
+    foreign_response,
+    summarize,
 )
-from common.snapshot.termination import defer_sigterm
+from common.snapshot.s3_session import AwsSecret
+from common.snapshot.storage import CONNECT_SECONDS, READ_SECONDS, STREAM_FOLDER, BucketConfig, StoredObject
+
+_OFFLINE_CLASSES = ("GLACIER", "DEEP_ARCHIVE")
+V = TypeVar("V")
 
 
-class Bucket(Storage):
+class Bucket(RemoteStorage):
     """A client for one bucket. It raises Failure instead of boto3's exceptions."""
 
-    def __init__(self, config: BucketConfig) -> None:
-        super().__init__(config)
-        self._config = config
+    def __init__(self, config: BucketConfig, retry_seconds: float | None = None) -> None:
         self._where = config.endpoint or "AWS"
-        self._about = f"Bucket {self.name} at {self._where}"
+        super().__init__(config, f"Bucket {config.bucket} at {self._where}", retry_seconds)
         self._secret = AwsSecret(config.credentials)
         encryption = {"ServerSideEncryption": config.encryption, "SSEKMSKeyId": config.kms_key_id}
         self._encryption = {name: value for name, value in encryption.items() if value}
@@ -58,15 +56,26 @@ class Bucket(Storage):
             self._connect(digest)
 
     def _connect(self, secret_digest: bytes) -> None:
-        with self.translate_errors():
-            self._client = _client(self._config, self._secret)
+        # Not with the bucket's retrier, which would take success for an answer of the endpoint.
+        connect = partial(S3Clients, self._config, self._secret, CONNECT_SECONDS, READ_SECONDS)
+        self._clients = self._call(connect, retrier=self._prompt_retrier)
+        self._client = self._clients.default
         self._locks = LockReader(self._client, self.name)
         self._secret_digest = secret_digest
+
+    def _call(self, request: Callable[[], V], key: str = "", retrier: Retrier | None = None) -> V:
+        def attempt() -> V:
+            with self.translate_errors(key):
+                return request()
+
+        return (retrier or self._retrier).call(attempt)
 
     @contextmanager
     def translate_errors(self, what: str = "") -> Iterator[None]:
         """Convert boto3's exceptions to Failure. `what` names the object in the message."""
         from botocore import exceptions as boto
+        from botocore.parsers import ResponseParserError
+        from urllib3.exceptions import HTTPError
 
         try:
             yield
@@ -78,8 +87,12 @@ class Bucket(Storage):
             raise Failure(failure.CREDENTIALS_MISSING, f"{error}; {remedy}") from None
         except boto.CredentialRetrievalError as error:
             raise agent_failure(error) from None
-        except (boto.HTTPClientError, boto.ConnectionError) as error:
+        except (boto.ConnectionClosedError, boto.ReadTimeoutError, boto.IncompleteReadError) as error:
+            raise self._unreachable(error, connected=True) from None
+        except (boto.HTTPClientError, boto.ConnectionError, HTTPError) as error:
             raise self._unreachable(error) from None
+        except ResponseParserError:
+            raise foreign_response(self._about) from None
         except (boto.BotoCoreError, ValueError) as error:
             raise Failure(failure.STORAGE_ERROR, f"{self._where}: {summarize(error)}") from None
         except OSError as error:
@@ -88,13 +101,13 @@ class Bucket(Storage):
             problem = f"Cannot read the token or keys in {error.filename}: {error.strerror}"
             raise Failure(failure.CREDENTIALS_MISSING, f"{problem}; check the pod's volumes and fsGroup") from None
 
-    def _unreachable(self, error: BaseException) -> Failure:
+    def _unreachable(self, error: BaseException, *, connected: bool = False) -> Failure:
         remedy = "check the endpoint, DNS and network policies"
         if self._config.virtual_host and self._config.endpoint:
             host = f"{self.name}.{urlsplit(self._config.endpoint).hostname}"
             remedy = f"pathStyle: false needs a DNS record for {host}; add it, or set pathStyle to true"
         message = f"Cannot reach {self._where}: {summarize(error)}; {connection_remedy(error, remedy)}"
-        return Failure(failure.ENDPOINT_UNREACHABLE, message)
+        return Unavailable(failure.ENDPOINT_UNREACHABLE, message, connected=connected)
 
     def list_(self, prefix: str) -> list[StoredObject]:
         """Return all objects whose keys start with the prefix, sorted by key, except those of continuous backups."""
@@ -105,79 +118,81 @@ class Bucket(Storage):
                 parent, stream, _ = stored.key.partition(f"/{STREAM_FOLDER}")
                 if not stream:
                     found[stored.key] = stored
+                elif len(parent) >= len(prefix):  # SeaweedFS omits keys after a position in a deeper folder
+                    return super().list_(prefix)
                 elif after < (end := f"{parent}{stream}~"):
                     after = end
                     break
             else:
                 return [found[key] for key in sorted(found)]
 
-    def scan(self, prefix: str, after: str = "", *, recursive: bool = True) -> Iterator[StoredObject]:
-        """Lazily yield the objects whose keys start with the prefix and sort after `after`, in that order."""
-        options = ({"StartAfter": after} if after else {}) | ({} if recursive else {"Delimiter": "/"})
+    def _page(self, query: PageQuery, token: str) -> Page:
+        options = {
+            "StartAfter": query.after,
+            "Delimiter": "" if query.recursive else "/",
+            "MaxKeys": query.limit,
+            "ContinuationToken": token,
+        }
+        given = {name: value for name, value in options.items() if value}
         with self.translate_errors():
-            yield from requested_objects(self._object_pages(prefix, options), prefix, after, recursive=recursive)
+            page = self._client.list_objects_v2(Bucket=self.name, Prefix=query.prefix, **given)
+        return Page(
+            objects=[_stored_object(entry) for entry in page.get("Contents", ()) if not entry["Key"].endswith("/")],
+            folders=[entry["Prefix"] for entry in page.get("CommonPrefixes", ())],
+            token=page.get("NextContinuationToken") or ("" if page.get("IsTruncated") else None),
+        )
 
-    def _object_pages(self, prefix: str, options: Mapping[str, str]) -> Iterator[list[StoredObject]]:
-        """Yield the pages of a listing, or all of it as one if a later page may have earlier keys."""
-        pages = self._pages(Prefix=prefix, **options)
-        first = next(pages)
-        objects = _objects(first)
-        if first.get("IsTruncated") and objects and not self._seeks_by_key(prefix, objects):
-            objects += chain.from_iterable(map(_objects, pages))
-        yield objects
-        yield from map(_objects, pages)
-
-    def _seeks_by_key(self, prefix: str, page: list[StoredObject]) -> bool:
+    def _sorts_by_key(self, prefix: str, first_page: list[StoredObject]) -> bool:
         """Whether a listing can start after a key that does not exist, which takes a server that sorts by key."""
-        position = max(stored.key for stored in page) + "~"
-        probe = self._client.list_objects_v2(Bucket=self.name, Prefix=prefix, StartAfter=position, MaxKeys=1)
-        return all(stored.key > position for stored in _objects(probe))
-
-    def folders(self, prefix: str) -> list[str]:
-        """Return the common prefixes under a prefix that contain objects, each with its trailing slash."""
-        with self.translate_errors():
-            pages = self._pages(Prefix=prefix, Delimiter="/")
-            listed = {str(f["Prefix"]) for page in pages for f in page.get("CommonPrefixes", ())}
-            below = sorted(folder for folder in listed if folder.startswith(prefix) and folder != prefix)
-            # MinIO also lists a prefix whose objects all have delete markers.
-            return [folder for folder in below if any(page.get("Contents") for page in self._pages(Prefix=folder))]
-
-    def _pages(self, **options: str) -> Iterator[JsonDict]:
-        yield from self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, **options)
+        position = max(stored.key for stored in first_page) + "~"
+        probe = next(self._pages(PageQuery(prefix, position, limit=1)))
+        return all(stored.key > position for stored in probe.objects)
 
     def size(self, key: str) -> int | None:
         """Return an object's size in bytes, or None if it does not exist."""
-        with failure.Ignoring(failure.OBJECT_MISSING), self.translate_errors(key):
-            return int(self._client.head_object(Bucket=self.name, Key=key)["ContentLength"])
+        with failure.Ignoring(failure.OBJECT_MISSING):
+            return int(self._head(key)["ContentLength"])
         return None
 
-    def read(self, key: str, first: int | None = None, length: int = 0) -> bytes:
-        """Return an object, or `length` bytes of it from offset `first`."""
-        extent = {} if first is None else {"Range": f"bytes={first}-{first + length - 1}"}
-        with self.translate_errors(key):
-            body: bytes = self._client.get_object(Bucket=self.name, Key=key, **extent)["Body"].read()
-        return body
+    def _head(self, key: str) -> JsonDict:
+        head: JsonDict = self._inspect(partial(self._client.head_object, Bucket=self.name, Key=key), key)
+        return head
 
-    def stream(self, key: str, chunk: int = 1 << 20) -> Iterator[bytes]:
-        """Yield an object in chunks."""
-        with self.translate_errors(key):
-            yield from self._client.get_object(Bucket=self.name, Key=key)["Body"].iter_chunks(chunk)
+    def _inspect(self, request: Callable[[], V], key: str) -> V:
+        """Send a HEAD. Its 404 has no error code, so a GET decides about one that may be a proxy's."""
+        from botocore.exceptions import ClientError
 
-    def write(self, key: str, body: bytes, *, only_new: bool = False, content_type: str = "application/json") -> bool:
-        """Write a small object. With `only_new`, return False if it already exists."""
-        options = {"ContentMD5": _md5(body), **self._encryption} | ({"IfNoneMatch": "*"} if only_new else {})
+        def confirmed() -> V:
+            try:
+                return request()
+            except ClientError as error:
+                if ServerError(error.response).from_proxy:
+                    self._client.get_object(Bucket=self.name, Key=key)["Body"].close()
+                raise
+
+        return self._call(confirmed, key)
+
+    @contextmanager
+    def _get(self, key: str, extent: str) -> Iterator[Download]:
+        options = {"Range": extent} if extent else {}
+        with self.translate_errors(key):
+            response = self._client.get_object(Bucket=self.name, Key=key, **options)
+            with closing(response["Body"]) as body:
+                yield Download(response["ResponseMetadata"]["HTTPHeaders"], body.read)
+
+    def _put(self, key: str, body: bytes, *, only_new: bool, content_type: str) -> bool:
+        options = {"ContentMD5": content_md5(body), "ContentType": content_type, **self._encryption}
+        if only_new:
+            options["IfNoneMatch"] = "*"
         try:
             with self.translate_errors(key):
-                response = self._client.put_object(
-                    Bucket=self.name, Key=key, Body=body, ContentType=content_type, **options
-                )
+                response = self._clients.sending(len(body)).put_object(Bucket=self.name, Key=key, Body=body, **options)
         except Failure as refused:
-            if only_new and (
-                "PreconditionFailed" in refused.message or "ConditionalRequestConflict" in refused.message
-            ):
+            if only_new and "PreconditionFailed" in refused.message:
                 return False
             if only_new and "NotImplemented" in refused.message:
-                return self.write(key, body)  # many servers lack conditional writes; the caller has checked first
+                # Many servers lack conditional writes. The caller has checked first.
+                return self._put(key, body, only_new=False, content_type=content_type)
             raise
         if not self._is_encrypted(response):
             problem = f"{self._about} ignored the request to encrypt {key} with {self._config.encryption}"
@@ -186,148 +201,80 @@ class Bucket(Storage):
 
     def lacks_encryption(self, key: str) -> bool:
         """Whether encryption is configured, and an existing object was stored without it."""
-        if not self._encryption:
-            return False
-        with self.translate_errors(key):
-            return not self._is_encrypted(self._client.head_object(Bucket=self.name, Key=key))
+        return bool(self._encryption) and not self._is_encrypted(self._head(key))
 
     def _is_encrypted(self, response: Mapping[str, object]) -> bool:
         return self._config.encryption in ("", response.get("ServerSideEncryption"))
 
     def delete(self, key: str) -> None:
         """Delete an object if it exists. A versioned bucket keeps its versions behind a delete marker."""
-        with self.translate_errors(key):
-            self._client.delete_object(Bucket=self.name, Key=key)
+        with failure.Ignoring(failure.OBJECT_MISSING):
+            self._call(partial(self._client.delete_object, Bucket=self.name, Key=key), key)
 
     def lock(self, key: str, now: float) -> Lock | None:
         """Return the lock that protects an object. Raises Failure if it does not exist."""
-        with self.translate_errors(key):
-            return self._locks.read(key, now)
+        return self._inspect(partial(self._locks.read, key, now), key)
 
-    def upload(self, key: str, chunks: Iterable[bytes], part_bytes: int = PART_BYTES) -> int:
-        """Upload a stream in parts and return its size in bytes."""
-        return upload(self, key, chunks, part_bytes)
+    def extend_lock(self, key: str, lock: Lock) -> None:
+        """Retain an object until a retention lock ends. S3 refuses to shorten the object's own."""
+        if lock.kind != "retention":
+            return
+        retention = {"Mode": lock.mode, "RetainUntilDate": datetime.fromtimestamp(lock.until, UTC)}
+        self._call(partial(self._client.put_object_retention, Bucket=self.name, Key=key, Retention=retention), key)
 
     def begin(self, key: str) -> str:
         """Start a multipart upload and return its ID. The object appears only on completion."""
-        with self.translate_errors(key):
-            return str(self._client.create_multipart_upload(Bucket=self.name, Key=key, **self._encryption)["UploadId"])
+        request = partial(self._client.create_multipart_upload, Bucket=self.name, Key=key, **self._encryption)
+        return str(self._call(request, key)["UploadId"])
 
     def put_part(self, key: str, upload: str, number: int, body: bytes | BytesIO, md5: str) -> dict[str, object]:
         """Upload one part, which the server checks against its MD5. Return its entry for `complete`."""
-        with self.translate_errors(key):
-            response = self._client.upload_part(
-                Bucket=self.name, Key=key, UploadId=upload, PartNumber=number, Body=body, ContentMD5=md5
+        file = BytesIO(body) if isinstance(body, bytes) else body
+        size = file.seek(0, SEEK_END)
+
+        def send() -> dict[str, object]:
+            file.seek(0)
+            response = self._clients.sending(size).upload_part(
+                Bucket=self.name, Key=key, UploadId=upload, PartNumber=number, Body=file, ContentMD5=md5
             )
-        return {"PartNumber": number, "ETag": response["ETag"]}
+            return {"PartNumber": number, "ETag": response["ETag"]}
+
+        return self._call(send, key)
 
     def complete(self, key: str, upload: str, parts: list[dict[str, object]]) -> None:
         """Complete a multipart upload atomically."""
-        with self.translate_errors(key):
-            self._client.complete_multipart_upload(
-                Bucket=self.name, Key=key, UploadId=upload, MultipartUpload={"Parts": parts}
-            )
+        arguments = {"Bucket": self.name, "Key": key, "UploadId": upload, "MultipartUpload": {"Parts": parts}}
+        self._call(partial(self._client.complete_multipart_upload, **arguments), key)
 
     def abort(self, key: str, upload: str) -> None:
         """Abort a multipart upload and discard its parts."""
-        with self.translate_errors(key):
-            self._client.abort_multipart_upload(Bucket=self.name, Key=key, UploadId=upload)
+        request = partial(self._client.abort_multipart_upload, Bucket=self.name, Key=key, UploadId=upload)
+        self._call(request, key, self._prompt_retrier)
 
     def unfinished(self, prefix: str, before: float) -> list[tuple[str, str]]:
         """Return the key and ID of each incomplete upload under the prefix that started before a time."""
-        moment = datetime.fromtimestamp(before, UTC)
-        with self.translate_errors():
-            pages = self._client.get_paginator("list_multipart_uploads").paginate(Bucket=self.name, Prefix=prefix)
-            found = [u for page in pages for u in page.get("Uploads", ())]
-        return [(u["Key"], u["UploadId"]) for u in found if u["Initiated"] < moment]
+        uploads = self._entries("list_multipart_uploads", "Uploads", Prefix=prefix)
+        below = (entry for entry in uploads if entry["Key"].startswith(prefix))
+        return [(entry["Key"], entry["UploadId"]) for entry in below if self._started_before(entry, before)]
+
+    def _started_before(self, entry: JsonDict, before: float) -> bool:
+        """SeaweedFS does not say when an upload started, so its parts decide. One without parts takes no space."""
+        if "Initiated" in entry:
+            return bool(entry["Initiated"].timestamp() < before)
+        try:
+            parts = self._entries("list_parts", "Parts", Key=entry["Key"], UploadId=entry["UploadId"])
+        except Failure:  # it may have ended meanwhile
+            return False
+        return any(part["LastModified"].timestamp() < before for part in parts if "LastModified" in part)
+
+    def _entries(self, operation: str, field: str, **arguments: str) -> list[JsonDict]:
+        def request() -> list[JsonDict]:
+            pages = self._client.get_paginator(operation).paginate(Bucket=self.name, **arguments)
+            return [entry for page in pages for entry in page.get(field, ())]
+
+        return self._call(request, retrier=self._prompt_retrier)
 
 
-def _objects(page: JsonDict) -> list[StoredObject]:
-    return [StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp()) for o in page.get("Contents", ())]
-
-
-def _client(bucket: BucketConfig, secret: AwsSecret) -> Any:
-    from botocore.config import Config
-
-    limits = Config(
-        connect_timeout=CONNECT_SECONDS,
-        read_timeout=READ_SECONDS,
-        retries={"mode": "standard", "total_max_attempts": MAX_ATTEMPTS},
-    )
-    # With "auto", boto3 uses the path whenever it is given an endpoint.
-    addressing = "path" if bucket.path_style else "virtual" if bucket.virtual_host else "auto"
-    config = Config(
-        s3={"addressing_style": addressing},
-        # Many servers support only MD5 checksums. Every write has one, which Object Lock requires.
-        request_checksum_calculation="when_required",
-        response_checksum_validation="when_required",
-        max_pool_connections=8,
-    )
-    session = create_session(secret, limits, web_identity=bucket.web_identity)
-    return session.client(
-        "s3",
-        endpoint_url=bucket.endpoint or None,
-        region_name=bucket.region or session.region_name or "us-east-1",
-        verify=secret.ca,
-        config=config,
-    )
-
-
-def _md5(body: bytes) -> str:
-    return base64.b64encode(hashlib.md5(body, usedforsecurity=False).digest()).decode()
-
-
-def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = PART_BYTES) -> int:
-    """Upload a stream and return its size in bytes.
-
-    The next part is read while one is sent. Any error or signal aborts the upload and leaves the key unchanged.
-    """
-    sender = ThreadPoolExecutor(1)
-    number: str | None = None
-    try:
-        with defer_sigterm():  # the upload exists before its ID arrives, and cannot be aborted without it
-            number = bucket.begin(key)
-        parts: list[dict[str, object]] = []
-        size = 0
-        in_flight: Future[dict[str, object]] | None = None
-        for count, (body, length) in enumerate(_split_parts(chunks, part_bytes), 1):
-            size += length
-            if in_flight is not None:
-                parts.append(in_flight.result())
-            with defer_sigterm():  # the executor does not wait for a thread whose start was interrupted
-                in_flight = sender.submit(_upload_part, bucket, key, number, count, body)
-        if in_flight is not None:
-            parts.append(in_flight.result())
-        sender.shutdown()
-        bucket.complete(key, number, parts)
-    except BaseException:
-        with defer_sigterm():
-            sender.shutdown()  # S3 may keep a part that arrives during the abort
-            if number is not None:
-                with suppress(Failure):  # a later run finds the upload by its age
-                    bucket.abort(key, number)
-        raise
-    return size
-
-
-def _split_parts(chunks: Iterable[bytes], part_bytes: int) -> Iterator[tuple[BytesIO, int]]:
-    """Fill two buffers in turn, and yield each with its size. It is reused only after its part was sent.
-
-    boto3 reads a BytesIO in place, but copies a bytearray.
-    """
-    buffer, spare = BytesIO(), BytesIO()
-    for chunk in chunks:
-        rest = memoryview(chunk)
-        while rest:
-            rest = rest[buffer.write(rest[: part_bytes - buffer.tell()]) :]
-            if buffer.tell() == part_bytes:
-                yield buffer, part_bytes
-                buffer, spare = spare, buffer
-                buffer.seek(0)
-    if size := buffer.truncate():
-        yield buffer, size
-
-
-def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: BytesIO) -> dict[str, object]:
-    body.seek(0)
-    return bucket.put_part(key, number, count, body, _md5(body.getvalue()))
+def _stored_object(entry: JsonDict) -> StoredObject:
+    archived = entry.get("StorageClass") in _OFFLINE_CLASSES
+    return StoredObject(entry["Key"], entry["Size"], entry["LastModified"].timestamp(), archived)

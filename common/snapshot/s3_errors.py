@@ -7,7 +7,7 @@ import re
 
 from common.kube.json_types import JsonMapping
 from common.snapshot import failure
-from common.snapshot.failure import Failure
+from common.snapshot.failure import Failure, Unavailable
 
 MAX_DETAIL_LENGTH = 400  # characters; AWS names the role, the action and the resource in a denial
 
@@ -28,6 +28,18 @@ _LOCKED = re.compile(r"(protected|forbidden) by object lock|WORM protected", re.
 _KMS = re.compile(r"^(?i:kms)[.:]|\bkms:(GenerateDataKey|Decrypt)|\bKMS (key|is not configured)")
 """AWS has codes such as KMS.DisabledException, and MinIO such as kms:KeyNotFound. A denial names the action."""
 _TRANSIENT = re.compile(r"Throttling|InternalException|DependencyTimeout|IDPCommunicationError")
+_REPEATABLE = frozenset(
+    {
+        "InternalError", "SlowDown", "RequestTimeout", "IncompleteBody", "BadDigest", "OperationAborted",
+        "ConditionalRequestConflict",
+    }
+)  # fmt: skip
+"""S3 sends these with the status 400 or 409, and with 200 when it completes an upload."""
+
+
+def is_transient_status(status: int) -> bool:
+    """Whether a request with this HTTP status may succeed later. 501 and 505 are for what a server does not support."""
+    return status in (408, 429) or (status >= 500 and status not in (501, 505))
 
 
 class ServerError:
@@ -48,7 +60,13 @@ class ServerError:
     @property
     def transient(self) -> bool:
         """Whether the same request may succeed later."""
-        return self.status >= 500 or self.status == 429 or _TRANSIENT.search(self.code) is not None
+        return is_transient_status(self.status) or self.code in _REPEATABLE or _TRANSIENT.search(self.code) is not None
+
+    @property
+    def from_proxy(self) -> bool:
+        """Whether it looks like the 404 page of an ingress that has no route to the server at the moment."""
+        is_page = self.headers.get("content-type", "").startswith(("text/html", "text/plain"))
+        return self.status == 404 and self.code in ("", "404") and is_page and "x-amz-request-id" not in self.headers
 
     def __str__(self) -> str:
         return summarize(self.text)
@@ -71,6 +89,11 @@ def bucket_failure(error: ServerError, about: str, what: str, *, static_keys: bo
         return Failure(failure.ENCRYPTION_FAILED, f"{about} cannot use the KMS key ({error}); {remedy}")
     if error.status == 507 or (FULL.search(error.text) and error.status not in _THROTTLED):
         return Failure(failure.STORAGE_FULL, f"{about} is full ({error}); {FULL_REMEDY}")
+    if error.code == "InvalidObjectState":
+        problem = f"{about} has {what or 'the object'} in an archive storage class"
+        return Failure(failure.OBJECT_ARCHIVED, f"{problem}; make it readable with `aws s3api restore-object`")
+    if error.from_proxy:
+        return foreign_response(about)
     if error.denied:
         remedy = _denial_remedy(error, static_keys=static_keys)
         return Failure(failure.ACCESS_DENIED, f"{about} denied access ({error}); {remedy}")
@@ -78,7 +101,18 @@ def bucket_failure(error: ServerError, about: str, what: str, *, static_keys: bo
         hidden = error.headers.get("x-amz-delete-marker") == "true"
         remedy = "; it has a delete marker, which you can remove to get the previous version back" if hidden else ""
         return Failure(failure.OBJECT_MISSING, f"{about} does not contain {what or 'the object'}{remedy}")
-    return Failure(failure.STORAGE_ERROR, f"{about}: {error}")
+    kind = Unavailable if error.transient else Failure
+    return kind(failure.STORAGE_ERROR, f"{about}: {error}")
+
+
+def foreign_response(about: str) -> Failure:
+    """Return the failure for a response that the storage service cannot have sent."""
+    message = f"{about} sent a response that is not from a storage service; check the endpoint and any proxy"
+    return Unavailable(failure.STORAGE_ERROR, message, connected=False)
+
+
+def _no_identity_service(message: str) -> Failure:
+    return Unavailable(failure.ENDPOINT_UNREACHABLE, message, connected=False)
 
 
 def _denial_remedy(error: ServerError, *, static_keys: bool) -> str:
@@ -93,7 +127,7 @@ def role_failure(error: ServerError) -> Failure:
     """Convert an error response to AssumeRoleWithWebIdentity. MinIO has one code for all, so the text decides."""
     problem = f"{_sts()} did not grant {os.environ.get('AWS_ROLE_ARN') or 'the role'} ({error})"
     if error.transient:
-        return Failure(failure.ENDPOINT_UNREACHABLE, f"{problem}; check that it can reach the cluster's OIDC issuer")
+        return _no_identity_service(f"{problem}; check that it can reach the cluster's OIDC issuer")
     if _is_expiry(error.text):
         return _expired(problem)
     remedy = (
@@ -106,7 +140,7 @@ def role_failure(error: ServerError) -> Failure:
 def sts_unreachable(error: BaseException) -> Failure:
     """Convert a failed connection to STS."""
     remedy = connection_remedy(error, "check webIdentity.stsEndpoint, DNS and network policies")
-    return Failure(failure.ENDPOINT_UNREACHABLE, f"Cannot reach {_sts()}: {summarize(error)}; {remedy}")
+    return _no_identity_service(f"Cannot reach {_sts()}: {summarize(error)}; {remedy}")
 
 
 def connection_remedy(error: BaseException, otherwise: str) -> str:
@@ -121,7 +155,7 @@ def agent_failure(error: BaseException) -> Failure:
     problem = f"Cannot get the pod's credentials ({summarize(error)})"
     if re.search(r"non 200 response 4(?!29)", str(error)) is None:
         remedy = "check that the Pod Identity agent runs on the node, and that network policies allow access to it"
-        return Failure(failure.ENDPOINT_UNREACHABLE, f"{problem}; {remedy}")
+        return _no_identity_service(f"{problem}; {remedy}")
     if _is_expiry(str(error)):
         return _expired(problem)
     remedy = "check the Pod Identity association of the pod's ServiceAccount, and the role's trust policy"

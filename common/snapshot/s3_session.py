@@ -10,6 +10,9 @@ import functools
 import gzip
 import json
 import os
+from contextlib import suppress
+from datetime import datetime
+from email.utils import parsedate_to_datetime
 from pathlib import Path
 from typing import Any
 
@@ -49,6 +52,7 @@ def create_session(secret: AwsSecret, config: object, *, web_identity: bool) -> 
     secret.use_aws_files()
     core = botocore.session.get_session()
     core.register_component("data_loader", _model_loader())
+    core.get_component("response_parser_factory").set_parser_defaults(timestamp_parser=_parse_timestamp)
     core.set_default_client_config(config)
     if secret.ca is not None and os.environ.get("AWS_ENDPOINT_URL_STS"):  # AWS's own STS has a public CA
         core.set_config_variable("ca_bundle", secret.ca)
@@ -59,6 +63,17 @@ def create_session(secret: AwsSecret, config: object, *, web_identity: bool) -> 
     paths = {argument: secret.path(name) for argument, name in key_names(present).items()}
     keys = {argument: path.read_text(encoding="utf-8").strip() for argument, path in paths.items() if path is not None}
     return boto3.session.Session(botocore_session=core, **keys)
+
+
+def _parse_timestamp(value: str) -> object:
+    """Parse S3's two formats directly. boto3's general parser takes most of the CPU time of a listing."""
+    for parse in (datetime.fromisoformat, parsedate_to_datetime):
+        with suppress(ValueError, TypeError, AttributeError):
+            if (parsed := parse(value)).tzinfo is not None:
+                return parsed
+    from botocore.utils import parse_timestamp
+
+    return parse_timestamp(value)
 
 
 @functools.cache

@@ -7,9 +7,16 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 
+_received: list[None] = []
+
 
 class Terminated(KeyboardInterrupt):
     """The pod received SIGTERM. It is a KeyboardInterrupt, because asyncio only logs other errors of a callback."""
+
+
+def sigterm_count() -> int:
+    """Return a number that grows with each SIGTERM, for the threads that Terminated does not reach."""
+    return len(_received)
 
 
 def raise_on_sigterm() -> AbstractContextManager[None]:
@@ -43,7 +50,12 @@ def _handle_sigterm(handler: Callable[[], None]) -> Iterator[None]:
     if threading.current_thread() is not threading.main_thread():  # a signal never interrupts another thread
         yield
         return
-    previous = signal.signal(signal.SIGTERM, lambda *_: handler())
+
+    def handle(*_: object) -> None:
+        _received.append(None)
+        handler()
+
+    previous = signal.signal(signal.SIGTERM, handle)
     try:
         yield
     finally:

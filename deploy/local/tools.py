@@ -19,6 +19,7 @@ PACKAGES = {
     "rclone": "rclone=1.73.3",
     "redis-server": "redis-server=7.2.8",
     "shellcheck": "shellcheck=0.11.0",
+    "weed": "seaweedfs=4.18",
 }
 """By the name of the program. A trailing digit selects an older major version."""
 

@@ -12,6 +12,7 @@ from common.snapshot.backends import open_storage
 from common.snapshot.failure import PREFIX_TAKEN
 from common.snapshot.lineage.store import OWNER_MARKER, claim_prefix
 from common.snapshot.manifest import Owner
+from common.snapshot.retry import PROMPT_SECONDS
 from common.snapshot.storage import BucketConfig, Storage
 from common.workload.manifests import decode_or
 from es_operator.client.snapshots import SnapshotInfo
@@ -32,7 +33,7 @@ def claim_path(place: BucketConfig, path: str, client: str, owner: Owner) -> Sto
     The claim has no ancestry, so a successor never gets the path: nothing proves that its owner has stopped writing.
     """
     try:
-        bucket = open_storage(place)
+        bucket = open_storage(place, None if has_own_access(place, client) else PROMPT_SECONDS)
         _claim(bucket, path, owner)
     except Failure as failed:
         if failed.reason == PREFIX_TAKEN or has_own_access(place, client):

@@ -17,6 +17,7 @@ from common.snapshot.lineage import store
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.lineage.store import OWNER_MARKER
+from common.snapshot.retry import INTERACTIVE_SECONDS
 from common.snapshot.storage import Storage
 from es_operator.client.restore_target import has_security_plugin, read_inventory
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
@@ -115,10 +116,11 @@ def _locate(request: RestoreRequest) -> RestoreRequest:
 
 def _with_listed_sources(request: RestoreRequest, prefix: str) -> RestoreRequest:
     """If only the nodes can reach the bucket, the base path is the only source, and the result says so."""
+    has_access = has_own_access(request.place, request.client)
     try:
-        return with_sources(open_storage(request.place), request, prefix)
+        return with_sources(open_storage(request.place, None if has_access else INTERACTIVE_SECONDS), request, prefix)
     except Failure as failed:
-        if has_own_access(request.place, request.client):
+        if has_access:
             raise
         return replace(request, left_out=(f"Other repositories below {prefix}: cannot be listed ({failed.reason})",))
 

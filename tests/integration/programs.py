@@ -19,7 +19,7 @@ COMPILED = (
     "alertmanager",
     "config-reloader",
 )
-FROM_CONDA_FORGE = tuple(PACKAGES[name] for name in ("argocd", "helm", "helm3", "kubectl", "minio", "rclone"))
+FROM_CONDA_FORGE = tuple(PACKAGES[name] for name in ("argocd", "helm", "helm3", "kubectl", "minio", "rclone", "weed"))
 FROM_DEBIAN = (releases.AGE, releases.BUSYBOX, releases.OLD_ETCD)
 INSTALLED = {"curl": "curl", "ip": "iproute2", "keytool": "default-jre-headless", "openssl": "openssl"}
 

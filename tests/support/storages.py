@@ -1,4 +1,4 @@
-"""A destination on each kind of storage: Azurite, fake-gcs-server and a directory, besides the two S3 servers."""
+"""A destination on each kind of storage: Azurite, fake-gcs-server, SeaweedFS and a directory."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import json
 import subprocess
 import threading
 import uuid
-from contextlib import closing
+from contextlib import closing, suppress
 from functools import cache
 from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -22,11 +22,14 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 
 from common.snapshot.backends import open_storage
+from common.snapshot.failure import Failure
 from common.snapshot.storage import BucketConfig
 from deploy.local import azurite as azurite_package
 from deploy.local.releases import AGE
+from deploy.local.tools import tool
 from tests.support.ports import free_port
-from tests.support.servers import Process, program
+from tests.support.servers import ACCESS, SECRET, Process, program
+from tests.support.waiting import eventually
 
 ACCOUNT, ACCOUNT_KEY = "triadtests", base64.b64encode(b"the key of the account in tests").decode()
 SAS_VERSION, NEVER = "2020-04-08", "2099-01-01T00:00:00Z"
@@ -148,6 +151,51 @@ class FakeGcs(Process):
         return BucketConfig(provider="gcs", bucket=name, endpoint=self.url, credentials=self.keys)
 
 
+class SeaweedFS(Process):
+    """The master, a volume server, the filer and the S3 gateway in one process."""
+
+    def __init__(self, folder: Path) -> None:
+        port = free_port()
+        self.url = f"http://127.0.0.1:{port}"
+        self.keys = secret_folder(folder / "keys", access_key=ACCESS, secret_key=SECRET)
+        identity = {"name": "tests", "credentials": [{"accessKey": ACCESS, "secretKey": SECRET}], "actions": ["Admin"]}
+        (folder / "s3.json").write_text(json.dumps({"identities": [identity]}))
+        flags = {
+            "dir": folder,
+            "ip": "127.0.0.1",
+            "ip.bind": "127.0.0.1",
+            "master.telemetry": "false",
+            "master.peers": "none",  # otherwise it waits for an election
+            "master.volumeSizeLimitMB": 64,
+            "volume.max": 1000,  # each bucket has its own
+            "volume.minFreeSpace": 0,
+            "filer.localSocket": folder / "f",
+            "s3": "true",
+            "s3.config": folder / "s3.json",
+            "s3.localSocket": folder / "s",
+            "s3.port": port,
+            "s3.port.grpc": free_port(),
+            "s3.port.iceberg": 0,
+        }
+        for server in ("master", "volume", "filer"):
+            flags |= {f"{server}.port": free_port(), f"{server}.port.grpc": free_port()}
+        words = [str(tool("weed")), f"-logdir={folder}", "server", *(f"-{k}={v}" for k, v in flags.items())]
+        super().__init__(words, port, folder / "weed.log")
+
+    def destination(self) -> BucketConfig:
+        config = BucketConfig(bucket=f"snaps-{uuid.uuid4().hex[:8]}", endpoint=self.url, credentials=self.keys)
+        bucket = open_storage(config)
+        bucket._client.create_bucket(Bucket=config.bucket)
+
+        def is_writable():
+            with suppress(Failure):
+                return bucket.write("probe", bytes(4096))
+
+        eventually(is_writable, lambda: "SeaweedFS has no volume for the bucket", 60)
+        bucket.delete("probe")
+        return config
+
+
 def volume(folder: Path) -> BucketConfig:
     folder.mkdir()
     return BucketConfig(provider="volume", bucket=folder.name, directory=str(folder))
@@ -186,3 +234,8 @@ def azurite(tmp_path_factory):
 @pytest.fixture(scope="module")
 def fake_gcs(tmp_path_factory):
     yield from _served(FakeGcs(tmp_path_factory.mktemp("gcs")))
+
+
+@pytest.fixture(scope="module")
+def seaweedfs(tmp_path_factory):
+    yield from _served(SeaweedFS(tmp_path_factory.mktemp("weed")))

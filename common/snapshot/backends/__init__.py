@@ -5,21 +5,24 @@ from __future__ import annotations
 from common.snapshot.storage import BucketConfig, Storage
 
 
-def open_storage(config: BucketConfig) -> Storage:
-    """Return the client of a destination. Raises Failure."""
+def open_storage(config: BucketConfig, retry_seconds: float | None = None) -> Storage:
+    """Return the client of a destination. Raises Failure.
+
+    Requests are retried for minutes, unless `retry_seconds` is one of the lower limits in `common.snapshot.retry`.
+    """
     match config.provider:
         case "s3":
             from common.snapshot.s3 import Bucket
 
-            return Bucket(config)
+            return Bucket(config, retry_seconds)
         case "azure":
             from common.snapshot.backends.azure import AzureContainer
 
-            return AzureContainer(config)
+            return AzureContainer(config, retry_seconds)
         case "gcs":
             from common.snapshot.backends.gcs import GcsBucket
 
-            return GcsBucket(config)
+            return GcsBucket(config, retry_seconds)
         case "volume":
             from common.snapshot.backends.volume import Volume
 

@@ -5,19 +5,30 @@ Source of the error codes and permissions: the Azure Storage REST API reference.
 
 from __future__ import annotations
 
+import base64
 import os
+import secrets
+import zlib
 from collections.abc import Mapping
-from typing import Any
-
-from obstore.store import AzureStore
+from contextlib import suppress
+from email.utils import formatdate, parsedate_to_datetime
+from io import BytesIO
+from xml.etree.ElementTree import Element
 
 from common.snapshot import failure
-from common.snapshot.backends.cloud import Action, CloudStorage, ServiceError
-from common.snapshot.failure import Failure
-from common.snapshot.secret_keys import azure_key_name, azure_keys_problem
-from common.snapshot.storage import BucketConfig
+from common.snapshot.backends.azure_credentials import azure_credentials
+from common.snapshot.backends.cloud import Action, CloudStorage, is_addressable
+from common.snapshot.backends.transport import Request, ServiceError, Signer, Transport
+from common.snapshot.failure import Failure, Unavailable
+from common.snapshot.multipart import content_md5
+from common.snapshot.remote import BINARY, SMALL_BODY_BYTES, Page, PageQuery
+from common.snapshot.s3_errors import foreign_response
+from common.snapshot.storage import BucketConfig, StoredObject
 
-_IDENTITY_VARIABLES = ("AZURE_CLIENT_ID", "AZURE_TENANT_ID", "AZURE_FEDERATED_TOKEN_FILE")
+API_VERSION = "2023-11-03"
+_CONTENTS = "x-ms-meta-triadcontents"
+"""A copy of a small record. Unlike the blob, its metadata stays readable after a lifecycle rule has archived it."""
+_MAX_CONTENTS_LENGTH = 3000  # Azure allows 8 KiB of metadata, and nginx 4 KiB of response headers
 _DATA_ACTIONS = {"list": "read", "read": "read", "write": "write", "delete": "delete"}
 _SAS_PERMISSIONS = {"list": "list (l)", "read": "read (r)", "write": "write (w)", "delete": "delete (d)"}
 
@@ -25,43 +36,90 @@ _SAS_PERMISSIONS = {"list": "list (l)", "read": "read (r)", "write": "write (w)"
 class AzureContainer(CloudStorage):
     """A client for one container."""
 
-    def __init__(self, config: BucketConfig) -> None:
+    def __init__(self, config: BucketConfig, retry_seconds: float | None = None) -> None:
         self._kind = ""
         where = config.endpoint or f"storage account {config.account}"
-        super().__init__(config, f"Container {config.bucket} at {where}")
+        super().__init__(config, f"Container {config.bucket} at {where}", retry_seconds)
 
-    def _connect(self, options: Mapping[str, object]) -> AzureStore:
-        names = [name for name in self._secret.names() if self._secret.text(name)]
-        settings = {"account_name": self._config.account}
-        settings |= {"endpoint": self._config.endpoint.rstrip("/")} if self._config.endpoint else {}
-        if (found := azure_key_name(names)) is not None:
-            self._kind, name = found
-            value = self._secret.text(name)
-            is_key = self._kind == "key"
-            settings |= {"credential_type": "access_key" if is_key else "sas_token"}
-            settings |= {"account_key": value} if is_key else {"sas_key": value}
-        elif self._secret.directory and (problem := azure_keys_problem("of the destination", names)):
-            raise Failure(failure.CREDENTIALS_MISSING, problem)
-        elif missing := [name for name in _IDENTITY_VARIABLES if not os.environ.get(name)]:
-            raise Failure(
-                failure.CREDENTIALS_MISSING,
-                f"The destination has no key, and the pod has no workload identity ({missing[0]} is not set); set "
-                "secretName, or set serviceAccountName to a ServiceAccount with the annotation "
-                "azure.workload.identity/client-id, and enable workload identity on the cluster",
-            )
-        else:
-            self._kind, settings["credential_type"] = "", "workload_identity"
-        arguments: dict[str, Any] = {**settings, **options}
-        return AzureStore(self._config.bucket, **arguments)
+    def _public_endpoint(self) -> str:
+        return f"https://{self._config.account}.blob.core.windows.net"
 
-    def _explain(self, error: ServiceError, action: Action) -> Failure | None:
-        if error.getting_token or error.matches("federated token"):
+    def _signer(self, transport: Transport) -> Signer:
+        self._kind, authorize = azure_credentials(self._config.account, self._secret, transport)
+
+        def sign(request: Request) -> None:
+            request.headers |= {"x-ms-version": API_VERSION, "x-ms-date": formatdate(usegmt=True)}
+            authorize(request)
+
+        return sign
+
+    def _page(self, query: PageQuery, token: str) -> Page:
+        parameters = {
+            "restype": "container",
+            "comp": "list",
+            "prefix": query.prefix,
+            "delimiter": "" if query.recursive else "/",
+            "maxresults": str(query.limit or ""),
+            "marker": token,
+            "startFrom": "" if token else query.after,
+        }
+        listing = self._listing(parameters, "EnumerationResults")
+        folders = (entry.findtext("Name", "") for entry in listing.iterfind("Blobs/BlobPrefix"))
+        return Page(
+            objects=[_stored_object(blob) for blob in listing.iterfind("Blobs/Blob") if _is_object(blob)],
+            folders=[folder for folder in folders if is_addressable(folder.removesuffix("/"))],
+            token=listing.findtext("NextMarker") or None,
+        )
+
+    def _write_headers(self, body: bytes, *, only_new: bool, content_type: str) -> dict[str, str]:
+        headers = {"x-ms-blob-type": "BlockBlob"}
+        if only_new:
+            headers["if-none-match"] = "*"
+        if content_type == "application/json" and len(body) <= SMALL_BODY_BYTES:
+            contents = base64.b64encode(zlib.compress(body)).decode()
+            if len(contents) <= _MAX_CONTENTS_LENGTH:
+                headers[_CONTENTS] = contents
+        return headers
+
+    def read(self, key: str, first: int | None = None, length: int = 0) -> bytes:
+        """Return an object, or up to `length` bytes of it. A small record can be read although it is archived."""
+        try:
+            return super().read(key, first, length)
+        except Failure as failed:
+            if failed.reason != failure.OBJECT_ARCHIVED:
+                raise
+            body = _contents(self._call("read", "HEAD", key).headers)
+            if body is None:
+                raise
+        return body if first is None else body[first : first + length]
+
+    def begin(self, key: str) -> str:
+        """Return the start of the upload's block IDs, which keeps them apart from those of a concurrent upload."""
+        return secrets.token_hex(12)
+
+    def put_part(self, key: str, upload: str, number: int, body: BytesIO, md5: str) -> dict[str, object]:
+        """Upload a block. All IDs of a blob must have the same length, which is 16 bytes in every release."""
+        block = base64.b64encode(bytes.fromhex(upload) + number.to_bytes(4)).decode()
+        self._call("write", "PUT", key, {"comp": "block", "blockid": block}, {"content-md5": md5}, body.getvalue())
+        return {"Id": block}
+
+    def complete(self, key: str, upload: str, parts: list[dict[str, object]]) -> None:
+        """Commit the blocks. `Latest` also finds committed ones, so the request can be repeated."""
+        blocks = "".join(f"<Latest>{part['Id']}</Latest>" for part in parts)
+        body = f'<?xml version="1.0" encoding="utf-8"?><BlockList>{blocks}</BlockList>'.encode()
+        self._call("write", "PUT", key, {"comp": "blocklist"}, {"x-ms-blob-content-type": BINARY}, body)
+
+    def _explain(self, error: ServiceError, action: Action, key: str) -> Failure | None:
+        if error.getting_token:
             return self._token_failure(error)
+        if error.status == 404 and "x-ms-request-id" not in error.headers and not error.code:
+            return foreign_response(self._about)
         if error.matches("BlobImmutable|blob is immutable|LeaseIdMissing|currently a lease"):
             remedy = "wait until its retention period ends, or remove its legal hold or lease"
             return Failure(failure.OBJECT_LOCKED, f"{self._about} may not change the blob ({error}); {remedy}")
-        if error.matches("BlobArchived"):
-            return Failure(failure.STORAGE_ERROR, f"{self._about}: {error}; rehydrate the blob to an online tier")
+        if error.matches("BlobArchived|BlobBeingRehydrated"):
+            problem = f"{self._about} has {key} in the archive tier"
+            return Failure(failure.OBJECT_ARCHIVED, f"{problem}; rehydrate the blob to an online tier")
         if error.matches("KeyVault"):
             remedy = "check the storage account's customer-managed key, and its access to the key vault"
             return Failure(failure.ENCRYPTION_FAILED, f"{self._about} cannot use its key ({error}); {remedy}")
@@ -83,9 +141,35 @@ class AzureContainer(CloudStorage):
 
     def _token_failure(self, error: ServiceError) -> Failure:
         problem = f"Microsoft Entra ID issued no token for identity {os.environ.get('AZURE_CLIENT_ID')} ({error})"
-        if error.unreachable or error.status >= 500 or error.status == 429:
-            return Failure(failure.ENDPOINT_UNREACHABLE, f"{problem}; check DNS and network policies")
+        if error.transient:
+            message = f"{problem}; check DNS and network policies"
+            return Unavailable(failure.ENDPOINT_UNREACHABLE, message, connected=False)
         if error.matches("AADSTS700024"):
             return Failure(failure.TOKEN_EXPIRED, f"{problem}; check the node's clock and its kubelet")
         remedy = "give the identity a federated credential for the cluster's OIDC issuer and the pod's ServiceAccount"
         return Failure(failure.IDENTITY_REJECTED, f"{problem}; {remedy}")
+
+
+def _is_object(blob: Element) -> bool:
+    """A hierarchical namespace lists its folders as blobs, and a name with control characters is encoded."""
+    if blob.findtext("Properties/ResourceType") == "directory" or blob.find("Name[@Encoded='true']") is not None:
+        return False
+    return is_addressable(blob.findtext("Name", ""))
+
+
+def _stored_object(blob: Element) -> StoredObject:
+    return StoredObject(
+        key=blob.findtext("Name", ""),
+        size=int(blob.findtext("Properties/Content-Length", "")),
+        modified=parsedate_to_datetime(blob.findtext("Properties/Last-Modified", "")).timestamp(),
+        archived=blob.findtext("Properties/AccessTier") == "Archive",
+    )
+
+
+def _contents(headers: Mapping[str, str]) -> bytes | None:
+    """Return the copy in a blob's metadata, unless another tool has changed the blob and kept its metadata."""
+    with suppress(ValueError, zlib.error):
+        body = zlib.decompress(base64.b64decode(headers.get(_CONTENTS, "")))
+        if content_md5(body) == headers.get("content-md5"):
+            return body
+    return None

@@ -5,16 +5,20 @@ Source of the error codes and permissions: Cloud Storage's XML API reference.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
-from obstore.store import GCSStore
+from datetime import datetime
+from functools import partial
+from html import escape
+from io import BytesIO
+from xml.etree.ElementTree import Element
 
 from common.snapshot import failure
-from common.snapshot.backends.cloud import Action, CloudStorage, ServiceError
-from common.snapshot.failure import Failure
-from common.snapshot.secret_keys import gcs_key_name, gcs_keys_problem, service_account_problem
-from common.snapshot.storage import BucketConfig
+from common.snapshot.backends.cloud import Action, CloudStorage, is_addressable
+from common.snapshot.backends.gcs_credentials import credentials_file, file_signer, metadata_signer
+from common.snapshot.backends.transport import ServiceError, Signer, Transport
+from common.snapshot.failure import Failure, Unavailable
+from common.snapshot.remote import BINARY, Page, PageQuery
+from common.snapshot.s3_errors import foreign_response
+from common.snapshot.storage import BucketConfig, StoredObject
 
 _PERMISSIONS = {
     "list": "storage.objects.list",
@@ -27,30 +31,78 @@ _PERMISSIONS = {
 class GcsBucket(CloudStorage):
     """A client for one bucket."""
 
-    def __init__(self, config: BucketConfig) -> None:
+    def __init__(self, config: BucketConfig, retry_seconds: float | None = None) -> None:
         self._has_key = False
-        super().__init__(config, f"Bucket {config.bucket} at {config.endpoint or 'Google Cloud Storage'}")
+        where = config.endpoint or "Google Cloud Storage"
+        super().__init__(config, f"Bucket {config.bucket} at {where}", retry_seconds)
 
-    def _connect(self, options: Mapping[str, Any]) -> GCSStore:
-        names = self._secret.names()
-        arguments = {**options, **({"base_url": self._config.endpoint.rstrip("/")} if self._config.endpoint else {})}
-        if (name := gcs_key_name(names)) is not None:
-            arguments["service_account_key"] = self._secret.text(name)
-            if problem := service_account_problem(arguments["service_account_key"]):
-                raise Failure(failure.CREDENTIALS_MISSING, f"{name} in the destination's Secret {problem}")
-        elif self._secret.directory and (problem := gcs_keys_problem("of the destination", names)):
-            raise Failure(failure.CREDENTIALS_MISSING, problem)
-        self._has_key = name is not None
-        return GCSStore(self._config.bucket, **arguments)
+    def _public_endpoint(self) -> str:
+        return "https://storage.googleapis.com"
 
-    def _explain(self, error: ServiceError, action: Action) -> Failure | None:
+    def _signer(self, transport: Transport) -> Signer:
+        key = credentials_file(self._secret)
+        self._has_key = key is not None
+        return metadata_signer() if key is None else file_signer(key, transport)
+
+    def _page(self, query: PageQuery, token: str) -> Page:
+        parameters = {
+            "list-type": "2",
+            "prefix": query.prefix,
+            "delimiter": "" if query.recursive else "/",
+            "max-keys": str(query.limit or ""),
+            "continuation-token": token,
+            "start-after": query.after,
+        }
+        listing = self._listing(parameters, "ListBucketResult")
+        objects = map(_stored_object, listing.iterfind("{*}Contents"))
+        folders = (entry.text or "" for entry in listing.iterfind("{*}CommonPrefixes/{*}Prefix"))
+        return Page(
+            objects=[stored for stored in objects if is_addressable(stored.key)],
+            folders=[folder for folder in folders if is_addressable(folder.removesuffix("/"))],
+            token=listing.findtext("{*}NextContinuationToken") or None,
+        )
+
+    def _write_headers(self, body: bytes, *, only_new: bool, content_type: str) -> dict[str, str]:
+        return {"x-goog-if-generation-match": "0"} if only_new else {}
+
+    def begin(self, key: str) -> str:
+        """Start a multipart upload and return its ID."""
+        return self._retrier.call(partial(self._post, key, {"uploads": ""}, BINARY, b"", "UploadId"))
+
+    def put_part(self, key: str, upload: str, number: int, body: BytesIO, md5: str) -> dict[str, object]:
+        """Upload one part, and return its entry for `complete`."""
+        query = {"partNumber": str(number), "uploadId": upload}
+        response = self._call("write", "PUT", key, query, {"content-md5": md5}, body.getvalue())
+        return {"PartNumber": number, "ETag": response.headers.get("etag", "")}
+
+    def complete(self, key: str, upload: str, parts: list[dict[str, object]]) -> None:
+        """Complete a multipart upload atomically."""
+        body = f"<CompleteMultipartUpload>{''.join(map(_part_element, parts))}</CompleteMultipartUpload>".encode()
+        self._retrier.call(partial(self._post, key, {"uploadId": upload}, "application/xml", body, "ETag"))
+
+    def _post(self, key: str, query: dict[str, str], content_type: str, body: bytes, field: str) -> str:
+        """Return a field of the response, without which the request has not succeeded."""
+        response = self._send("write", "POST", key, query, {"content-type": content_type}, body)
+        if not (value := self._parse(response.body).findtext("{*}" + field)):
+            raise foreign_response(self._about)
+        return value
+
+    def abort(self, key: str, upload: str) -> None:
+        """Abort a multipart upload and discard its parts."""
+        self._prompt_retrier.call(partial(self._send, "write", "DELETE", key, {"uploadId": upload}))
+
+    def _explain(self, error: ServiceError, action: Action, key: str) -> Failure | None:
         if error.getting_token:
-            refused = 400 <= error.status < 500 and error.status != 429
-            return Failure(
-                failure.IDENTITY_REJECTED if refused else failure.ENDPOINT_UNREACHABLE,
+            message = (
                 f"The metadata server issued no token ({error}); set secretName, or enable Workload Identity "
-                "Federation on the node pool, and check the pod's ServiceAccount and network policies",
+                "Federation on the node pool, and check the pod's ServiceAccount and network policies"
             )
+            if error.transient:
+                return Unavailable(failure.ENDPOINT_UNREACHABLE, message, connected=False)
+            return Failure(failure.IDENTITY_REJECTED, message)
+        is_page = error.headers.get("content-type", "").startswith("text/html")
+        if error.status == 404 and is_page and "x-guploader-uploadid" not in error.headers:
+            return foreign_response(self._about)
         if error.matches("RetentionPolicyNotMet|ObjectUnderActiveHold|retention policy|under active .*hold"):
             remedy = "wait until its retention period ends, or release its hold"
             return Failure(failure.OBJECT_LOCKED, f"{self._about} may not change the object ({error}); {remedy}")
@@ -64,3 +116,13 @@ class GcsBucket(CloudStorage):
                 remedy = "check that the key in the destination's Secret has not been deleted or disabled"
             return Failure(failure.ACCESS_DENIED, f"{self._about} denied access ({error}); {remedy}")
         return None
+
+
+def _stored_object(entry: Element) -> StoredObject:
+    modified = datetime.fromisoformat(entry.findtext("{*}LastModified", ""))
+    return StoredObject(entry.findtext("{*}Key", ""), int(entry.findtext("{*}Size", "")), modified.timestamp())
+
+
+def _part_element(part: dict[str, object]) -> str:
+    etag = escape(str(part["ETag"]), quote=False)
+    return f"<Part><PartNumber>{part['PartNumber']}</PartNumber><ETag>{etag}</ETag></Part>"

@@ -18,6 +18,7 @@ from common.snapshot.failure import KEY_MISSING
 from common.snapshot.lineage.model import Ancestry, Fork
 from common.snapshot.mounted_secret import MountedSecret
 from common.snapshot.result import shorten
+from common.snapshot.retry import PROMPT_SECONDS
 from common.snapshot.storage import BucketConfig
 from common.snapshot.volume_errors import translate_volume_errors
 from etcd_operator.jobs.lineage import ancestry_of
@@ -117,7 +118,7 @@ class Follower:
             remedy = "To start etcd on that data, delete the resource and create it without spec.standby"
             raise Failure("VolumeHasData", f"The volume holds the data of a member. {remedy}")
         began, broken = self._clock(), None
-        store = self._store = self._store or StreamStore(open_storage(self._place), self._prefix)
+        store = self._store = self._store or StreamStore(open_storage(self._place, PROMPT_SECONDS), self._prefix)
         if survey:
             self._survey(store)
         try:

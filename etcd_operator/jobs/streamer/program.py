@@ -18,6 +18,7 @@ from prometheus_client import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
 from common.control.logs import configure_logging
 from common.snapshot.backends import open_storage
 from common.snapshot.entrypoint import owner_from, request_from
+from common.snapshot.retry import PROMPT_SECONDS
 from common.snapshot.storage import Storage
 from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
 from etcd_operator.jobs import backup
@@ -73,7 +74,7 @@ def _stream(options: argparse.Namespace, progress: Progress) -> bool:
 def _open_bucket(request: SnapshotRequest, progress: Progress) -> Storage:
     while True:
         try:
-            return open_storage(request.place)
+            return open_storage(request.place, PROMPT_SECONDS)
         except Exception as error:
             progress.fail("watch", error)
             time.sleep(MAX_RETRY_SECONDS)

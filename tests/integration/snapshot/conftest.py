@@ -14,9 +14,9 @@ import pytest
 from common.snapshot.arguments import format_args
 from tests.support.s3_fixtures import Store, minio, s3
 from tests.support.servers import Etcd
-from tests.support.storages import azurite, fake_gcs
+from tests.support.storages import azurite, fake_gcs, seaweedfs
 
-__all__ = ["azurite", "fake_gcs", "minio", "s3"]
+__all__ = ["azurite", "fake_gcs", "minio", "s3", "seaweedfs"]
 
 ROOT = Path(__file__).parents[3]
 

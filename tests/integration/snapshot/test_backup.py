@@ -241,6 +241,7 @@ def test_terminated_pod_aborts_its_upload(snapshots: Snapshots) -> None:
 @pytest.mark.parametrize("s3", ["minio"], indirect=True)  # versitygw's files show an upload only with its first part
 def test_pod_terminated_before_it_knows_the_upload_id_aborts_its_upload(snapshots: Snapshots) -> None:
     s3 = snapshots.s3
+    snapshots.etcd.fill(20, 500_000)  # more than one part
     with relayed_url(s3.server.port, round_trip=1.0) as slow_url:
         run = snapshots.begin(s3_endpoint=slow_url)
         wait_for_upload(s3)

@@ -10,7 +10,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.snapshot import s3 as s3_module
 from common.snapshot.api import Destination
 from common.snapshot.arguments import bucket_options, format_args
 from common.snapshot.catalog import hold_snapshot
@@ -18,7 +17,8 @@ from common.snapshot.entrypoint import add_bucket_options, bucket_config_from
 from common.snapshot.failure import Failure
 from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
-from common.snapshot.s3 import Bucket, upload
+from common.snapshot.multipart import upload
+from common.snapshot.s3 import Bucket
 from tests.integration.snapshot.conftest import Snapshots
 from tests.support.minio import DOMAIN, KMS_KEY, MinIO
 from tests.support.s3_fixtures import MinIOBucket, Store, versitygw_only
@@ -103,8 +103,7 @@ def test_only_an_explicit_false_puts_the_bucket_in_the_host_name(
 
 
 @pytest.mark.usefixtures("looked_up")
-def test_a_virtual_host_that_cannot_work_has_a_remedy(minio: MinIO, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(s3_module, "MAX_ATTEMPTS", 1)
+def test_a_virtual_host_that_cannot_work_has_a_remedy(minio: MinIO) -> None:
     s3 = MinIOBucket(minio)
     with pytest.raises(Failure, match=r"VirtualHostUnusable: .* is an IP address; set pathStyle to true"):
         client(s3, pathStyle=False)

@@ -10,6 +10,7 @@ import os
 import ssl
 import time
 from contextlib import ExitStack, closing
+from functools import partial
 from ipaddress import IPv4Address
 from pathlib import Path
 from urllib.parse import parse_qs
@@ -17,7 +18,7 @@ from urllib.parse import parse_qs
 import pytest
 from msgspec.structs import replace
 
-from common.snapshot.backends import cloud, open_storage
+from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
 from common.snapshot.storage import BucketConfig
 from etcd_operator.jobs.stream.store import StreamStore
@@ -43,7 +44,6 @@ def no_metadata_server(monkeypatch):
     for name in [name for name in os.environ if name.startswith(("AZURE_", "GOOGLE_"))]:
         monkeypatch.delenv(name)
     monkeypatch.setenv("HOME", "/nonexistent")
-    monkeypatch.setattr(cloud, "MAX_RETRIES", 2)
 
 
 @pytest.fixture
@@ -115,6 +115,9 @@ def test_azure_workload_identity_over_tls_with_a_private_ca(scripted, tmp_path, 
     )
 
     def entra(request):
+        if request.path == "/t/v2.0/.well-known/openid-configuration":
+            base = f"{request.server.url}/t/oauth2/v2.0"
+            return 200, json.dumps({"authorization_endpoint": f"{base}/authorize", "token_endpoint": f"{base}/token"})
         form = parse_qs(request.body.decode())
         if (request.path, form["client_id"], form["client_assertion"]) == (
             "/t/oauth2/v2.0/token",
@@ -144,15 +147,21 @@ def test_azure_workload_identity_over_tls_with_a_private_ca(scripted, tmp_path, 
     assert (rejected.reason, "AADSTS700213" in rejected.message) == ("IdentityRejected", True), rejected
 
 
+def metadata_server(status, request):
+    if request.headers["Metadata-Flavor"] != "Google":
+        return 403, "Missing required header: Metadata-Flavor"
+    token = {"access_token": "of-the-pod", "expires_in": 3600}
+    body = token if "/default/token" in request.path else {"email": "project.svc.id.goog"}
+    return status, json.dumps(body), {"Content-Type": "application/json"}
+
+
 def test_gke_workload_identity(scripted, monkeypatch):
     sent = []
     url = scripted(lambda request: (sent.append(request.headers["Authorization"]), (200, ""))[1])
     config = BucketConfig(provider="gcs", bucket="b", endpoint=url)
     assert failure_of(lambda: open_storage(config).write("a", b"")).reason == "EndpointUnreachable"
     for status, expected in ((403, "IdentityRejected"), (200, None)):
-        metadata = scripted(
-            lambda _, status=status: (status, json.dumps({"access_token": "of-the-pod", "expires_in": 3600}))
-        )
+        metadata = scripted(partial(metadata_server, status))
         for name in ("GCE_METADATA_HOST", "GCE_METADATA_IP"):
             monkeypatch.setenv(name, metadata.removeprefix("http://"))
         if expected:

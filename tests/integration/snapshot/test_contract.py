@@ -10,6 +10,7 @@ import pytest
 
 from common.snapshot.backends import open_storage
 from common.snapshot.failure import Failure
+from common.snapshot.multipart import content_md5
 from common.snapshot.termination import Terminated, raise_on_sigterm
 from tests.support.s3_fixtures import MinIOBucket
 from tests.support.storages import s3_destination, volume
@@ -17,11 +18,13 @@ from tests.support.storages import s3_destination, volume
 PART = 5 << 20
 
 
-@pytest.fixture(params=["s3", "azure", "gcs", "volume"])
+@pytest.fixture(params=["s3", "seaweedfs", "azure", "gcs", "volume"])
 def config(request, tmp_path):
     match request.param:
         case "s3":
             return s3_destination(MinIOBucket(request.getfixturevalue("minio")))
+        case "seaweedfs":
+            return request.getfixturevalue("seaweedfs").destination()
         case "azure":
             return request.getfixturevalue("azurite").destination()
         case "gcs":
@@ -34,7 +37,7 @@ def storage(config):
     return open_storage(config)
 
 
-not_on_fake_gcs = pytest.mark.parametrize("config", ["s3", "azure", "volume"], indirect=True)
+not_on_fake_gcs = pytest.mark.parametrize("config", ["s3", "seaweedfs", "azure", "volume"], indirect=True)
 """For what the emulator lacks. test_cloud_access.py checks the requests that Google would get."""
 
 
@@ -120,7 +123,7 @@ def test_a_scan_continues_after_a_position_in_order(storage):
 
 @not_on_fake_gcs
 def test_a_listing_is_longer_than_a_page(storage):
-    """A page of S3 has 1,000 keys, as has a batch of obstore."""
+    """A page of S3 has 1,000 keys."""
     names = [f"s/{number:04d}" for number in range(1010)]
     with ThreadPoolExecutor(4) as writers:
         list(writers.map(lambda name: storage.write(name, b""), names))
@@ -180,4 +183,29 @@ def test_a_failed_stream_leaves_the_object_unchanged(storage, error):
         storage.upload("a/large", cut(), PART)
     assert str(raised.value) == str(error)
     assert (storage.read("a/large"), keys(storage.list_("a/"))) == (b"before", ["a/large"])
+    assert storage.unfinished("a/", time.time() + 60) == []
+
+
+def test_an_empty_stream_is_uploaded(storage):
+    assert storage.upload("a/empty", []) == storage.size("a/empty") == 0
+
+
+def test_sixteen_threads_share_a_storage(storage):
+    def round_trip(number):
+        body = os.urandom(number * 3000)
+        storage.upload(f"a/{number}", [body])
+        return storage.read(f"a/{number}") == body
+
+    with ThreadPoolExecutor(16) as threads:
+        assert all(threads.map(round_trip, range(32)))
+
+
+@pytest.mark.parametrize("config", ["seaweedfs"], indirect=True)
+def test_a_killed_upload_is_found_by_its_age_although_the_server_lists_none(storage):
+    storage.begin("a/without-parts")
+    upload = storage.begin("a/killed")
+    storage.put_part("a/killed", upload, 1, b"part", content_md5(b"part"))
+    assert storage.unfinished("a/", time.time() - 3600) == storage.unfinished("b/", time.time() + 60) == []
+    assert storage.unfinished("a/", time.time() + 60) == [("a/killed", upload)]
+    storage.abort("a/killed", upload)
     assert storage.unfinished("a/", time.time() + 60) == []

@@ -22,7 +22,8 @@ from common.snapshot import s3 as s3_module
 from common.snapshot.failure import Failure
 from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
-from common.snapshot.s3 import Bucket, upload
+from common.snapshot.multipart import upload
+from common.snapshot.s3 import Bucket
 from common.snapshot.storage import BucketConfig
 from deploy.install.waiting import TIMEOUT_FACTOR
 from tests.integration.snapshot.conftest import Snapshots
@@ -165,12 +166,6 @@ def test_the_aws_files_of_a_secret_win_over_an_injected_role(pod: Pod) -> None:
     assert pod.bucket(web_identity=False).list_("") == []
 
 
-@pytest.fixture
-def single_attempt(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(s3_module, "MAX_ATTEMPTS", 1)
-
-
-@pytest.mark.usefixtures("single_attempt")
 def test_unreachable_sts_is_told_from_an_unreachable_bucket(pod: Pod) -> None:
     pod.setenv("AWS_ENDPOINT_URL_STS", url := f"http://127.0.0.1:{free_port()}")
     failed = pod.failure()
@@ -178,7 +173,6 @@ def test_unreachable_sts_is_told_from_an_unreachable_bucket(pod: Pod) -> None:
     assert failed.message.startswith(f"Cannot reach STS at {url}")
 
 
-@pytest.mark.usefixtures("single_attempt")
 def test_the_read_timeout_applies_to_sts(pod: Pod, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(s3_module, "READ_SECONDS", 0.1)
     with socket.create_server(("127.0.0.1", 0)) as silent:
@@ -186,7 +180,6 @@ def test_the_read_timeout_applies_to_sts(pod: Pod, monkeypatch: pytest.MonkeyPat
         assert "Read timeout" in pod.failure().message
 
 
-@pytest.mark.usefixtures("single_attempt")
 def test_a_missing_ca_is_named(pod: Pod) -> None:
     (pod.secret / "ca.crt").unlink()
     assert "add the server's CA to the destination's Secret as ca.crt" in pod.failure().message

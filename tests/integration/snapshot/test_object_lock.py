@@ -16,7 +16,8 @@ from common.snapshot.catalog import Catalog, hold_snapshot, prune_and_list, writ
 from common.snapshot.failure import Failure
 from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.s3 import Bucket, upload
+from common.snapshot.multipart import upload
+from common.snapshot.s3 import Bucket
 from common.snapshot.storage import BucketConfig
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.test_restore import choose

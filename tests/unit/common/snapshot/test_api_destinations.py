@@ -98,4 +98,4 @@ def test_the_condition_names_what_a_destination_lacks(fields, observed, sharers,
 def test_no_storage_library_is_imported_before_it_is_used(package):
     code = f"import sys, {package}.operator, {package}.jobs.backup; print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", code], check=True, capture_output=True, text=True).stdout.split()
-    assert not {"boto3", "obstore", "pyrage"} & set(loaded)
+    assert not {"boto3", "google.auth", "msal", "pyrage"} & set(loaded)

@@ -10,7 +10,7 @@ PROGRAM = """
 import asyncio, os, signal, sys, time
 from common.snapshot.entrypoint import run_job
 from common.snapshot.failure import Failure
-from common.snapshot.s3 import upload
+from common.snapshot.multipart import upload
 
 def terminate():
     os.kill(os.getpid(), signal.SIGTERM)

@@ -45,12 +45,13 @@ _CLUSTER_METRIC_HELP = {
     "snapshot_last_success_timestamp_seconds": "Unix time of the last successful snapshot.",
     "snapshot_age_seconds": "Age of the last successful snapshot in seconds.",
     "snapshot_size_bytes": "Size of the last successful snapshot in bytes.",
+    "snapshot_coverage_shrank": "1 while the newest snapshot of a schedule lacks data that an earlier one has.",
     "copy_last_success_timestamp_seconds": "Unix time of the last successful run of the least recent scheduled copy.",
     "copy_age_seconds": "Seconds since the last successful run of the least recent scheduled copy.",
     "copy_failing": "1 while a scheduled copy is invalid or its last run has failed, and otherwise 0.",
     "cluster_hibernated": "1 while a cluster is hibernated. It then has no other metrics.",
     "volume_usage_ratio": "Usage of the fullest data volume, as a share of the size that it can grow to.",
-    "earlier_backups_ignored": "1 if a cluster started empty although an earlier one left backups or ECK's PVCs.",
+    "earlier_backups_ignored": "1 if a new cluster lacks data that an earlier one left in backups or on ECK's PVCs.",
 }
 _AGE_OF = {
     "snapshot_age_seconds": "snapshot_last_success_timestamp_seconds",

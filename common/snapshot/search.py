@@ -27,7 +27,7 @@ from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import JobTemplate, job_name
 from common.snapshot.lineage import messages
 from common.snapshot.lineage.decision import Action, Decision, Intent, Source, decide
-from common.snapshot.lineage.model import Inventory
+from common.snapshot.lineage.model import Ancestry, Inventory
 from common.snapshot.lineage.summary import unpack
 from common.snapshot.listing import COMPLETE, PROGRAM, StoredSnapshot, newest_first
 from common.snapshot.result import BaseResult
@@ -148,6 +148,8 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
     """Whether a restore created the resource, or it has objects that were retained or imported."""
     promote: bool = False
     """Whether a standby is to be promoted."""
+    ancestry: Ancestry | None = None
+    """Where a restore got the cluster's data, if that is known."""
 
     @property
     def followed(self) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 import msgspec
 
+from common.control.condition import epoch
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
@@ -37,6 +38,7 @@ from common.workload import names
 
 STALE_SECONDS = 2 * DEADLINE_SECONDS
 """The age at which a result is refreshed while the cluster waits."""
+_HAS_DATA = Condition(CONDITION, "False", "NotStartedEmpty", "The cluster has restored or existing data")
 
 
 def await_search(search: BackupSearch) -> Plan:
@@ -84,12 +86,29 @@ def _condition(search: BackupSearch, application: Application, *, awaited: bool,
         if was_used or reported.reason == LEFT_OUT:
             return Condition(CONDITION, "True", LEFT_OUT, reported.message)
     if has_data:
-        return Condition(CONDITION, "False", "NotStartedEmpty", "The cluster has restored or existing data")
+        return _HAS_DATA if dismissed else _newer_backups(search)
     if dismissed:
         return Condition(CONDITION, "False", "EarlierBackupsDismissed", f"{DISMISS_ANNOTATION} is set")
     if search.concluded or not search.locations:
         return reported if search.concluded else None
     return _progress(search) if search.decision.unreadable else _unused_backups(search, application)
+
+
+def _newer_backups(search: BackupSearch) -> Condition:
+    """Check a restore from a named source. If that stays in Git, it brings back the same old data after each loss."""
+    was_selected = search.reported is not None and search.reported.reason == SELECTED
+    forks = search.ancestry.forks if search.ancestry is not None else ()
+    if not forks or not search.locations or was_selected or search.concluded or search.inherits_data:
+        return _HAS_DATA
+    decision = search.decision
+    if decision.unreadable:
+        return _progress(search)
+    ancestors = {one for fork in forks for one in fork.ids}
+    others = (source for source in (*decision.sources[:1], *decision.left_out) if source.ids.isdisjoint(ancestors))
+    if newer := [source for source in others if source.newest.taken > epoch(forks[0].until)]:
+        message = f"The cluster was restored from a backup of {forks[0].until}. {_left_out(search, newer)}"
+        return Condition(CONDITION, "True", LEFT_OUT, message)
+    return _HAS_DATA
 
 
 def _selection(search: BackupSearch) -> Condition:

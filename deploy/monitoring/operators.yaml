@@ -82,8 +82,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.name }} started empty, but the data of an earlier cluster exists"
-            description: Its conditions say how to restore that data or to keep the empty cluster.
+            summary: "{{ $labels.namespace }}/{{ $labels.name }} lacks data that an earlier cluster has left"
+            description: Its conditions say how to restore that data or to go on without it.
         # The value is the time until the volume is full. One that can still be expanded counts with its maximum size.
         - alert: VolumeFillingUp
           expr: |
@@ -103,6 +103,13 @@ spec:
           annotations:
             summary: "The last successful snapshot of {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} old"
             description: Snapshots are failing or are not scheduled. Check the conditions of the resource.
+        - alert: BackupCoverageShrank
+          expr: triad_snapshot_coverage_shrank == 1
+          labels:
+            severity: warning
+          annotations:
+            summary: "The newest snapshot of {{ $labels.namespace }}/{{ $labels.name }} lacks data that an earlier one has"
+            description: The cluster may have lost that data. Its conditions name the snapshot that still has it.
         - alert: BackupCopyFailing
           expr: triad_copy_failing == 1
           for: 30m

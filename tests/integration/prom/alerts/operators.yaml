@@ -184,6 +184,19 @@ tests:
             exp_annotations:
               summary: A volume of a/b will be full in 1d 9h 8m 0s at the current rate
               description: Raise its size or its maximum size, or delete data.
+  - name: a snapshot with less data fires at once
+    interval: 1m
+    input_series:
+      - series: triad_snapshot_coverage_shrank{kind="PrometheusSnapshot.data.triad.dev", namespace="a", name="b"}
+        values: 1x5
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: BackupCoverageShrank
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: PrometheusSnapshot.data.triad.dev, namespace: a, name: b}
+            exp_annotations:
+              summary: The newest snapshot of a/b lacks data that an earlier one has
+              description: The cluster may have lost that data. Its conditions name the snapshot that still has it.
   - name: an empty cluster beside earlier backups fires at once
     interval: 1m
     input_series:
@@ -195,5 +208,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, kind: EtcdCluster.data.triad.dev, namespace: a, name: b}
             exp_annotations:
-              summary: a/b started empty, but the data of an earlier cluster exists
-              description: Its conditions say how to restore that data or to keep the empty cluster.
+              summary: a/b lacks data that an earlier cluster has left
+              description: Its conditions say how to restore that data or to go on without it.

@@ -3,7 +3,10 @@
 import msgspec
 import pytest
 
+from common.sdk import Destination, JobSettings, Plan
 from common.snapshot.list_program import search_result
+from common.snapshot.search import Application, BackupSearch, Location, SearchJob
+from common.snapshot.search_rules import with_search
 from tests.support.lineage.records import at, backup, branch, holding
 from tests.unit.common.snapshot.test_search import Scenario
 
@@ -62,3 +65,19 @@ async def test_waiting_cluster_searches_again_and_keeps_its_reason(cluster):
     await cluster.reconcile()
     assert cluster.searches()
     assert cluster.condition.reason == "BackupsDiverged"
+
+
+@pytest.mark.parametrize(
+    ("records", "reason"),
+    [
+        ((backup("a", 1), backup("a", 2)), "NotStartedEmpty"),
+        ((backup("a", 1), branch("b", 2, "a", 1), backup("b", 3)), "BackupsLeftOut"),
+    ],
+    ids=["first use", "applied again after a loss"],
+)
+def test_named_source_does_not_hide_the_backups_of_the_cluster_that_it_filled_before(records, reason):
+    location = Location("daily", Destination(bucket="backups"), "ns/db", {}, {}, JobSettings())
+    job = SearchJob(uid="job", ended=1, result=search_result(holding(*records), "ns/db"))
+    search = BackupSearch(locations={"job": location}, jobs={"job": job}, ancestry=branch("c", 4, "a", 1).ancestry)
+    (condition,) = with_search(Plan(), search, Application(package="db", reference="db"), "data").conditions
+    assert condition.reason == reason

@@ -129,7 +129,8 @@ def _member_options(command: argparse.ArgumentParser) -> None:
 def _choose(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.restore_choose import choose
 
-    return RestoreResult(chosen=choose(options))
+    bucket = open_storage(bucket_config_from(options))
+    return RestoreResult(chosen=choose(bucket, options))
 
 
 def _fetch(options: argparse.Namespace) -> RestoreResult:
@@ -177,7 +178,8 @@ def _tidy(options: argparse.Namespace) -> RestoreResult:
 def _drill(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.restore_choose import download_for_drill
 
-    return RestoreResult(chosen=download_for_drill(options))
+    bucket = open_storage(bucket_config_from(options))
+    return RestoreResult(chosen=download_for_drill(bucket, options))
 
 
 def _compare(options: argparse.Namespace) -> RestoreResult:

@@ -10,9 +10,8 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from common.sdk import Failure
-from common.snapshot.backends import open_storage
 from common.snapshot.catalog import hold_snapshot
-from common.snapshot.entrypoint import bucket_config_from, owner_from
+from common.snapshot.entrypoint import owner_from
 from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.lineage.model import Ancestry
 from common.snapshot.lineage.store import hand_over_prefix
@@ -38,9 +37,8 @@ class _Request(NamedTuple):
     warning: str
 
 
-def choose(options: argparse.Namespace) -> SelectedSnapshot:
+def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
     """Select and verify the data of a restore, and protect it from retention. Raises Failure."""
-    bucket = open_storage(bucket_config_from(options))
     request = _request(bucket, options)
     if request.target is None:
         selected = select_snapshot(bucket, request.query)
@@ -56,11 +54,10 @@ def choose(options: argparse.Namespace) -> SelectedSnapshot:
     return with_warning(selected, request.warning)
 
 
-def download_for_drill(options: argparse.Namespace) -> SelectedSnapshot:
+def download_for_drill(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
     """Write the data that a restore of the latest backup would select. Raises Failure."""
     from etcd_operator.jobs.replay.drill import replay_for_drill
 
-    bucket = open_storage(bucket_config_from(options))
     request = _request(bucket, options)
     if request.target is not None:
         return replay_for_drill(bucket, request.query, request.target, options.folder)

@@ -20,7 +20,7 @@ from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.etcd.jobs import SELECTION_SECONDS, Jobs, selection
 from tests.support.storages import volume
 
-STORAGE_USERS = ("common.snapshot.list_program", "etcd_operator.jobs.restore", "etcd_operator.jobs.restore_choose")
+STORAGE_USERS = ("common.snapshot.list_program", "etcd_operator.jobs.restore")
 CLOCK_USERS = ("common.snapshot.lineage.store", "etcd_operator.jobs.lineage")
 
 

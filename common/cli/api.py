@@ -23,6 +23,7 @@ from common.kube.config import ClientConfig
 from common.kube.errors import NotFound, Unreachable, error_from_response
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.resource import Resource
+from common.snapshot.tls import shared_by_threads
 from common.version import VERSION
 
 Object = JsonDict
@@ -235,8 +236,5 @@ def _rest_client(access: ClientConfig) -> RESTClientObject:
         urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)
     client = RESTClientObject(configuration)
     if (context := access.ssl_context()) is not None:
-        # urllib3 sets them for each connection, which frees memory that another thread reads (python/cpython#141012).
-        context.set_alpn_protocols(["http/1.1"])
-        vars(context)["set_alpn_protocols"] = lambda protocols: None
-        client.pool_manager.connection_pool_kw["ssl_context"] = context
+        client.pool_manager.connection_pool_kw["ssl_context"] = shared_by_threads(context)
     return client

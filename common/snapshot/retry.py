@@ -139,5 +139,5 @@ def _configured_seconds() -> float:
     if value.isdecimal():
         return float(value)
     if value:
-        log.warning("Ignoring a value that is not a number of seconds, such as 600", extra={"name": RETRY_VARIABLE})
+        log.warning("Ignoring a value that is not a number of seconds, such as 600", extra={"variable": RETRY_VARIABLE})
     return RETRY_SECONDS

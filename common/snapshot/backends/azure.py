@@ -98,8 +98,8 @@ class AzureContainer(CloudStorage):
         return secrets.token_hex(12)
 
     def put_part(self, key: str, upload: str, number: int, body: BytesIO, md5: str) -> dict[str, object]:
-        """Upload a block. All IDs of a blob must have the same length, which is 16 bytes in every release."""
-        block = base64.b64encode(bytes.fromhex(upload) + number.to_bytes(4)).decode()
+        """Upload a block. All IDs of a blob must have the same length, and earlier releases left some of 32 bytes."""
+        block = base64.b64encode(f"{upload}{number:08x}".encode()).decode()
         self._call("write", "PUT", key, {"comp": "block", "blockid": block}, {"content-md5": md5}, body.getvalue())
         return {"Id": block}
 

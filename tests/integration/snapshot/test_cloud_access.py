@@ -5,6 +5,7 @@ emulator can give, are a scripted server with the responses of the services' ref
 """
 
 import base64
+import errno
 import json
 import os
 import ssl
@@ -13,12 +14,14 @@ from contextlib import ExitStack, closing
 from functools import partial
 from ipaddress import IPv4Address
 from pathlib import Path
+from types import SimpleNamespace
 from urllib.parse import parse_qs
 
 import pytest
 from msgspec.structs import replace
 
-from common.snapshot.backends import open_storage
+from common.snapshot.backends import open_storage, tokens
+from common.snapshot.backends.transport import Request
 from common.snapshot.failure import Failure
 from common.snapshot.storage import BucketConfig
 from etcd_operator.jobs.stream.store import StreamStore
@@ -279,3 +282,47 @@ def test_files_are_for_the_group_only_and_a_killed_upload_is_cleaned_up(tmp_path
     (left,) = storage.unfinished("a/", time.time() + 60)
     storage.abort(*left)
     assert (left[0], os.listdir(folder)) == ("a/1.db", ["b"])
+
+
+def test_a_stale_nfs_handle_means_missing_only_if_the_file_is_gone(tmp_path, monkeypatch):
+    storage = open_storage(volume(tmp_path / "v"))
+    storage.write("kept", b"")
+
+    def stale(*_):
+        raise OSError(errno.ESTALE, "Stale file handle")
+
+    with monkeypatch.context() as patched:
+        patched.setattr(Path, "open", stale)
+        reasons = [failure_of(partial(storage.read, key)).reason for key in ("kept", "deleted")]
+    assert reasons == ["StorageError", "ObjectMissing"]
+
+
+@pytest.mark.parametrize(("no_proxy", "answer"), [(".svc", b"proxy"), ("127.0.0.1", b"own"), ("127.0.0.0/8", b"own")])
+def test_the_proxy_of_the_pod_is_used(scripted, tmp_path, monkeypatch, no_proxy, answer):
+    def proxy(request):
+        return (200, "proxy") if request.headers["Proxy-Authorization"] == "Basic dTpw" else (407, "")
+
+    monkeypatch.setenv("http_proxy", scripted(proxy).replace("//", "//u:p@"))
+    monkeypatch.setenv("no_proxy", no_proxy)
+    assert scripted_storage("azure", scripted(lambda _: (200, "own")), tmp_path).read("a") == answer
+
+
+def test_the_pod_s_service_account_key_signs_a_token_with_a_scope(scripted, tmp_path, monkeypatch):
+    (tmp_path / "key").write_text(service_account_key())
+    monkeypatch.setenv("GOOGLE_APPLICATION_CREDENTIALS", str(tmp_path / "key"))
+    url = scripted(lambda request: (200, request.headers["Authorization"]))
+    bearer = open_storage(BucketConfig(provider="gcs", bucket="b", endpoint=url)).read("a")
+    claims = json.loads(base64.urlsafe_b64decode(bearer.split(b".")[1] + b"=="))
+    assert claims.pop("exp") - claims.pop("iat") == 3600
+    scope = "https://www.googleapis.com/auth/cloud-platform"
+    assert claims == {"iss": "db@example.com", "sub": "db@example.com", "scope": scope}
+
+
+def test_a_token_is_renewed_shortly_before_it_expires(monkeypatch):
+    now = 0
+    monkeypatch.setattr(tokens, "time", SimpleNamespace(monotonic=lambda: now))
+    sign = tokens.BearerSigner(lambda: tokens.Token(f"of-{now}", 3600))
+    for elapsed, token in ((0, "of-0"), (3000, "of-0"), (3500, "of-3500")):
+        now = elapsed
+        sign(request := Request("GET", ""))
+        assert request.headers == {"authorization": f"Bearer {token}"}

@@ -2,7 +2,9 @@
 
 import os
 import threading
+import time
 from contextlib import closing
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
@@ -10,6 +12,7 @@ from common.snapshot import retry, s3
 from common.snapshot.backends import open_storage, transport
 from common.snapshot.failure import Failure
 from common.snapshot.remote import PageQuery
+from common.snapshot.storage import BucketConfig
 from tests.support.faulty_storage import (
     FaultyStorage,
     GoogleOnMinIO,
@@ -20,7 +23,7 @@ from tests.support.faulty_storage import (
     web_page,
 )
 from tests.support.s3_fixtures import MinIOBucket
-from tests.support.storages import s3_destination
+from tests.support.storages import ACCOUNT_KEY, s3_destination, secret_folder
 
 PART = 5 << 20
 BODY = os.urandom(10_000)
@@ -187,3 +190,28 @@ def test_a_listing_has_several_pages(proxy, storage):
         storage.write(f"p/{key}", b"")
     pages = storage._pages(PageQuery("p/", limit=2))
     assert [[stored.key for stored in page.objects] for page in pages] == [["p/a", "p/b"], ["p/c"]]
+
+
+@pytest.mark.parametrize("provider", ["s3", "azure"])
+def test_a_slow_upload_may_take_longer_than_any_timeout(provider, tmp_path, monkeypatch):
+    for module in (s3, transport):
+        monkeypatch.setattr(module, "CONNECT_SECONDS", 0.2)
+        monkeypatch.setattr(module, "READ_SECONDS", 2)
+    received = []
+
+    class SlowReader(BaseHTTPRequestHandler):
+        protocol_version = "HTTP/1.1"
+
+        def do_PUT(self):
+            for _ in range(6):
+                time.sleep(0.4)
+                received.append(len(self.rfile.read(PART)))
+            self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
+
+    keys = secret_folder(tmp_path, access_key="a", secret_key="b", account_key=ACCOUNT_KEY)
+    with ThreadingHTTPServer(("127.0.0.1", 0), SlowReader) as server:
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        endpoint = f"http://127.0.0.1:{server.server_port}"
+        config = BucketConfig(provider=provider, bucket="b", endpoint=endpoint, credentials=keys)
+        open_storage(config).write("a", bytes(6 * PART))
+    assert received == [PART] * 6

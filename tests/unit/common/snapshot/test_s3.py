@@ -78,3 +78,9 @@ def test_small_objects_have_the_checksum_that_object_lock_requires(bucket: Bucke
     claim_prefix(bucket, "db", owner)
     write_manifest(bucket, Manifest(key="db/1.db", time="2026-01-01T00:00:00Z", size=1, sha256="", owner=owner))
     assert sorted(OBJECTS) == ["/snaps/db/.owner.json", "/snaps/db/1.db.json"]
+
+
+def test_threads_can_share_the_tls_contexts_of_this_release_of_boto3(bucket: Bucket) -> None:
+    session = bucket._client._endpoint.http_session
+    for options in (session._manager.connection_pool_kw, session._get_pool_manager_kwargs()):
+        assert "set_alpn_protocols" in vars(options["ssl_context"])

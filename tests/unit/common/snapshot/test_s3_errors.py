@@ -24,6 +24,7 @@ def response(status, code, message=""):
         (response(403, "AccessDenied", "Forbidden: Bucket size quota is reached"), "StorageFull", "quota"),  # Garage
         (response(403, "AccessDenied", "Cannot upload files, storage cap exceeded."), "StorageFull", "quota"),  # B2
         (response(503, "SlowDown", "Request quota exceeded"), "StorageError", "SlowDown"),
+        (response(403, "InvalidObjectState"), "ObjectArchived", "restore-object"),
     ],
 )
 def test_s3_errors(error, reason, remedy):

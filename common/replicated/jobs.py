@@ -6,6 +6,7 @@ import argparse
 import fcntl
 import inspect
 import os
+import re
 import shutil
 import socket
 import time
@@ -46,6 +47,8 @@ STARTUP_TIMEOUT_SECONDS = 60.0
 VOLUME_NOT_EMPTY = "VolumeNotEmpty"
 _RESULT_FILE = "restored.json"
 Load = Callable[[Iterator[bytes], Path], None]
+_POD_SUFFIX = "[bcdfghjklmnpqrstvwxz2456789]{5}"
+"""What Kubernetes appends to a generated name."""
 _PERMANENT = PERMANENT_REASONS | {SNAPSHOT_MISSING, CHECKSUM_MISMATCH, VOLUME_NOT_EMPTY}
 
 
@@ -140,7 +143,8 @@ def _snapshot_program(app: ReplicatedApplication, backups: Backups, arguments: S
             chunks = entrypoint.retry_failures(start, options.patience)
             return catalog.upload_object(storage, request, name, chunks, now)
 
-        manifest, _, newest, warning = catalog.add_snapshot(storage, request, upload)
+        names = rf"{_POD_SUFFIX}\.{re.escape(backups.extension)}|{re.escape(name)}"
+        manifest, _, newest, warning = catalog.add_snapshot(storage, request, upload, names=names)
         result = JobResult(bucket=storage.name, taken=_summary(manifest), warning=warning)
         return encode_with_newest(result, list(map(_summary, newest)))
 

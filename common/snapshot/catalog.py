@@ -6,7 +6,7 @@ import logging
 import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from datetime import UTC, datetime
 from functools import partial
 from itertools import chain, islice
@@ -16,17 +16,18 @@ from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.snapshot import failure
+from common.snapshot.cleanup import abort_uploads, as_warning, best_effort, is_backup_key, prune_if_full, snapshot_keys
 from common.snapshot.coverage import WHOLE, irreplaceable, shrinkage_warning
 from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.entrypoint import UploadRequest
-from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.snapshot.failure import OBJECT_MISSING, Failure, Unavailable
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Inventory
 from common.snapshot.lineage.store import LINEAGE_FOLDER, branches_among, claim_prefix
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.object_lock import Lock, describe_locks
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
-from common.snapshot.retention import after_retention, expired
+from common.snapshot.retention import expired
 from common.snapshot.storage import HashingStream, Storage, StoredObject, part_bytes_for
 
 
@@ -62,6 +63,8 @@ class Catalog:
         listed = bucket.list_(prefix)
         self._index = index_objects([o for o in listed if ours(o.key.removesuffix(MANIFEST_SUFFIX))])
         self._records = [o for o in listed if o.key.startswith(f"{prefix.rstrip('/')}/{LINEAGE_FOLDER}")]
+        self._archived: dict[str, Failure] = {}
+        self.deleted = 0
         self.shrinkage = ""
         """The warning about data that `prune` found only in older snapshots."""
         self.locked: dict[str, Lock] = {}
@@ -73,20 +76,33 @@ class Catalog:
         return cls(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix)
 
     def good(self) -> Iterator[Manifest]:
-        """Yield the snapshots that are not empty and have the size in their manifest, newest first."""
-        for key, manifest in read_manifests(self._bucket, self._index.manifests):
-            if self._index.is_complete(manifest, key):
-                yield manifest
+        """Yield the snapshots that are not empty and have the size in their manifest, newest first.
+
+        Raises Failure if the newest one's manifest is archived, so that it is not taken as absent.
+        """
+        archived: dict[str, Failure] = {}
+        found = self._complete(archived)
+        newest = list(islice(found, 1))
+        if archived:
+            raise next(iter(archived.values()))
+        yield from chain(newest, found)
+
+    def readable(self) -> Iterator[Manifest]:
+        """Like `good`, for a caller that does not choose what to restore."""
+        return self._complete({})
+
+    def _complete(self, archived: dict[str, Failure]) -> Iterator[Manifest]:
+        return (m for key, m in self._index.read(self._bucket, archived) if self._index.is_complete(m, key))
 
     def corrupt(self) -> Iterator[Manifest]:
         """Yield the snapshots whose object exists, but is empty or does not match its manifest, newest first."""
-        for key, manifest in read_manifests(self._bucket, self._index.manifests):
+        for key, manifest in self._index.read(self._bucket, {}):
             if manifest.key in self._index.objects and not self._index.is_complete(manifest, key):
                 yield manifest
 
     def newest(self, owner: Owner, schedule: str, limit: int) -> list[Manifest]:
         """Return the newest complete snapshots of one schedule."""
-        return list(islice(filter(self.taken_by(owner, schedule), self.good()), limit))
+        return list(islice(filter(self.taken_by(owner, schedule), self.readable()), limit))
 
     def taken_by(self, owner: Owner, schedule: str, known: Iterable[Manifest] = ()) -> Callable[[Manifest], bool]:
         """Return a test for the snapshots of a cluster's schedule, under any ID that `known` or a record has."""
@@ -109,9 +125,9 @@ class Catalog:
         It keeps those with a key in `keep`, and those after `released_until` that have data which the newest lacks.
         """
         is_unlimited = count is None and max_age is None
-        if is_unlimited and (not schedule or all(m.covers == WHOLE for m in islice(self.good(), 1))):
+        if is_unlimited and (not schedule or all(m.covers == WHOLE for m in islice(self.readable(), 1))):
             return 0
-        manifests = list(read_manifests(self._bucket, self._index.manifests))
+        manifests = list(self._index.read(self._bucket, {} if is_unlimited else self._archived))
         is_own = self.taken_by(owner, schedule, (m for _, m in manifests))
         own = [(key, m) for key, m in manifests if is_own(m)]
         good = [m for key, m in own if self._index.is_complete(m, key)]
@@ -132,20 +148,39 @@ class Catalog:
     def delete(self, manifests: Sequence[Manifest], now: float) -> int:
         """Delete snapshots, except locked ones and those held for a restore. Return their number.
 
-        The object is deleted first, so an interruption leaves only a manifest, which the next `prune` removes.
+        The object is deleted first, so an interruption leaves only a manifest, which the next `prune` removes. If one
+        cannot be deleted, the others still are, and then its Failure is raised.
         """
-        deleted = 0
+        before = self.deleted
+        failures = []
         for manifest in manifests:
-            held_since = hold_time(self._bucket, manifest.key)
-            if held_since is not None and now - held_since < HOLD_SECONDS:
-                continue
-            if (lock := self._bucket.delete_unless_locked(manifest.key, now)) is not None:
-                self.locked[manifest.key] = lock
-                continue
-            for suffix in (MANIFEST_SUFFIX,) if held_since is None else (MANIFEST_SUFFIX, HOLD_SUFFIX):
-                self._bucket.delete_unless_locked(manifest.key + suffix, now)
-            deleted += 1
-        return deleted
+            try:
+                self._delete(manifest.key, now)
+            except Unavailable:
+                raise
+            except Failure as failed:
+                failures.append(failed)
+        if failures:
+            raise failures[0]
+        return self.deleted - before
+
+    def _delete(self, key: str, now: float) -> None:
+        held_since = hold_time(self._bucket, key)
+        if _is_held(held_since, now):
+            return
+        if (lock := self._bucket.delete_unless_locked(key, now)) is not None:
+            self.locked[key] = lock
+            return
+        self.deleted += 1
+        for suffix in (MANIFEST_SUFFIX,) if held_since is None else (MANIFEST_SUFFIX, HOLD_SUFFIX):
+            self._bucket.delete_unless_locked(key + suffix, now)
+
+    def describe_kept(self) -> str:
+        """Return the warning about the snapshots that `prune` could not delete, or ""."""
+        if self.locked:
+            return f"{failure.OBJECT_LOCKED}: {describe_locks(self.locked)}"
+        problem = f"Retention kept {len(self._archived)} of the snapshots because it cannot read their manifests"
+        return next((f"{failed.reason}: {problem}. {failed.message}" for failed in self._archived.values()), "")
 
 
 def prune_and_list(
@@ -162,66 +197,81 @@ def prune_and_list(
 
     The new snapshot is already stored, so a failure here is only a warning, and does not keep it from being listed.
     """
-    deleted, warning = 0, ""
+    before = None
+    warning = ""
     try:
         before = catalog()
-        deleted = before.prune(owner, schedule, count, max_age, now, keep, released_until)
-        if before.shrinkage:
-            warning = before.shrinkage
-        elif before.locked:
-            warning = f"{failure.OBJECT_LOCKED}: {describe_locks(before.locked)}"
-    except Failure as failed:
-        warning = f"{failed.reason}: {failed.message}"
+        before.prune(owner, schedule, count, max_age, now, keep, released_until)
+    except Exception as error:
+        warning = as_warning(error)
+    deleted = 0
+    if before is not None:
+        deleted = before.deleted
+        warning = before.shrinkage or warning or before.describe_kept()
     try:
         return deleted, catalog().newest(owner, schedule, MAX_LISTED_SNAPSHOTS), warning
-    except Failure as failed:
-        return deleted, [], warning or f"{failed.reason}: {failed.message}"
+    except Exception as error:
+        return deleted, [], warning or as_warning(error)
 
 
-@contextmanager
-def prune_if_full(apply_retention: Callable[[], tuple[int, list[Manifest], str]]) -> Iterator[None]:
-    """Apply retention if an upload fails because the bucket is full, so that the Job's retry may find room.
+def expire_incomplete(
+    bucket: Storage, listed: Iterable[StoredObject], ours: Callable[[str], bool], now: float, longest: float
+) -> int:
+    """Delete the snapshots that have no manifest after `longest` seconds, and return their number.
 
-    After any other failure, the cluster may be broken, and its older snapshots may soon be needed.
+    The caller must own the prefix, and `ours` may accept only the keys that its runs generate. A manifest that cannot
+    be read still counts, and so does a hold, because etcd can restore such a snapshot by its key.
     """
-    try:
-        yield
-    except Failure as failed:
-        if failed.reason != failure.STORAGE_FULL:
-            raise
-        deleted, _, warning = apply_retention()
-        raise after_retention(failed, deleted, warning) from None
-
-
-def abort_uploads(bucket: Storage, prefix: str, before: float, ours: Callable[[str], bool] = lambda _: True) -> None:
-    """Abort the multipart uploads of killed Jobs, which are invisible but billed. Not every server lists them."""
-    with suppress(Failure):
-        for key, upload in bucket.unfinished(prefix, before):
-            if ours(key):
-                bucket.abort(key, upload)
+    objects = {stored.key: stored for stored in listed}
+    deleted = 0
+    for key, stored in objects.items():
+        if not ours(key) or key + MANIFEST_SUFFIX in objects or stored.modified >= now - longest:
+            continue
+        with best_effort(key):
+            is_needed = bucket.size(key + MANIFEST_SUFFIX) is not None or _is_held(hold_time(bucket, key), now)
+            if not is_needed and bucket.delete_unless_locked(key, now) is None:
+                log.info("Deleted a snapshot without a manifest", extra={"key": key})
+                deleted += 1
+    return deleted
 
 
 def add_snapshot(
-    bucket: Storage, request: UploadRequest, upload: Callable[[], Manifest], clock: Callable[[], float] = time.time
+    bucket: Storage,
+    request: UploadRequest,
+    upload: Callable[[], Manifest],
+    clock: Callable[[], float] = time.time,
+    names: str = "",
 ) -> tuple[Manifest, int, list[Manifest], str]:
     """Claim the prefix, call `upload`, and return the manifest that was written and the result of `prune_and_list`.
 
-    On Failure, no complete snapshot was written. Retention applies only to the snapshots of a schedule.
+    On Failure, no complete snapshot was written. Retention applies only to the snapshots of a schedule. `names` is a
+    regular expression for the names that its runs give to `upload_object`; those without a manifest expire too.
     """
     count, max_age = (request.count, request.max_age) if request.schedule else (None, None)
     catalog = partial(Catalog.directly_under, bucket, request.prefix)
-    prune = partial(
-        prune_and_list, catalog, request.owner, request.schedule, count, max_age, released_until=request.released_until
-    )
-    with prune_if_full(lambda: prune(clock())):
+    folder = f"{request.prefix}/"
+    owns_prefix = False
+
+    def prune() -> tuple[int, list[Manifest], str]:
+        deleted, newest, warning = prune_and_list(
+            catalog, request.owner, request.schedule, count, max_age, clock(), released_until=request.released_until
+        )
+        if owns_prefix and newest and names and (count is not None or max_age is not None):
+            with best_effort(folder):
+                listed = bucket.scan(folder, recursive=False)
+                expire_incomplete(bucket, listed, snapshot_keys(request.prefix, names), clock(), request.longest)
+        return deleted, newest, warning
+
+    with prune_if_full(prune):
         bucket.keyring.recipients()  # first, so that a bad key or bucket costs the application no snapshot
         claim_prefix(bucket, request.prefix, request.owner, ancestry=request.ancestry)
-        abort_uploads(bucket, f"{request.prefix}/", clock() - request.longest)
+        owns_prefix = True
+        abort_uploads(bucket, folder, clock() - request.longest, partial(is_backup_key, request.prefix))
         manifest = upload()
         verify_size(bucket, manifest.key, manifest.stored_size)
         write_manifest(bucket, manifest)
     log.info("Snapshot uploaded", extra={"key": manifest.key, "bytes": manifest.size})
-    return manifest, *prune(clock())
+    return manifest, *prune()
 
 
 def upload_object(
@@ -270,6 +320,22 @@ class BucketIndex(Struct, frozen=True, kw_only=True):
         stored = self.objects.get(manifest.key)
         return stored is not None and stored.size == manifest.stored_size and at == manifest.key + MANIFEST_SUFFIX
 
+    def read(self, bucket: Storage, archived: dict[str, Failure]) -> Iterator[tuple[str, Manifest]]:
+        """Like `read_manifests`, and add each snapshot whose manifest is archived to `archived`.
+
+        A file that cannot be read is ignored if there is no object that it could describe.
+        """
+
+        def skips(key: str, failed: Failure) -> bool:
+            snapshot = key.removesuffix(MANIFEST_SUFFIX)
+            if snapshot not in self.objects:
+                return not isinstance(failed, Unavailable)
+            if failed.reason == failure.OBJECT_ARCHIVED:
+                archived[snapshot] = failed
+            return snapshot in archived
+
+        return read_manifests(bucket, self.manifests, skips)
+
 
 def index_objects(listed: Sequence[StoredObject]) -> BucketIndex:
     """Index a bucket listing."""
@@ -285,14 +351,18 @@ def index_objects(listed: Sequence[StoredObject]) -> BucketIndex:
 _DECODER = msgspec.json.Decoder(Manifest)
 
 
-def read_manifests(bucket: Storage, stored: Sequence[StoredObject]) -> Iterator[tuple[str, Manifest]]:
-    """Lazily yield the key and content of each readable manifest, in the given order."""
+def read_manifests(
+    bucket: Storage, stored: Sequence[StoredObject], skips: Callable[[str, Failure], bool] = lambda *_: False
+) -> Iterator[tuple[str, Manifest]]:
+    """Lazily yield the key and content of each readable manifest, in the given order. Raises Failure."""
     keys = [one.key for one in stored if one.size <= 1 << 16]
     with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
         for first in range(0, len(keys), MAX_CONCURRENT_READS):
             batch = keys[first : first + MAX_CONCURRENT_READS]
-            for key, manifest in zip(batch, readers.map(lambda key: read_manifest_at(bucket, key), batch), strict=True):
-                if manifest is not None:
+            for key, reading in [(key, readers.submit(read_manifest_at, bucket, key)) for key in batch]:
+                if isinstance(error := reading.exception(), Failure) and skips(key, error):
+                    continue
+                if (manifest := reading.result()) is not None:
                     yield key, manifest
 
 
@@ -321,3 +391,7 @@ def hold_time(bucket: Storage, key: str) -> float | None:
     """Return when the snapshot was last put on hold, in seconds since the epoch, or None."""
     hold_key = key + HOLD_SUFFIX
     return next((stored.modified for stored in bucket.list_(hold_key) if stored.key == hold_key), None)
+
+
+def _is_held(since: float | None, now: float) -> bool:
+    return since is not None and now - since < HOLD_SECONDS

@@ -102,7 +102,9 @@ class Copier(CopyWriter):
         manifests: dict[str, Manifest] = {}
         for folder in sorted(folder for folder in folders if folder.startswith(self.prefix)):
             self.owner(folder)
-            manifests |= {found.key: found for found in Catalog.directly_under(self.target, self.moved(folder)).good()}
+            manifests |= {
+                found.key: found for found in Catalog.directly_under(self.target, self.moved(folder)).readable()
+            }
         run = _SnapshotRun(self, originals, manifests, expired or self.expired, incomplete)
         try:
             yield from run.copy(transfer, shares_objects)

@@ -64,10 +64,10 @@ class Unavailable(Failure):
 
 
 class Ignoring(AbstractContextManager[None]):
-    """Suppresses a Failure with this reason."""
+    """Suppresses a Failure with one of these reasons."""
 
-    def __init__(self, reason: str) -> None:
-        self._reason = reason
+    def __init__(self, reason: str, *more: str) -> None:
+        self._reasons = (reason, *more)
 
     def __exit__(self, kind: object, error: BaseException | None, trace: object) -> bool:
-        return isinstance(error, Failure) and error.reason == self._reason
+        return isinstance(error, Failure) and error.reason in self._reasons

@@ -12,9 +12,9 @@ from collections.abc import Callable, Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.control.condition import epoch
+from common.control.condition import epoch, timestamp
 from common.snapshot.backends import open_storage
-from common.snapshot.catalog import BucketIndex, read_manifests
+from common.snapshot.catalog import BucketIndex
 from common.snapshot.entrypoint import (
     add_bucket_options,
     add_termination_log_option,
@@ -22,13 +22,14 @@ from common.snapshot.entrypoint import (
     request_from,
     run_restore_job,
 )
-from common.snapshot.failure import PERMANENT_REASONS, Failure
+from common.snapshot.failure import OBJECT_ARCHIVED, PERMANENT_REASONS, Failure
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.model import Inventory
 from common.snapshot.lineage.preview import with_left_out, with_recovery, without_part_names
 from common.snapshot.lineage.store import OWNER_MARKER, backup_folders, hand_over_prefix, read_inventory
 from common.snapshot.lineage.summary import pack
 from common.snapshot.listing import (
+    ARCHIVED,
     COMPLETE,
     CORRUPT,
     LATEST,
@@ -129,6 +130,9 @@ def search_result(inventory: Inventory, prefix: str, owner_uid: str = "", runnin
 
     Raises Failure if there are only unusable snapshots, which prove that the cluster had data.
     """
+    if not running_since:
+        _require_newest_online(inventory.backups)
+    inventory = replace(inventory, backups=tuple(backup for backup in inventory.backups if backup.state != ARCHIVED))
     if running_since:
         others = (backup for backup in inventory.backups if backup.owner_uid != owner_uid)
         earlier = (backup for backup in others if backup.timeline or backup.taken <= epoch(running_since))
@@ -142,6 +146,14 @@ def search_result(inventory: Inventory, prefix: str, owner_uid: str = "", runnin
         raise Failure(NO_COMPLETE_SNAPSHOT, message)
     newest = NewestBackup.of(sources[0], inventory) if sources else NewestBackup()
     return replace(newest, summary=summary, omitted_until=omitted_until)
+
+
+def _require_newest_online(backups: Sequence[StoredSnapshot]) -> None:
+    """A new cluster must not start with older data, or with none, because its newest backup is archived."""
+    newest = max(backups, key=lambda backup: (not backup.safety, backup.taken), default=None)
+    if newest is not None and newest.state == ARCHIVED:
+        remedy = f"rehydrate it and {newest.key}{MANIFEST_SUFFIX}"
+        raise Failure(OBJECT_ARCHIVED, f"The newest backup, {newest.key}, is archived; {remedy}")
 
 
 def list_parser(operator: str) -> argparse.ArgumentParser:
@@ -166,6 +178,10 @@ def list_parser(operator: str) -> argparse.ArgumentParser:
 
 def described_snapshots(bucket: Storage, index: BucketIndex, prefix: str) -> Iterator[StoredSnapshot]:
     """Yield the snapshots that have a manifest and an object, most recently written first."""
-    for at, manifest in read_manifests(bucket, index.manifests):
+    archived: dict[str, Failure] = {}
+    for at, manifest in index.read(bucket, archived):
         if manifest.key in index.objects and at == manifest.key + MANIFEST_SUFFIX:
             yield describe_manifest(manifest, prefix, COMPLETE if index.is_complete(manifest, at) else CORRUPT)
+    for key in archived:
+        written = timestamp(index.objects[key].modified)
+        yield StoredSnapshot(name=key.removeprefix(f"{prefix}/"), prefix=prefix, key=key, time=written, state=ARCHIVED)

@@ -17,6 +17,8 @@ from common.snapshot.manifest import Manifest, Owner
 PROGRAM = "list-snapshots"
 LATEST = "latest"
 COMPLETE, PARTIAL, FAILED, CORRUPT = "Complete", "Partial", "Failed", "Corrupt"
+ARCHIVED = "Archived"
+"""The state of a snapshot whose manifest is in an offline tier, so that only its key and its time are known."""
 _LINE_PREFIX = b"listing: "
 _LINE_BYTES = 4000  # container runtimes split longer lines, and can put a line of stderr between the parts
 S = TypeVar("S", bound=Struct)

@@ -16,7 +16,7 @@ from common.snapshot.addressing import virtual_host_error
 from common.snapshot.api import Destination, ScheduleWithDrill, SnapshotSchedule
 from common.snapshot.backup_volumes import volume_problem
 from common.snapshot.coverage import COVERAGE_SHRANK
-from common.snapshot.failure import OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE
+from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, VIRTUAL_HOST_UNUSABLE
 from common.snapshot.jobs import drill_name
 from common.snapshot.observation import (
     SNAPSHOTS_CONDITION,
@@ -84,7 +84,7 @@ def retention_warning(run: ObservedRun[T] | None) -> Event | None:
     if run is None or run.outcome is None or not run.outcome.warning:
         return None
     reason, _, message = run.outcome.warning.partition(": ")
-    if reason in (OBJECT_LOCKED, COVERAGE_SHRANK):
+    if reason in (OBJECT_LOCKED, OBJECT_ARCHIVED, COVERAGE_SHRANK):
         return Event("Warning", reason, message)
     return Event("Warning", "RetentionFailed", run.outcome.warning)
 

@@ -72,7 +72,12 @@ def check_manifests(
     """Yield a failure for each manifest among the objects that does not belong to a listed snapshot."""
     known = {snapshot.key + MANIFEST_SUFFIX for snapshot in listed}
     for key in (stored.key for stored in objects if stored.key not in known and _MANIFEST.fullmatch(stored.key)):
-        manifest, snapshot = read_manifest_at(storage, key), key.removesuffix(MANIFEST_SUFFIX)
+        snapshot = key.removesuffix(MANIFEST_SUFFIX)
+        try:
+            manifest = read_manifest_at(storage, key)
+        except Failure as failed:
+            yield failed_check(key, failed)
+            continue
         if manifest is not None and manifest.key != snapshot:
             yield Check(key, "Failed", f"The manifest is for {manifest.key}; move backups with `triad backups copy`")
         elif (manifest is None or storage.size(snapshot) is None) and storage.size(key) is not None:

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import argparse
-import contextlib
 import logging
 import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from functools import partial
 
 import grpc  # type: ignore[import-untyped]
@@ -19,13 +18,13 @@ from common.snapshot import failure
 from common.snapshot.backends import open_storage
 from common.snapshot.catalog import (
     Catalog,
-    abort_uploads,
+    expire_incomplete,
     prune_and_list,
-    prune_if_full,
     read_manifest_at,
     verify_size,
     write_manifest,
 )
+from common.snapshot.cleanup import abort_uploads, as_warning, prune_if_full
 from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.entrypoint import (
     UploadRequest,
@@ -39,8 +38,10 @@ from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.lineage.model import Branch
 from common.snapshot.lineage.store import claim_prefix, record_branch
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
+from common.snapshot.retry import while_waiting
 from common.snapshot.storage import PART_BYTES, Storage, StoredObject
 from common.snapshot.termination import defer_sigterm
+from etcd_operator.jobs.backup_guard import DEFAULT_QUOTA_BYTES, QuotaGuard
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import (
     NO_QUORUM,
@@ -59,6 +60,7 @@ from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, en
 
 log = logging.getLogger(__name__)
 CONNECT_TIMEOUT_SECONDS = 30.0  # covers a leader election and a newly created Service
+STATUS_TIMEOUT_SECONDS = 2.0
 HASH_TIMEOUT_SECONDS = 300.0
 THROTTLED_CORES = 0.4
 """At full speed, a snapshot takes CPU from the member that sends it."""
@@ -91,6 +93,7 @@ def parser() -> argparse.ArgumentParser:
     text = "owner of the prefix before the cluster was restored and its resource recreated (repeatable)"
     add("--former-owner", dest="former_owners", action="append", default=[], metavar="UID/CLUSTER_ID", help=text)
     add("--ignore-promotion", default="", metavar="TIME", help="promotion despite which this cluster stays in use")
+    add("--quota-bytes", type=int, default=DEFAULT_QUOTA_BYTES, metavar="BYTES", help="backend quota of the members")
     return command
 
 
@@ -104,6 +107,7 @@ class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
     user: str = ROOT
     password_file: str = ""
     former_owners: tuple[str, ...] = ()
+    quota_bytes: int = DEFAULT_QUOTA_BYTES
     ignore_promotion: str = ""
 
 
@@ -178,9 +182,11 @@ def store_snapshot(
     before = _existing_manifest(bucket, key, owner)
     log.info("Starting the snapshot", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
     with etcd.maintenance(member.url) as stub:
-        blobs = _blobs(stub, member, request.longest)
+        guard = QuotaGuard(partial(_database_bytes, stub), request.quota_bytes)
+        blobs = guard.watch(_blobs(stub, member, request.longest))
         checked = VerifiedStream(throttled(blobs) if low_impact else blobs)
-        size = bucket.upload(key, encrypt(checked, recipients), part_bytes)
+        with while_waiting(guard.check):
+            size = bucket.upload(key, encrypt(checked, recipients), part_bytes)
     finished = int(clock() * 1000) + 1
     if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
         changed = {"size": size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
@@ -223,12 +229,8 @@ def delete_incomplete_snapshots(
     """
     if request.count is None and request.max_age is None:
         return
-    keys = {stored.key for stored in existing}
-    with contextlib.suppress(Failure):
-        for entry in existing:
-            incomplete = entry.key + MANIFEST_SUFFIX not in keys and entry.modified < before
-            if incomplete and is_scheduled_key(request.prefix, request.schedule, entry.key):
-                bucket.delete_unless_locked(entry.key, before + request.longest)
+    ours = partial(is_scheduled_key, request.prefix, request.schedule)
+    expire_incomplete(bucket, existing, ours, before + request.longest, request.longest)
 
 
 def _existing_manifest(bucket: Storage, key: str, owner: Owner) -> Manifest | None:
@@ -254,7 +256,7 @@ def throttled(chunks: Iterable[bytes]) -> Iterator[bytes]:
         time.sleep(max(0.0, min(ahead, len(chunk) * MAX_PAUSE_SECONDS_PER_BYTE)))
 
 
-def _blobs(stub: rpc.MaintenanceStub, member: Candidate, timeout: float) -> Iterator[bytes]:
+def _blobs(stub: rpc.MaintenanceStub, member: Candidate, timeout: float) -> Generator[bytes]:
     left = 1
     try:
         with defer_sigterm():  # a channel never closes if gRPC is interrupted before it starts the call's thread
@@ -266,6 +268,13 @@ def _blobs(stub: rpc.MaintenanceStub, member: Candidate, timeout: float) -> Iter
         raise Failure(STREAM_CUT, f"Stream from {member.url} failed: {error.code().name}: {error.details()}") from None
     if left:
         raise Failure(STREAM_CUT, f"The stream from {member.url} ended with {left} bytes remaining")
+
+
+def _database_bytes(stub: rpc.MaintenanceStub) -> int | None:
+    try:
+        return int(stub.Status(rpc.StatusRequest(), timeout=STATUS_TIMEOUT_SECONDS).dbSize)
+    except grpc.RpcError:
+        return None
 
 
 def _kv_hash(etcd: SnapshotClient, member: Candidate, revision: int) -> tuple[int, int]:
@@ -298,12 +307,12 @@ def apply_retention(
         if not store.timeline_ids():
             return prune()
         keep = prune_stream_snapshots(store, catalog(), request, owner, now)
-    except Failure as failed:
+    except Exception as error:
         _, newest, _ = prune_and_list(catalog, owner, request.schedule, None, None, now)
-        return 0, newest, str(failed)
+        return 0, newest, as_warning(error)
     deleted, newest, warning = prune(keep)
     try:
         prune_segments(store, now)
-    except Failure as failed:
-        warning = warning or str(failed)
+    except Exception as error:
+        warning = warning or as_warning(error)
     return deleted, newest, warning

@@ -60,7 +60,7 @@ def _promoted_branches(promotions: Mapping[str, Promotion]) -> Iterator[Branch]:
 
 def _snapshots(store: StreamStore) -> list[StoredSnapshot]:
     catalog = Catalog.directly_under(store.bucket, store.prefix)
-    return [describe_manifest(manifest, store.prefix) for manifest in catalog.good()]
+    return [describe_manifest(manifest, store.prefix) for manifest in catalog.readable()]
 
 
 def other_branches(store: StreamStore, own_id: str) -> OtherBranches:

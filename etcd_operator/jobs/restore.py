@@ -17,6 +17,7 @@ from common.snapshot.entrypoint import (
 )
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
 from common.snapshot.lineage.model import Branch
+from common.snapshot.retry import INTERACTIVE_SECONDS
 from etcd_operator.jobs.replay.target import add_target_options
 from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.observation.restore_result import (
@@ -158,7 +159,7 @@ def _notify(options: argparse.Namespace) -> RestoreResult:
     from common.snapshot.lineage.store import record_branch
     from etcd_operator.jobs.stream.store import StreamStore
 
-    store = StreamStore(open_storage(bucket_config_from(options)), options.prefix)
+    store = StreamStore(open_storage(bucket_config_from(options), INTERACTIVE_SECONDS), options.prefix)
     if options.branch:
         record_branch(store.bucket, store.prefix, msgspec.json.decode(options.branch, type=Branch))
     if options.primary and options.promotion:

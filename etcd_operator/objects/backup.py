@@ -35,6 +35,7 @@ from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import CONTAINER, OPERATOR
+from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, quota_bytes
 from etcd_operator.objects.tls import client_service_host
 from etcd_operator.objects.volume_size import grown_bytes
 from etcd_operator.observation.auth import ROOT
@@ -178,10 +179,12 @@ def observed_source(observed: Observation) -> SnapshotSource:
 
 
 def history_options(observed: Observation) -> dict[str, object]:
-    """Return the options that give a cluster's snapshots their place in the lineage."""
+    """Return the options that give a cluster's snapshots their place in the lineage, and the quota to protect."""
     state = replace(observed.recovery_state, history=observed.history)
     annotations = observed.meta.annotations
+    quota = quota_bytes(observed.spec, observed.record.default_quota if observed.record is not None else 0)
     return {
+        "quota-bytes": None if quota in (0, ETCD_QUOTA_BYTES) else quota,
         "former-owner": list(state.former_owners(observed.meta.uid)),
         "ignore-promotion": annotations.get(IGNORE_PROMOTION) or None,
         **lineage_options(annotations, state.history.ancestry, grown_bytes(observed)),

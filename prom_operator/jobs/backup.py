@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import logging
+import re
 import socket
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -28,6 +29,7 @@ from common.snapshot.entrypoint import (
 from common.snapshot.failure import PERMANENT_REASONS, STORAGE_FULL
 from common.snapshot.manifest import Manifest
 from common.snapshot.result import encode_with_newest, shorten
+from common.snapshot.retry import while_waiting
 from common.snapshot.storage import Storage
 from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
 from prom_operator.jobs.archive import block_files, pack, read_blocks
@@ -76,8 +78,9 @@ def take_snapshot(
     if (restored := read_record(request.data)) is not None:
         request = msgspec.structs.replace(request, ancestry=restored.ancestry or request.ancestry)
     run = _Run(request, bucket, clock, timeout)
+    names = rf"{re.escape(request.label)}\.(tar|blocks)"
     try:
-        manifest, deleted, newest, warning = add_snapshot(bucket, request, run.upload, clock)
+        manifest, deleted, newest, warning = add_snapshot(bucket, request, run.upload, clock, names)
     except Failure as failed:
         if failed.reason == STORAGE_FULL:
             collect_blocks(bucket, request.prefix, clock)
@@ -117,7 +120,9 @@ class _Run:
             if not blocks:
                 raise Failure(NO_SAMPLES, f"{server.url} has no samples yet; try again after it has scraped a target")
             coverage = record_coverage(request.data, blocks, read_retention(server), request.shard, request.shards)
-            manifest = self._store(taken, moment)
+            guard = _HealthGuard(server.is_healthy)
+            with while_waiting(guard.check):
+                manifest = self._store(taken, moment, guard)
         return msgspec.structs.replace(
             manifest,
             version=version,
@@ -126,14 +131,14 @@ class _Run:
             coverage=coverage,
         )
 
-    def _store(self, directory: Path, moment: float) -> Manifest:
+    def _store(self, directory: Path, moment: float, guard: _HealthGuard) -> Manifest:
         request = self._request
         if request.format == "Archive":
             size = sum(path.stat().st_size for path in block_files(directory))
             log.info("Packing the blocks", extra={"bytes": size})
-            chunks = while_healthy(pack(directory), self._server.is_healthy)
+            chunks = guard.watch(pack(directory))
             return upload_object(self._bucket, request, f"{request.label}.tar", chunks, moment, size)
-        upload = BlockUpload(self._bucket, request, directory, _HealthGuard(self._server.is_healthy).watch)
+        upload = BlockUpload(self._bucket, request, directory, guard.watch)
         manifest = upload.run(request.label, moment)
         self.uploaded_bytes = upload.uploaded_bytes
         self.warning = upload.warning
@@ -155,10 +160,11 @@ class _HealthGuard:
     def watch(self, chunks: Iterable[bytes]) -> Iterator[bytes]:
         for chunk in chunks:
             yield chunk
-            if self._clock() - self._last_check >= HEALTH_INTERVAL_SECONDS:
-                self._check()
+            self.check()
 
-    def _check(self) -> None:
+    def check(self) -> None:
+        if self._clock() - self._last_check < HEALTH_INTERVAL_SECONDS:
+            return
         if self._is_healthy():
             self._last_healthy = self._clock()
         self._last_check = self._clock()

@@ -11,7 +11,7 @@ from common.snapshot.lineage.decision import Decision, latest, pieces
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.messages import describe
 from common.snapshot.lineage.model import Inventory
-from common.snapshot.listing import CORRUPT, Listing, RecoveredParts, StoredSnapshot
+from common.snapshot.listing import ARCHIVED, CORRUPT, Listing, RecoveredParts, StoredSnapshot
 
 
 def with_recovery(listing: Listing, inventory: Inventory, own_uid: str) -> Listing:
@@ -71,3 +71,6 @@ def _other_data(decision: Decision, inventory: Inventory) -> Iterator[str]:
         for backup in Lineage(inventory).backups_of(source.ids):
             if backup.state == CORRUPT and backup.taken > source.newest.taken:
                 yield f"the newer snapshot {backup.name}, which is corrupt"
+        for backup in inventory.backups:
+            if backup.state == ARCHIVED and not backup.safety and backup.taken > source.newest.taken:
+                yield f"the newer snapshot {backup.name}, which is archived"

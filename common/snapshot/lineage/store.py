@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import hashlib
 import logging
+import math
 import time
 from collections.abc import Collection, Iterable
 from contextlib import suppress
 
 import msgspec
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from common.control.condition import timestamp
 from common.snapshot import failure
@@ -18,7 +19,7 @@ from common.snapshot.lineage.graph import derived_branches
 from common.snapshot.lineage.model import Ancestry, Branch, Inventory, OwnerRecord
 from common.snapshot.lineage.ownership import Claim, judge_claim, next_marker
 from common.snapshot.listing import StoredSnapshot
-from common.snapshot.manifest import Owner
+from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.storage import Storage, StoredObject
 
 log = logging.getLogger(__name__)
@@ -28,6 +29,7 @@ LINEAGE_FOLDER = ".lineage/"
 BRANCH_SUFFIX = ".branch"
 MAX_RECORD_BYTES = 1 << 16
 _BRANCH_DECODER = msgspec.json.Decoder(Branch)
+_MANIFEST_DECODER = msgspec.json.Decoder(Manifest)
 
 
 def claim_prefix(
@@ -94,6 +96,25 @@ def read_owner(bucket: Storage, key: str) -> OwnerRecord:
         return msgspec.json.decode(bucket.read(key), type=OwnerRecord)
     except msgspec.MsgspecError:
         raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is not a valid owner record; inspect it") from None
+    except Failure as failed:
+        if failed.reason != failure.OBJECT_ARCHIVED or (owner := _last_writer(bucket, key)) is None:
+            raise
+        return OwnerRecord(**asdict(owner))
+
+
+def _last_writer(bucket: Storage, marker_key: str) -> Owner | None:
+    """Return the owner in the newest manifest, if that is later than the marker: its run has claimed the prefix."""
+    listed = list(bucket.scan(marker_key.removesuffix(OWNER_MARKER), recursive=False))
+    marked = next((stored.modified for stored in listed if stored.key == marker_key), math.inf)
+    manifests = []
+    for stored in listed:
+        is_record = stored.key.endswith(MANIFEST_SUFFIX) and stored.size <= MAX_RECORD_BYTES
+        if is_record and stored.modified >= marked and not stored.archived:
+            with suppress(msgspec.MsgspecError), failure.Ignoring(failure.OBJECT_MISSING, failure.OBJECT_ARCHIVED):
+                manifest = _MANIFEST_DECODER.decode(bucket.read(stored.key))
+                if stored.key == manifest.key + MANIFEST_SUFFIX:
+                    manifests.append(manifest)
+    return max(manifests, key=lambda manifest: manifest.time).owner if manifests else None
 
 
 def record_branch(bucket: Storage, prefix: str, branch: Branch) -> None:
@@ -129,7 +150,7 @@ def read_inventory(
     branches = list(derived)
     for folder in backup_folders(prefix, backups):
         branches += read_branches(bucket, folder)
-        with failure.Ignoring(failure.OBJECT_MISSING), failure.Ignoring(failure.PREFIX_TAKEN):
+        with failure.Ignoring(failure.OBJECT_MISSING, failure.PREFIX_TAKEN, failure.OBJECT_ARCHIVED):
             branches += derived_branches(read_owner(bucket, _marker_key(folder)))
     return Inventory(backups=backups, branches=tuple(dict.fromkeys(branches)))
 
@@ -149,6 +170,6 @@ def _update_owner(bucket: Storage, key: str, marker: OwnerRecord) -> None:
     try:
         bucket.write(key, msgspec.json.encode(marker))
     except Failure as refused:
-        if refused.reason != failure.OBJECT_LOCKED:
+        if refused.reason not in (failure.OBJECT_LOCKED, failure.OBJECT_ARCHIVED):
             raise
         log.warning("Cannot update the owner record", extra={"key": key, "error": refused.message})

@@ -52,7 +52,7 @@ def prune_stream_snapshots(
     """Delete the streamer's expired snapshots. Return the keys that the schedule's retention must keep too."""
     if request.count is None and request.max_age is None:
         return set()
-    good = list(catalog.good())
+    good = list(catalog.readable())
     own = list(filter(catalog.taken_by(owner, stream_series(request.schedule), good), good))
     scheduled = list(filter(catalog.taken_by(owner, request.schedule, good), good))
     keep = indispensable_base(store, scheduled)

@@ -7,7 +7,6 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from functools import partial
 from typing import TypeVar
 
 import msgspec
@@ -16,7 +15,7 @@ from msgspec import Struct
 from common.sdk import Failure, timestamp
 from common.snapshot.catalog import MAX_CONCURRENT_READS
 from common.snapshot.encryption import encrypt, key_suffix
-from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_LOCKED, OBJECT_MISSING
+from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_LOCKED, OBJECT_MISSING
 from common.snapshot.listing import RecoverableWindow
 from common.snapshot.manifest import Manifest
 from common.snapshot.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
@@ -153,8 +152,11 @@ class StreamStore:
         keys = [record.key for record in self.base_records(timeline)]
         sizes = self.snapshot_sizes()
         with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
-            found = filter(None, readers.map(partial(self._read, _BASE_DECODER), keys))
-            usable = [base for base in found if sizes.get(base.manifest.key) == base.manifest.size]
+            reads = [readers.submit(self._read, _BASE_DECODER, key) for key in keys]
+        # An archived record costs only its own base, unless it is the newest: the timeline must not look empty.
+        online = [read for read in reads if read is reads[-1] or not _is_archived(read.exception())]
+        found = filter(None, (read.result() for read in online))
+        usable = [base for base in found if sizes.get(base.manifest.key) == base.manifest.size]
         return sorted(usable, key=lambda base: (base.revision, base.observed))
 
     def write_base(self, base: Base) -> None:
@@ -271,6 +273,10 @@ def recoverable_windows(bases: Sequence[Base], segments: Iterable[Segment]) -> l
                 )
             )
     return windows
+
+
+def _is_archived(error: BaseException | None) -> bool:
+    return isinstance(error, Failure) and error.reason == OBJECT_ARCHIVED
 
 
 def _name(key: str) -> str:

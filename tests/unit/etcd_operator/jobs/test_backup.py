@@ -169,8 +169,8 @@ class Shelf:
     def abort(self, key: str, _: str) -> None:
         self.uploads.remove(key)
 
-    def size(self, key: str) -> int:
-        return len(self.files[key])
+    def size(self, key: str) -> int | None:
+        return len(self.files[key]) if key in self.files else None
 
     def write(self, key: str, body: bytes, **_: Any) -> None:
         self.files[key] = body

@@ -146,6 +146,7 @@ RELEASE = (
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _e2e("lost-namespace", "recreation", "lost_namespace"),
     _e2e("destinations", "recreation", "destinations"),
+    Stage("bad-links", ".venv/bin/python -m pytest -s tests/integration/bad_links", ("tests/integration/bad_links",)),
     _e2e("copies", "recreation", "copies"),
     Stage(
         "watched-namespaces",

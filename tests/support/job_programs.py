@@ -42,8 +42,8 @@ class Jobs:
         words = [sys.executable, "-m", self.package, *command, *format_args(given)]
         process = subprocess.Popen(words, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
 
-        def end() -> dict:
-            output, log = process.communicate(timeout=100)
+        def end(timeout: float = 100) -> dict:
+            output, log = process.communicate(timeout=timeout)
             assert message.exists(), log.decode()
             result = json.loads(message.read_text()) | {"exit": process.returncode}
             return result | {"report": from_log(output, Report) if "backups" in command else None, "log": log.decode()}

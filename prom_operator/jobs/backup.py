@@ -33,7 +33,7 @@ from common.snapshot.retry import while_waiting
 from common.snapshot.storage import Storage
 from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
 from prom_operator.jobs.archive import block_files, pack, read_blocks
-from prom_operator.jobs.blocks.collect import collect_blocks
+from prom_operator.jobs.blocks.collect import collect_blocks, expire_abandoned
 from prom_operator.jobs.blocks.upload import BlockUpload
 from prom_operator.jobs.coverage import read_retention, record_coverage
 from prom_operator.jobs.replica_choice import add_replica_options, leave_to_other_replica
@@ -85,6 +85,8 @@ def take_snapshot(
         if failed.reason == STORAGE_FULL:
             collect_blocks(bucket, request.prefix, clock)
         raise
+    if request.schedule and (request.count is not None or request.max_age is not None):
+        expire_abandoned(bucket, request.prefix, clock(), request.longest)
     # Also for an archive, because the schedule may have been incremental before.
     warnings = (warning, collect_blocks(bucket, request.prefix, clock), run.warning)
     done = SnapshotResult(
@@ -120,7 +122,7 @@ class _Run:
             if not blocks:
                 raise Failure(NO_SAMPLES, f"{server.url} has no samples yet; try again after it has scraped a target")
             coverage = record_coverage(request.data, blocks, read_retention(server), request.shard, request.shards)
-            guard = _HealthGuard(server.is_healthy)
+            guard = HealthGuard(server.is_healthy)
             with while_waiting(guard.check):
                 manifest = self._store(taken, moment, guard)
         return msgspec.structs.replace(
@@ -131,7 +133,7 @@ class _Run:
             coverage=coverage,
         )
 
-    def _store(self, directory: Path, moment: float, guard: _HealthGuard) -> Manifest:
+    def _store(self, directory: Path, moment: float, guard: HealthGuard) -> Manifest:
         request = self._request
         if request.format == "Archive":
             size = sum(path.stat().st_size for path in block_files(directory))
@@ -145,7 +147,7 @@ class _Run:
         return manifest
 
 
-class _HealthGuard:
+class HealthGuard:
     """Fails the streams of a run if the server stays down.
 
     Its pod may have moved to another node, where it cannot start while this Job holds the ReadWriteOnce volume
@@ -158,11 +160,13 @@ class _HealthGuard:
         self._last_check = self._last_healthy = clock()
 
     def watch(self, chunks: Iterable[bytes]) -> Iterator[bytes]:
+        """Pass chunks through, with a check after each."""
         for chunk in chunks:
             yield chunk
             self.check()
 
     def check(self) -> None:
+        """Ask the server if that is due, and raise Failure if it has been down for too long."""
         if self._clock() - self._last_check < HEALTH_INTERVAL_SECONDS:
             return
         if self._is_healthy():
@@ -170,13 +174,6 @@ class _HealthGuard:
         self._last_check = self._clock()
         if self._last_check - self._last_healthy > MAX_DOWN_SECONDS:
             raise Failure(VOLUME_RELEASED, "Upload stopped: Prometheus is down and may need its volume on another node")
-
-
-def while_healthy(
-    chunks: Iterable[bytes], is_healthy: Callable[[], bool], clock: Callable[[], float] = time.monotonic
-) -> Iterator[bytes]:
-    """Pass chunks through, and fail if the server stays down."""
-    return _HealthGuard(is_healthy, clock).watch(chunks)
 
 
 def main(arguments: Sequence[str]) -> int:

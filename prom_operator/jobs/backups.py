@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 
@@ -15,7 +16,7 @@ from common.snapshot.manifest import Manifest
 from common.snapshot.report import Check
 from common.snapshot.storage import Storage
 from common.snapshot.verification import check_manifests, check_snapshots, checked_contents
-from prom_operator.jobs.blocks.collect import collect_blocks
+from prom_operator.jobs.blocks.collect import collect_blocks, expire_abandoned
 from prom_operator.jobs.blocks.copy import BlockCopy
 from prom_operator.jobs.blocks.index import is_incremental
 from prom_operator.jobs.blocks.verify import as_archive, check_incremental
@@ -55,7 +56,10 @@ def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterable[bytes]:
 
 def collect(storage: Storage, prefix: str) -> str:
     """Delete the unused block files of every shard, and return the first warning."""
-    warnings = [collect_blocks(storage, folder.rstrip("/")) for folder in storage.folders(f"{prefix}/shard-")]
+    warnings = []
+    for folder in (listed.rstrip("/") for listed in storage.folders(f"{prefix}/shard-")):
+        expire_abandoned(storage, folder, time.time())
+        warnings.append(collect_blocks(storage, folder))
     return next(filter(None, warnings), "")
 
 

@@ -18,7 +18,8 @@ import time
 from collections.abc import Callable, Sequence
 
 from common.sdk import Failure
-from common.snapshot.catalog import HOLD_SECONDS, HOLD_SUFFIX
+from common.snapshot.catalog import HOLD_SECONDS, HOLD_SUFFIX, expire_incomplete
+from common.snapshot.cleanup import as_warning, best_effort, snapshot_keys
 from common.snapshot.failure import OBJECT_MISSING, STORAGE_FULL, Ignoring
 from common.snapshot.storage import Storage
 from prom_operator.jobs.blocks.index import INDEX_SUFFIX, decode_index
@@ -34,7 +35,7 @@ from prom_operator.jobs.blocks.store import (
 log = logging.getLogger(__name__)
 
 MAX_DELETION_SECONDS = 3600.0
-_INDEX_KEY = re.compile(r".*/\d{8}T\d{6}Z-[^/]*" + re.escape(INDEX_SUFFIX))
+ABANDONED_SECONDS = 7 * 86400.0
 
 
 def collect_blocks(bucket: Storage, folder: str, clock: Callable[[], float] = time.time) -> str:
@@ -43,7 +44,23 @@ def collect_blocks(bucket: Storage, folder: str, clock: Callable[[], float] = ti
         _collect(bucket, folder, clock)
     except Failure as failed:
         return f"{failed.reason}: Cannot delete unused blocks: {failed.message}"
+    except Exception as error:
+        return as_warning(error)
     return ""
+
+
+def expire_abandoned(bucket: Storage, folder: str, now: float, longest: float = 0.0) -> None:
+    """Delete the old indexes without a manifest, which would keep their blocks forever. The caller owns the folder.
+
+    No later run has the name of a single snapshot that was killed, or copies a snapshot that has expired since.
+    """
+    with best_effort(folder):
+        listed = bucket.scan(f"{folder}/", recursive=False)
+        expire_incomplete(bucket, listed, _is_index(folder), now, max(longest, ABANDONED_SECONDS))
+
+
+def _is_index(folder: str) -> Callable[[str], bool]:
+    return snapshot_keys(folder, "[^/]*" + re.escape(INDEX_SUFFIX))
 
 
 def _collect(bucket: Storage, folder: str, clock: Callable[[], float]) -> None:
@@ -83,7 +100,7 @@ def _unused(bucket: Storage, folder: str, files: list[StoredFile], now: float) -
         if not files:
             break
         for stored in list(bucket.scan(f"{folder}/", recursive=False)):
-            is_index = stored.key.endswith(suffix) and _INDEX_KEY.fullmatch(stored.key.removesuffix(suffix))
+            is_index = stored.key.endswith(suffix) and _is_index(folder)(stored.key.removesuffix(suffix))
             if files and is_index and now - stored.modified < lifetime:
                 used = _named_files(bucket, stored.key)
                 files = [file for file in files if file.name not in used]

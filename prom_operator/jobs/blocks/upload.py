@@ -11,6 +11,7 @@ from pathlib import Path
 import msgspec
 
 from common.sdk import Failure, timestamp
+from common.snapshot.cleanup import abort_uploads
 from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.entrypoint import UploadRequest
 from common.snapshot.failure import OBJECT_LOCKED
@@ -18,7 +19,7 @@ from common.snapshot.manifest import Manifest
 from common.snapshot.storage import HashingStream, Storage, part_bytes_for
 from prom_operator.jobs.archive import CHANGED, CHUNK_BYTES, block_files, read_blocks, read_file
 from prom_operator.jobs.blocks.index import INDEX_SUFFIX, Block, BlockFile, BlockIndex, digest_of
-from prom_operator.jobs.blocks.store import BlockStore
+from prom_operator.jobs.blocks.store import BlockStore, blocks_prefix
 
 log = logging.getLogger(__name__)
 
@@ -48,6 +49,8 @@ class BlockUpload:
         bucket = self._bucket
         folder = self._request.prefix
         key = f"{folder}/{datetime.fromtimestamp(moment, UTC):%Y%m%dT%H%M%SZ}-{label}{INDEX_SUFFIX}"
+        # A volume lists its unfinished files one folder at a time.
+        abort_uploads(bucket, blocks_prefix(folder), moment - self._request.longest)
         index = self._describe(BlockStore(bucket, folder, online=True))
         body = msgspec.json.encode(index)
         if not bucket.write(key, body, only_new=True) and bucket.read(key) != body:

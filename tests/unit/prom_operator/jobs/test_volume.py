@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from common.snapshot.failure import Failure
-from prom_operator.jobs.backup import MAX_DOWN_SECONDS, VOLUME_RELEASED, while_healthy
+from prom_operator.jobs.backup import MAX_DOWN_SECONDS, VOLUME_RELEASED, HealthGuard
 from prom_operator.jobs.volume import SNAPSHOTS_DIR, remove_leftovers, temporary_snapshot
 
 NOW = 1_767_322_985.6  # 2026-01-02T03:03:05.6Z
@@ -86,7 +86,7 @@ def test_volume_is_released_when_the_server_stays_down() -> None:
 
     given = 0
     with pytest.raises(Failure) as gave_way:
-        for _ in while_healthy(iter(lambda: b"x", b""), lambda: now < down_since, clock):
+        for _ in HealthGuard(lambda: now < down_since, clock).watch(iter(lambda: b"x", b"")):
             given += 1
     assert gave_way.value.reason == VOLUME_RELEASED
     assert down_since + MAX_DOWN_SECONDS <= now < down_since + 2 * MAX_DOWN_SECONDS

@@ -1,5 +1,6 @@
 import os
 import shutil
+from pathlib import Path
 
 import pytest
 
@@ -78,3 +79,15 @@ def test_full_bucket_gets_room_although_it_takes_no_deletion_record(config, serv
     with pytest.raises(Failure, match="Retention deleted 1"):
         server.back_up(config, 6, count=1)
     assert block_keys(config) == block_keys(config, compacted)
+
+
+@pytest.mark.parametrize("label", ["s", "single"])
+def test_blocks_of_an_abandoned_run_expire(config, bucket, server, label):
+    key = server.back_up(config, 4, label=label).taken.key
+    unfinished = Path(config.directory, FOLDER, ".blocks/.file.0123456789abcdef.part")
+    unfinished.touch()
+    bucket.delete(f"{key}.json")
+    compacted = compact(server)
+    server.back_up(config, 1_000_000, count=1)
+    assert block_keys(config) == block_keys(config, compacted)
+    assert not unfinished.exists()

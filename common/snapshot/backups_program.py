@@ -8,6 +8,7 @@ import hmac
 import os
 import socket
 import sys
+import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import NamedTuple
@@ -16,8 +17,9 @@ import msgspec
 
 from common.control.condition import epoch
 from common.snapshot.backends import open_storage
+from common.snapshot.cleanup import abort_uploads
 from common.snapshot.copies.retention import CopyRetention
-from common.snapshot.copying import Copier
+from common.snapshot.copying import LONGEST_RUN_SECONDS, Copier
 from common.snapshot.entrypoint import (
     MAX_MESSAGE_LENGTH,
     add_bucket_options,
@@ -156,6 +158,7 @@ def _copy(
 
 
 def _collect(backups: BackupFormat, copier: Copier) -> None:
+    abort_uploads(copier.target, f"{copier.target_prefix}/", time.time() - LONGEST_RUN_SECONDS)
     with copier.cleaning_up():
         if copier.retention.is_limited and (warning := backups.collect(copier.target, copier.target_prefix)):
             copier.warnings.append(warning)

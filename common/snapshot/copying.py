@@ -15,7 +15,15 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.snapshot import failure
-from common.snapshot.catalog import Catalog, encode_manifest, read_manifest_at
+from common.snapshot.catalog import (
+    Catalog,
+    encode_manifest,
+    expire_incomplete,
+    index_objects,
+    read_manifest_at,
+    read_manifests,
+)
+from common.snapshot.cleanup import snapshot_keys
 from common.snapshot.copies.marker import COPY_MARKER as COPY_MARKER
 from common.snapshot.copies.retention import CopyRetention
 from common.snapshot.copies.writer import COPY_DIFFERS as COPY_DIFFERS
@@ -33,6 +41,8 @@ from common.snapshot.verification import Contents, check_contents, failed_check,
 
 log = logging.getLogger(__name__)
 VERIFIED_EARLIER = "verified by an earlier run"
+LONGEST_RUN_SECONDS = 7 * 86400.0
+"""The highest deadline that a Job can have. No run still needs what is older."""
 Transfer = Callable[["Copier", StoredSnapshot, Manifest | None], Check]
 """Copies the objects of a snapshot, and verifies them in the target. Raises Failure."""
 Expiry = Callable[[Sequence[StoredSnapshot]], set[str]]
@@ -171,6 +181,21 @@ class _SnapshotRun:
                 catalog.delete([self._verified[key] for key in sorted(expired) if _folder(key) == folder], time.time())
                 if catalog.locked:
                     copier.warnings.append(f"{failure.OBJECT_LOCKED}: {describe_locks(catalog.locked)}")
+                self._delete_leftovers(folder)
+
+    def _delete_leftovers(self, folder: str) -> None:
+        """A killed run leaves a snapshot without its manifest, or the manifest of an expired one that it deleted."""
+        target = self._copier.target
+        listed = list(target.scan(f"{folder}/", recursive=False))
+        expire_incomplete(
+            target, listed, snapshot_keys(folder, r"[^/]+\.(db|tar|blocks)"), time.time(), LONGEST_RUN_SECONDS
+        )
+        index = index_objects(listed)
+        alone = [one for one in index.manifests if one.key.removesuffix(MANIFEST_SUFFIX) not in index.objects]
+        for key, manifest in read_manifests(target, alone):
+            lost = describe_manifest(manifest, self._copier.target_prefix)
+            if lost.key in self._expired([*self._copies(), lost]) and target.size(lost.key) is None:
+                target.delete_unless_locked(key, time.time())
 
     def _copies(self) -> list[StoredSnapshot]:
         return [describe_manifest(one, self._copier.target_prefix) for one in self._verified.values()]

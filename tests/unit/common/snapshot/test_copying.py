@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import os
 import threading
 from functools import partial
 
@@ -184,3 +185,16 @@ def test_checkpoints_advance_where_nothing_can_be_overwritten(copy):
     for number in range(12):
         CopyMarker(copy.target, "q", "source").set_checkpoint("name", number)
     assert CopyMarker(copy.target, "q", "source").checkpoint("name") == (11,)
+
+
+def test_retention_deletes_what_killed_runs_have_left(copy):
+    take(copy, 1, 2)
+    copy.run()
+    copy.run_failing(lambda *call: call == ("delete", "q/1.db.json"), keep=1)
+    abandoned, running, foreign = ("q/20260101T000000Z-daily.db", "q/20260102T000000Z-daily.db", "q/notes.db")
+    for key in (abandoned, running, foreign):
+        copy.target.write(key, b"data")
+    for key in (abandoned, foreign):
+        os.utime(copy.folder / "target" / key, (0, 0))
+    copy.run(keep=1)
+    assert copy.used("delete") == [abandoned, "q/1.db.json"]

@@ -59,6 +59,7 @@ from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
 
 log = logging.getLogger(__name__)
+WRONG_CLUSTER = "WrongCluster"
 CONNECT_TIMEOUT_SECONDS = 30.0  # covers a leader election and a newly created Service
 STATUS_TIMEOUT_SECONDS = 2.0
 HASH_TIMEOUT_SECONDS = 300.0
@@ -76,7 +77,7 @@ def main(arguments: Sequence[str]) -> int:
         request = request_from(SnapshotRequest, options, owner=owner_from(options))
         return encode_snapshot_result(*take_snapshot(request, timeout=options.patience))
 
-    return run_snapshot_job(work, SnapshotResult, PERMANENT_REASONS, options.termination_log)
+    return run_snapshot_job(work, SnapshotResult, PERMANENT_REASONS | {WRONG_CLUSTER}, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
@@ -92,6 +93,7 @@ def parser() -> argparse.ArgumentParser:
     add("--longest", type=float, default=3600.0, metavar="SECONDS", help="timeout of a run (default: 3600)")
     text = "owner of the prefix before the cluster was restored and its resource recreated (repeatable)"
     add("--former-owner", dest="former_owners", action="append", default=[], metavar="UID/CLUSTER_ID", help=text)
+    add("--cluster-id", default="", metavar="ID", help="hex ID of the etcd cluster; any other is refused")
     add("--ignore-promotion", default="", metavar="TIME", help="promotion despite which this cluster stays in use")
     add("--quota-bytes", type=int, default=DEFAULT_QUOTA_BYTES, metavar="BYTES", help="backend quota of the members")
     return command
@@ -109,14 +111,20 @@ class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
     former_owners: tuple[str, ...] = ()
     quota_bytes: int = DEFAULT_QUOTA_BYTES
     ignore_promotion: str = ""
+    cluster_id: str = ""
 
 
 def claim(bucket: Storage, request: SnapshotRequest, owner: Owner) -> None:
-    """Claim the prefix, and add what only the cluster knows to its lineage. Raises Failure."""
+    """Claim the prefix for the cluster that has answered, and record an ignored promotion. Raises Failure.
+
+    A Job can outlive its resource and reach a new cluster through the same Service. Its snapshot would count as the
+    newest of the old one, and retention would then delete those that have the data.
+    """
+    if request.cluster_id not in ("", owner.cluster_id):
+        problem = f"The Service leads to etcd cluster {owner.cluster_id}, which has replaced {request.cluster_id}"
+        raise Failure(WRONG_CLUSTER, f"{problem}; nothing was stored")
     claim_prefix(bucket, request.prefix, owner, request.former_owners, request.ancestry)
-    uids = {former.partition("/")[0] for former in request.former_owners} - {owner.uid}
-    branch = Branch(owner=owner, former_uids=tuple(sorted(uids)), ignored_promotion=request.ignore_promotion)
-    record_branch(bucket, request.prefix, branch)
+    record_branch(bucket, request.prefix, Branch(owner=owner, ignored_promotion=request.ignore_promotion))
 
 
 def take_snapshot(

@@ -183,7 +183,10 @@ def history_options(observed: Observation) -> dict[str, object]:
     state = replace(observed.recovery_state, history=observed.history)
     annotations = observed.meta.annotations
     quota = quota_bytes(observed.spec, observed.record.default_quota if observed.record is not None else 0)
+    recorded_id = observed.record.cluster_id if observed.record is not None else 0
+    cluster_id = observed.cluster_id if observed.has_quorum else recorded_id
     return {
+        "cluster-id": f"{cluster_id:x}" if cluster_id else None,
         "quota-bytes": None if quota in (0, ETCD_QUOTA_BYTES) else quota,
         "former-owner": list(state.former_owners(observed.meta.uid)),
         "ignore-promotion": annotations.get(IGNORE_PROMOTION) or None,

@@ -127,7 +127,9 @@ ETCD = Application(package="etcd_operator", reference="etcd")
 
 def with_backup_search(observed: Observation, plan: Plan) -> Plan:
     """Add the search for earlier backups, which depends on where the cluster's data comes from."""
-    plan = with_search(plan, observed.backup_search, ETCD, _origin(observed))
+    restoring = observed.recovery_state.restoring
+    ancestry = observed.history.ancestry if restoring is None else restoring.chosen.ancestry
+    plan = with_search(plan, replace(observed.backup_search, ancestry=ancestry), ETCD, _origin(observed))
     if any(condition.type == SUPERSEDED for condition in plan.conditions):  # found by the search or by a streamer
         return replace(plan, metrics={**plan.metrics, "etcd_superseded": 1.0})
     return plan
@@ -139,5 +141,8 @@ def _origin(observed: Observation) -> Origin:
         return "undecided"
     if awaits_restore(observed):
         return "optional" if lineage_decides(observed) else "undecided"
+    has_unknown_members = not observed.has_quorum and (observed.record is None or observed.record.is_placeholder)
+    if observed.claims and has_unknown_members and not (observed.is_standby or state.in_progress):
+        return "undecided"  # the retained PVCs may be empty
     restored = state.restoring is not None or any(done.snapshot for done in state.finished)
     return "data" if restored or observed.import_state is not None else "empty"

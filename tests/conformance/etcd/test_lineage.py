@@ -6,10 +6,12 @@ from functools import partial
 import pytest
 
 from common.kube.quantity import to_bytes
-from common.kube.resource import JOB, POD, PVC
+from common.kube.resource import CRON_JOB, JOB, POD, PVC
 from common.snapshot.catalog import HOLD_SECONDS, Catalog
+from common.snapshot.failure import Failure
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, name_of
+from common.testing.kubernetes.pods import FakePod
 from etcd_operator.api import v1_restore, v1_snapshot
 from tests.conformance.etcd.jobs import BUCKET
 from tests.conformance.etcd.lineage import EtcdWithLineage
@@ -267,3 +269,33 @@ def test_failed_restore_names_remedies_that_work(sites):
     assert sites.adapter.members() == []
     sites.user.annotate(*message.split()[-1].split("="))
     sites.serve()
+
+
+@pytest.mark.parametrize("interrupted", [False, True])
+def test_named_restore_that_stays_in_git_reports_the_newer_backups(lost, interrupted):
+    named = set(lost.adapter.acknowledged)
+    lost.apply("west", restore={"optional": None, "destination": destination("east")})
+    lost.serve_and_back_up()
+    assert lost.condition("EarlierBackupsIgnored")["status"] == "False"
+    lost.delete(volumes=True)
+    lost.adapter.acknowledged = named
+    lost.user.submit()
+    if interrupted:
+        lost.adapter.unstartable = ALL
+        lost.expect(lambda: "not attached" in lost.condition("Progressing").get("message", ""))
+        lost.recreate()
+    lost.serve()
+    assert lost.condition("EarlierBackupsIgnored")["reason"] == "BackupsLeftOut"
+
+
+def test_job_of_the_lost_cluster_stores_nothing_from_its_replacement(sites):
+    sites.apply("east")
+    sites.serve_and_back_up()
+    (cron_job,) = sites.api.all(CRON_JOB)
+    template = cron_job["spec"]["jobTemplate"]["spec"]["template"]
+    late = FakePod({**template, "metadata": {"name": "late"}}, "", {})
+    sites.delete(volumes=True)
+    sites.user.submit()
+    sites.serve()
+    with pytest.raises(Failure, match="WrongCluster"):
+        sites.adapter.jobs.store(late, sites.adapter.etcd.leader(), [])

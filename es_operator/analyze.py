@@ -20,7 +20,7 @@ from es_operator.objects.services import disruption_budgets, services
 from es_operator.objects.storage import storage_classes
 from es_operator.observation.calls import SetSecretOwners
 from es_operator.observation.cluster import Observation
-from es_operator.observation.initial_restore import is_closed
+from es_operator.observation.initial_restore import is_closed, restored_ancestry
 from es_operator.observation.upgrade import Release
 from es_operator.rules import (
     auth,
@@ -114,7 +114,8 @@ def analyze(observed: Observation) -> Plan:
 
 
 def _with_search(observed: Observation, plan: Plan) -> Plan:
-    return with_search(plan, observed.backup_search, restore.ELASTICSEARCH, restore.data_origin(observed))
+    search = replace(observed.backup_search, ancestry=restored_ancestry(observed))
+    return with_search(plan, search, restore.ELASTICSEARCH, restore.data_origin(observed))
 
 
 def _hibernates(observed: Observation, gate: Gate) -> bool:

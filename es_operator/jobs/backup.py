@@ -58,7 +58,14 @@ from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 
 log = logging.getLogger(__name__)
 OLDEST_WITH_METADATA = Version(7, 3, 0)
-PERMANENT_FAILURES = PERMANENT_REASONS | {PLUGIN_MISSING, SNAPSHOT_EMPTY, SNAPSHOT_PARTIAL, DESTINATION_UNSUPPORTED}
+WRONG_CLUSTER = "WrongCluster"
+PERMANENT_FAILURES = PERMANENT_REASONS | {
+    WRONG_CLUSTER,
+    PLUGIN_MISSING,
+    SNAPSHOT_EMPTY,
+    SNAPSHOT_PARTIAL,
+    DESTINATION_UNSUPPORTED,
+}
 
 
 class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
@@ -77,6 +84,8 @@ class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
     indices: tuple[str, ...] = ()
     only_repository: bool = False
     """Verify the repository without taking a snapshot."""
+    cluster_id: str = ""
+    """The UUID to expect. The Job of a deleted cluster can reach its replacement through the same Service."""
     volumes: tuple[tuple[str, int], ...] = ()
     """The largest volume of each node set that has outgrown its spec, in bytes."""
 
@@ -86,6 +95,9 @@ async def run_backup(
 ) -> tuple[SnapshotResult, list[SnapshotEntry]]:
     """Connect, record the owner of the bucket path and take the snapshot. Raises Failure."""
     async with connect_when_ready(request.host, timeout) as (snapshots, identity):
+        if request.cluster_id not in ("", identity):
+            message = f"{request.host} is cluster {identity}, but this Job was created for {request.cluster_id}"
+            raise Failure(WRONG_CLUSTER, f"{message}. Take another snapshot.")
         owner = replace(request.owner, cluster_id=identity)
         path, bucket = await asyncio.to_thread(claim_repository, request, owner)
         return await take_snapshot(snapshots, replace(request, base_path=path), owner, clock, bucket)
@@ -301,6 +313,7 @@ def parser() -> argparse.ArgumentParser:
     add("--style", default="plain", choices=("plain", "2017"), help="snapshot name format; 2017 is the legacy API's")
     add("--index", dest="indices", action="append", default=[], metavar="PATTERN", help="indices to save (repeatable)")
     add("--only-repository", action="store_true", help="verify the repository and take no snapshot")
+    add("--cluster-id", default="", metavar="UUID", help="fail if the host is another cluster")
     add("--label", default="", help="suffix of the snapshot name (default: the schedule name)")
     add(
         "--volume",

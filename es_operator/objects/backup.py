@@ -18,7 +18,6 @@ from common.snapshot.arguments import (
 )
 from common.snapshot.job_pods import inherited_patch, with_container_user
 from common.snapshot.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, build_job, cron_job_name, job_name
-from common.snapshot.lineage.model import decode_ancestry
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names
 from common.workload.assigned_uids import without_fixed_ids
@@ -39,7 +38,7 @@ from es_operator.observation.backup import (
     SnapshotJobSpec,
 )
 from es_operator.observation.cluster import Observation
-from es_operator.observation.initial_restore import initial_restore
+from es_operator.observation.initial_restore import restored_ancestry
 from es_operator.observation.repositories import key_source
 
 SNAPSHOT_APPLICATION = "elasticsearch-snapshot"
@@ -197,10 +196,12 @@ def job_target(observed: Observation) -> JobTarget:
 
 
 def _lineage_options(observed: Observation) -> dict[str, object]:
-    record = initial_restore(observed)
-    ancestry = decode_ancestry(record.ancestry) if record is not None else None
     volumes = [json.dumps(volume) for volume in grown_volumes(observed).items()]
-    return {**lineage_options(observed.meta.annotations, ancestry), "volume": volumes}
+    return {
+        **lineage_options(observed.meta.annotations, restored_ancestry(observed)),
+        "volume": volumes,
+        "cluster-id": observed.current_uuid or None,
+    }
 
 
 def job_pod_template(hub: ElasticsearchClusterSpec) -> Mapping[str, object]:

@@ -48,6 +48,8 @@ def config_map(
     if bootstrap.restart:
         data[state.RESTART_KEY] = bootstrap.restart
     data[state.UUID_KEY] = observed.cluster_uuid
+    if observed.current_uuid != observed.cluster_uuid:
+        data[state.CURRENT_UUID_KEY] = observed.current_uuid
     data |= state.encode_tls_config(observed.tls.config, state.TLS_KEY)
     data |= state.encode_initial_restore(initial_restore(observed), state.INITIAL_RESTORE_KEY)
     if observed.takeover_record is not None:

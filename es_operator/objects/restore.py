@@ -106,7 +106,7 @@ def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, 
         "patience": DRILL_STARTUP_SECONDS,
         "drill": True,
         "path-style": to.path_style,
-        **_source_options(observed.cluster_uuid if to.prefix else "", observed.hub.snapshots),
+        **_source_options(observed.current_uuid if to.prefix else "", observed.hub.snapshots),
     }
     run = job_template(local, "restore", without_empty(options), {SCHEDULE_LABEL: schedule.name}, to)
     run = replace(run, more=_drill_node(observed, release))

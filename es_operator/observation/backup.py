@@ -49,7 +49,7 @@ class JobTarget(Struct, frozen=True, kw_only=True):
     discovery_host: str = ""
     """That Service is headless, so it leads to the HTTP port of the masters while the cluster is closed to clients."""
     lineage: Mapping[str, object] = {}
-    """The options that tell a snapshot Job where the data came from, and how large its volumes are."""
+    """The options that tell a snapshot Job which data to expect, where it came from, and how large its volumes are."""
 
 
 class SnapshotJobSpec(Struct, frozen=True, kw_only=True):

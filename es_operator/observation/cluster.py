@@ -167,6 +167,13 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
         record = self.surviving_record
         return (record.cluster_uuid if record else "") or self.reported_uuid or existing
 
+    @property
+    def current_uuid(self) -> str:
+        """The UUID that the nodes last reported. `cluster_uuid` stays the first one."""
+        if self.cluster is not None and self.cluster.formed:
+            return self.cluster.uuid
+        return (self.record.current_uuid if self.record is not None else "") or self.cluster_uuid
+
     @cached_property
     def leaving(self) -> tuple[str, ...]:
         """The nodes that a scale-down removes, in removal order: highest ordinal first."""

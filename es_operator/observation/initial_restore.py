@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.snapshot.lineage.model import Ancestry, decode_ancestry
 from es_operator.observation.cluster import Observation
 from es_operator.observation.state import INITIAL_RESTORE_ANNOTATION, InitialRestore, decode_initial_restore
 
@@ -35,6 +36,12 @@ def is_closed(observed: Observation) -> bool:
     """Whether clients, schedules and declared configuration must not reach the cluster yet."""
     record = initial_restore(observed)
     return record is not None and record.pending
+
+
+def restored_ancestry(observed: Observation) -> Ancestry | None:
+    """Return whose data the initial restore has brought, once it has."""
+    record = initial_restore(observed)
+    return decode_ancestry(record.ancestry) if record is not None else None
 
 
 def _is_requested(observed: Observation) -> bool:

@@ -19,6 +19,7 @@ ABANDONED_MASTERS_KEY = "given-up-masters"
 TAKEOVER_KEY = "takeover"
 KEPT_SETTINGS_KEY = "kept-settings"
 SUSPENDED_KEY, RESTART_KEY = "bootstrap-suspended", "bootstrap-restart"
+CURRENT_UUID_KEY = "current-uuid"
 INITIAL_RESTORE_KEY = "initial-restore"
 INITIAL_RESTORE_ANNOTATION = "triad.dev/initial-restore"
 """The copy of that ConfigMap entry on the PVCs."""
@@ -127,6 +128,8 @@ class ClusterRecord(Struct, frozen=True):
     kept_settings: dict[str, KeptSettings] = field(default_factory=dict)
     """By node group, for a workload that is recreated."""
     initial_restore: InitialRestore | None = None
+    current_uuid: str = ""
+    """Set only if the nodes have formed another cluster since, as after `elasticsearch-node unsafe-bootstrap`."""
 
 
 def decode_kept_settings(data: Mapping[str, str]) -> dict[str, KeptSettings]:

@@ -136,6 +136,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
         initial_masters=tuple(filter(None, data.get(state.INITIAL_MASTERS_KEY, "").split(","))),
         given_up=tuple(filter(None, data.get(state.ABANDONED_MASTERS_KEY, "").split(","))),
         cluster_uuid=data.get(state.UUID_KEY, ""),
+        current_uuid=data.get(state.CURRENT_UUID_KEY, ""),
         version=parse_version(data.get(state.VERSION_KEY, "")),
         image=data.get(state.IMAGE_KEY, ""),
         files={key: text for key, text in data.items() if key.endswith(".yml")},

@@ -3,6 +3,7 @@
 import msgspec
 
 from common.control.condition import timestamp
+from common.snapshot.lineage.model import Ancestry, Fork, encode_ancestry
 from common.testing.kubernetes.pods import ProcessExit
 from es_operator.jobs.repository import CONNECT_TIMEOUT_SECONDS
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
@@ -11,6 +12,7 @@ from es_operator.observation.restore import RestoreResult
 
 TRANSFER_SECONDS = 30.0
 RETRY_SECONDS = 10.0
+ARCHIVED = Ancestry(forks=(Fork(("archived",), "2019-01-01T00:00:00Z"),))
 PRIVATE = "private"
 """The name of a bucket with its own CA, and of its Secret."""
 
@@ -61,7 +63,9 @@ def _restore(nodes, pod):
     shard = nodes.create_index(pod.name)
     yield RETRY_SECONDS
     yield from _transfer(nodes, [shard])
-    return _encoded(RestoreResult(key="archived", indices=1))
+    return _encoded(
+        RestoreResult(key="archived", indices=1, ancestry=pod.option("ancestry") or encode_ancestry(ARCHIVED))
+    )
 
 
 def _failure(reason, message, code=2):

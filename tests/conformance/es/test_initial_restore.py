@@ -120,6 +120,13 @@ def test_only_the_annotation_of_this_resource_opens_it_without_its_data(scenario
     assert not snapshot_option(scenario, "ancestry")
 
 
+def test_named_snapshot_that_stayed_in_git_reports_the_newer_backups(scenario):
+    scenario.user.manifest["spec"]["restoreFrom"] = {"key": "archived"}
+    scenario.user.submit()
+    scenario.settle()
+    assert condition_of(scenario.user.cluster, "EarlierBackupsIgnored")["reason"] == "BackupsLeftOut"
+
+
 def test_declared_configuration_waits(scenario):
     fail_restore(scenario)
     kind = v1_config.KIND.resource

@@ -28,6 +28,7 @@ from es_operator.jobs.backup import (
 from es_operator.jobs.repository import SNAPSHOT_FAILED, repository_settings
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 from tests.support.es.snapshot_api import Elasticsearch
+from tests.support.storages import volume
 
 OWNER = Owner(uid="u-1", namespace="ns", name="c", cluster_id="c-1")
 
@@ -114,6 +115,20 @@ async def test_path_of_another_cluster_is_rejected_before_registration(
     with pytest.raises(Failure, match=r"ns/c/u-1 is not for c-2"):
         await program.run_backup(make_request(place=BucketConfig(bucket="backups", credentials="/keys")))
     assert es.log == []
+
+
+async def test_job_of_a_deleted_cluster_does_not_save_its_replacement(monkeypatch, tmp_path):
+    es = Elasticsearch("default")
+
+    @asynccontextmanager
+    async def replacement(*_):
+        yield SnapshotClient(es, Version(8, 19, 0)), "c-2"
+
+    monkeypatch.setattr(program, "connect_when_ready", replacement)
+    with pytest.raises(Failure, match="WrongCluster"):
+        await program.run_backup(make_request(place=volume(tmp_path / "backups"), cluster_id="c-1"))
+    assert not es.log
+    assert not list((tmp_path / "backups").iterdir())
 
 
 async def test_missing_plugin_is_a_permanent_failure() -> None:

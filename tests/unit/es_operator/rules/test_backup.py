@@ -17,7 +17,7 @@ from es_operator.observation.backup import BackupObservation
 from es_operator.observation.cluster import Observation
 from es_operator.observation.state import KeyOrigin, KeystoreState
 from es_operator.rules.backup import pre_upgrade_snapshot
-from tests.support.es.observations import NOW, new, replaced, running, spec_of
+from tests.support.es.observations import NOW, new, replaced, running, spec_of, with_cluster
 
 KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": KeyOrigin(version="1", client="s3-a1")})
 
@@ -76,6 +76,16 @@ def test_repository_is_verified_as_soon_as_the_cluster_responds() -> None:
     assert set(made(analyze(replaced(observed, keystore=other_keys)), "Job")) != {name}, (
         "new credentials are verified again"
     )
+
+
+def test_schedule_follows_a_cluster_that_was_bootstrapped_again() -> None:
+    observed = with_cluster(cluster(schedule()), uuid="second")
+    recorded = made(analyze(observed), "ConfigMap")["c-es-config"]["data"]["current-uuid"]
+    unreachable = replaced(
+        observed, cluster=None, record=msgspec.structs.replace(observed.record, current_uuid=recorded)
+    )
+    for state in (observed, unreachable):
+        assert "--cluster-id=second" in arguments(made(analyze(state), "CronJob")["c-es-snapshot-hourly"])
 
 
 def test_each_destination_is_verified_once() -> None:

@@ -14,6 +14,8 @@ from common.snapshot.lineage.graph import Cluster, Descent, Lineage
 from common.snapshot.lineage.model import Ancestry, Branch, Inventory
 from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 
+MAX_CLOCK_SKEW_SECONDS = 60
+
 
 class Action(Enum):
     """What the cluster does."""
@@ -86,7 +88,9 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
         unusable = tuple(_newest_source(lineage, tip, read) for tip in tips)
         if intent.follows and not (unusable and intent.promote):
             return Decision(action=Action.FOLLOW, left_out=unusable)
-        return Decision(action=Action.WAIT if lineage.backups else Action.START_EMPTY, left_out=unusable)
+        if lineage.backups:
+            return Decision(action=Action.WAIT, left_out=unusable)
+        return _without_backups(lineage, intent)
 
     others = [tip for tip in tips if tip != head and not all(backup.empty for backup in lineage.backups_of(tip))]
     sources = tuple(_line(lineage, head, read))
@@ -128,6 +132,15 @@ def pieces(sources: Sequence[Source], backups: Sequence[StoredSnapshot]) -> list
     return assemble(newest_first(b for b in usable if any(source.includes(b) for source in sources)))
 
 
+def _without_backups(lineage: Lineage, intent: Intent) -> Decision:
+    """A lifecycle rule can delete the backups of a superseded cluster, whose standby still takes the writes."""
+    promotion = next((branch for branch in lineage.branches if branch.ancestry.promoted), None)
+    ignored = {intent.ignored_promotion, *(branch.ignored_promotion for branch in lineage.branches)}
+    if promotion is None or promotion.ancestry.time in ignored:
+        return Decision(action=Action.START_EMPTY)
+    return Decision(action=Action.WAIT, promotion=promotion)
+
+
 def _tips(lineage: Lineage, backups: Sequence[StoredSnapshot]) -> list[Cluster]:
     """Return the clusters with backups that no descendant has replaced, the most recently active first."""
     writers = dict.fromkeys(backup.writer for backup in newest_first(backups) if not backup.safety)
@@ -137,18 +150,28 @@ def _tips(lineage: Lineage, backups: Sequence[StoredSnapshot]) -> list[Cluster]:
         for cluster in clusters
         if select(lineage.backups_of(cluster), LATEST) is not None
         for ancestor, descent in lineage.ancestors(cluster).items()
-        if _replaces(lineage.backups_of(cluster), lineage.backups_of(ancestor), descent)
+        if _replaces(lineage, cluster, ancestor, descent)
     }
     return [cluster for cluster in clusters if cluster not in replaced] or clusters[:1]
 
 
-def _replaces(own: Sequence[StoredSnapshot], theirs: Sequence[StoredSnapshot], descent: Descent) -> bool:
+def _replaces(lineage: Lineage, cluster: Cluster, ancestor: Cluster, descent: Descent) -> bool:
     """Whether a cluster has a backup with an ancestor's data, and the ancestor has taken no writes since."""
+    own = lineage.backups_of(cluster)
+    theirs = lineage.backups_of(ancestor)
     if not theirs:
         return True
     if own[0].taken < theirs[0].taken and own[0].taken < descent.time:
         return False  # it was restored in place, and lost before its next backup
-    is_idle = bool(descent.fork.revision) and theirs[0].revision == descent.fork.revision
+    if own[0].taken < descent.time and ancestor not in lineage.ancestors(
+        cluster, own[0].taken + MAX_CLOCK_SKEW_SECONDS
+    ):
+        return False  # likewise, and its backups have unrelated data
+    if not descent.time and all(backup.empty for backup in own):
+        return False  # an owner marker also names a successor that gave up its restore
+    # Without a promotion, an ancestor that still stores backups is the original, and this is a copy.
+    was_promoted = lineage.last_promotion(cluster) > lineage.last_promotion(ancestor)
+    is_idle = was_promoted and bool(descent.fork.revision) and theirs[0].revision == descent.fork.revision
     return is_idle or theirs[0].taken <= max(descent.time or own[-1].taken, epoch(descent.fork.until))
 
 
@@ -163,10 +186,12 @@ def _select(lineage: Lineage, intent: Intent, tips: Sequence[Cluster], read: Map
         return _newest(lineage, tips)
     followed = _newest(lineage, _tips(lineage, read[intent.follows].backups))
     if followed is None:
-        return _newest(lineage, [tip for tip in tips if lineage.ancestors(tip) and lineage.superseding(tip) is None])
-    if followed in tips:
-        return followed
-    return _newest(lineage, [tip for tip in tips if followed in lineage.ancestors(tip)]) or followed
+        promoted = [tip for tip in tips if lineage.last_promotion(tip) and lineage.superseding(tip) is None]
+        return _newest(lineage, promoted)
+    heirs = [tip for tip in tips if followed in lineage.ancestors(tip)]
+    if followed not in tips:
+        return _newest(lineage, heirs) or followed
+    return followed if lineage.superseding(followed) is None else _newest(lineage, [followed, *heirs])
 
 
 def _newest(lineage: Lineage, clusters: Sequence[Cluster]) -> Cluster | None:
@@ -195,7 +220,15 @@ def _sources(lineage: Lineage, cluster: Cluster, until: str, read: Mapping[str, 
         for prefix in dict.fromkeys(backup.prefix for backup in applying):
             if newest := select((backup for backup in applying if backup.prefix == prefix), LATEST):
                 sources.append(Source(destination=name, newest=newest, ids=cluster, until=until))
-    return sorted(sources, key=lambda source: (not source.newest.empty, source.newest.taken), reverse=True)
+    by_time = sorted(sources, key=lambda source: (not source.newest.empty, source.newest.taken), reverse=True)
+    return sorted(by_time, key=lambda source: _revisions_ahead(source.newest, by_time[0].newest), reverse=True)
+
+
+def _revisions_ahead(backup: StoredSnapshot, newest: StoredSnapshot) -> int:
+    """Different nodes record the times, so the revision decides between backups of about the same time."""
+    if backup.cluster_id != newest.cluster_id or newest.taken - backup.taken > MAX_CLOCK_SKEW_SECONDS:
+        return 0
+    return max(0, (backup.revision or 0) - (newest.revision or 0))
 
 
 def _newest_source(lineage: Lineage, cluster: Cluster, read: Mapping[str, Inventory]) -> Source:

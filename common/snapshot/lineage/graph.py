@@ -6,8 +6,9 @@ IDs shows that they are the same cluster. Within a cluster, the later backup is 
 
 from __future__ import annotations
 
+import math
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -38,7 +39,7 @@ class Lineage:
         """Link the IDs in the inventories, and those of further `owners`."""
         self.backups = newest_first(backup for inventory in inventories for backup in inventory.backups)
         records = dict.fromkeys(branch for inventory in inventories for branch in inventory.branches)
-        named = [self._identify(branch, records) for branch in records]
+        named = [self._identify(branch, inventories) for branch in records]
         self.branches = sorted(named, key=lambda branch: epoch(branch.ancestry.time), reverse=True)
         self._clusters: dict[str, Cluster] = {}
         known = (*owners, *(backup.writer for backup in self.backups), *(branch.owner for branch in self.branches))
@@ -76,10 +77,10 @@ class Lineage:
         """Return a cluster's backups, newest first."""
         return self._backups[cluster]
 
-    def ancestors(self, cluster: Cluster) -> dict[Cluster, Descent]:
-        """Return the clusters whose data this one has received, the nearest first."""
+    def ancestors(self, cluster: Cluster, until: float = math.inf) -> dict[Cluster, Descent]:
+        """Return the clusters whose data this one had received by a time, the nearest first."""
         found: dict[Cluster, Descent] = {}
-        pending = [(ancestry, epoch(ancestry.time)) for ancestry in self._ancestries[cluster]]
+        pending = [(one, epoch(one.time)) for one in self._ancestries[cluster] if epoch(one.time) <= until]
         for ancestry, time in pending:
             for fork in ancestry.forks:
                 ancestor = self.cluster(*fork.ids)
@@ -106,7 +107,7 @@ class Lineage:
         line = {cluster, *self.ancestors(cluster)}
         if last is None or self.cluster_of(last.owner) in line:
             return None
-        if epoch(self._last_promotion(cluster)) > epoch(last.ancestry.time):
+        if epoch(self.last_promotion(cluster)) > epoch(last.ancestry.time):
             return None
         ignored = (branch.ignored_promotion for branch in self.branches if self.cluster_of(branch.owner) in line)
         return None if last.ancestry.time in ignored else last
@@ -117,26 +118,30 @@ class Lineage:
         uids = dict.fromkeys(owner.uid for owner in (backup.writer, *self._owners) if owner.uid in parent)
         nearest = Fork(tuple(uids or sorted(parent))[:MAX_UIDS], backup.time, backup.revision or 0)
         earlier = tuple(descent.fork for descent in self.ancestors(parent).values())
-        inherited = Ancestry(forks=earlier, earlier_promotion=self._last_promotion(parent))
+        inherited = Ancestry(forks=earlier, earlier_promotion=self.last_promotion(parent))
         return Ancestry(forks=(nearest,), time=now).after(inherited)
 
-    def _last_promotion(self, cluster: Cluster) -> str:
+    def last_promotion(self, cluster: Cluster) -> str:
+        """Return the time of the last promotion that led to a cluster's data, or an empty string."""
         return max((ancestry.last_promotion for ancestry in self._ancestries[cluster]), default="")
 
     def _link(self, ids: Iterable[str]) -> None:
         cluster = self.cluster(*ids)
         self._clusters.update(dict.fromkeys(cluster, cluster))
 
-    def _identify(self, branch: Branch, records: Iterable[Branch]) -> Branch:
+    def _identify(self, branch: Branch, inventories: Sequence[Inventory]) -> Branch:
         """Give a record without a UID that of the same promotion, or of the next backup under its name."""
         if branch.owner.uid:
             return branch
         time = branch.ancestry.time
+        records = (record for inventory in inventories for record in inventory.branches)
         twins = (record.owner for record in records if record.ancestry.promoted and record.ancestry.time == time)
         parent = {one for fork in branch.ancestry.forks for one in fork.ids}
-        later = (
-            b.writer for b in reversed(self.backups) if epoch(b.time) >= epoch(time) and b.cluster_id not in parent
-        )
+        # The record is in the prefix of the primary, whose namespace and name the standby may share.
+        parent.update(b.owner_uid for found in inventories if branch in found.branches for b in found.backups)
+        revision = max((fork.revision for fork in branch.ancestry.forks), default=0)
+        others = (b for b in reversed(self.backups) if parent.isdisjoint((b.owner_uid, b.cluster_id)))
+        later = (b.writer for b in others if b.taken >= epoch(time) and (b.revision is None or b.revision >= revision))
         namesakes = (owner for owner in (*twins, *later) if owner.uid and str(owner) == str(branch.owner))
         return replace(branch, owner=next(namesakes, replace(branch.owner, uid=f"{branch.owner}@{time}")))
 

@@ -87,3 +87,58 @@ def test_running_cluster_gets_its_own_latest_backup_and_not_that_of_its_copy():
     inventory = holding(backup("a", 1), branch("b", 2, "a", 1), backup("b", 3))
     assert latest(inventory, "a").sources[0].newest.name == "a-1"
     assert latest(inventory, "new").sources[0].newest.name == "b-3"
+
+
+def test_late_write_to_the_old_primary_does_not_make_its_promoted_standby_follow_again():
+    own = (PROMOTION, backup("b", 9))
+    followed = [backup("a", 3, revision=8)]
+    assert answer(*own, followed=followed) == (Action.WAIT, "b-9", ["a-3"])
+    assert answer(*own, followed=followed, chosen="b")[0] is Action.RESTORE
+    assert answer(*own, followed=followed, chosen="a")[0] is Action.FOLLOW
+
+
+def test_copy_does_not_replace_an_idle_original_that_still_stores_backups():
+    copy = (branch("b", 2, "a", 1, revision=7), backup("b", 3))
+    original = [backup("a", 9, revision=7)]
+    assert answer(*copy, followed=original) == (Action.FOLLOW, "a-9", ["b-3"])
+    assert answer(*copy, *original)[1:] == ("a-9", ["b-3"])
+
+
+def test_failback_from_a_prefix_without_backups_does_not_start_the_old_primary():
+    assert answer(branch("b", 2, "a", 1), backup("b", 3), followed=[]) == (Action.FOLLOW, "", ["b-3"])
+    assert answer(PROMOTION, backup("b", 3), followed=[]) == (Action.RESTORE, "b-3", [])
+
+
+def test_superseded_primary_does_not_start_empty_when_its_backups_expire():
+    assert answer(PROMOTION)[0] is Action.WAIT
+    assert answer(PROMOTION, ignored_promotion=at(2))[0] is Action.START_EMPTY
+    assert answer(PROMOTION, Branch(owner=owner("a"), ignored_promotion=at(2)))[0] is Action.START_EMPTY
+
+
+def test_promotion_of_a_namesake_is_not_credited_to_the_recovered_primary():
+    released = replace(PROMOTION, owner=owner(""))
+    primary = (backup("a", 1), released, branch("c", 3, "a", 1), backup("c", 4))
+    assert answer(*primary)[0] is Action.WAIT
+
+
+def test_promotion_is_not_credited_to_a_standby_that_started_empty_afterwards():
+    released = replace(PROMOTION, owner=owner("", "dr"))
+    found = answer(backup("b", 3, owner="ns/dr", revision=2), followed=[backup("a", 1), released])
+    assert found == (Action.FOLLOW, "a-1", ["b-3"])
+
+
+def test_empty_cluster_in_a_released_marker_does_not_replace_its_predecessor():
+    derived = derived_branches(OwnerRecord(uid="b", predecessors=("a",)))
+    assert answer(backup("a", 1), backup("b", 2, empty=True), *derived) == (Action.RESTORE, "a-1", [])
+
+
+def test_backup_from_before_a_restore_in_place_does_not_hide_the_restored_one():
+    assert answer(backup("a", 1), backup("b", 2), branch("b", 3, "a", 1)) == (Action.RESTORE, "b-2", ["a-1"])
+
+
+@pytest.mark.parametrize(("time", "destination"), [("00:00", "stream"), ("00:05", "stream"), ("30:00", "snapshots")])
+def test_revision_decides_between_backups_that_clocks_cannot_order(time, destination):
+    snapshot = replace(backup("a", 1, cluster_id="1", revision=7), time=f"2026-01-01T01:{time}Z")
+    stream = backup("a", 1, cluster_id="1", revision=9, name="", timeline="t")
+    decision = decide(Intent(), {"snapshots": holding(snapshot), "stream": holding(stream)})
+    assert decision.sources[0].destination == destination

@@ -5,11 +5,14 @@ from __future__ import annotations
 import base64
 import zlib
 from collections import defaultdict
+from collections.abc import Sequence
+from functools import partial
 
 import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
+from common.snapshot.coverage import assemble
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Branch, Inventory
 from common.snapshot.listing import COMPLETE, LATEST, StoredSnapshot, newest_first, select
@@ -28,8 +31,11 @@ def summarize(inventory: Inventory) -> Inventory:
         streams = [backup for backup in group if backup.timeline]
         # Every shard gets the same size of volume, so the largest counts.
         shards = {backup.shard: backup for backup in reversed(complete) if backup.name}.values()
-        size = max((backup.size or 0 for backup in shards), default=0)
-        volume_bytes = max((backup.volume_bytes for backup in shards), default=0)
+        # After the loss of a disk, an older snapshot has the history.
+        series = (backup for backup in complete if backup.shard is not None)
+        needed = (*shards, *(piece.backup for piece in assemble(series)))
+        size = max((backup.size or 0 for backup in needed), default=0)
+        volume_bytes = max((backup.volume_bytes for backup in needed), default=0)
         for backup in filter(None, (group[0], select(group, LATEST), *streams[:1], *complete[-1:], group[-1])):
             brief = replace(backup, key="", coverage=None, indices=(), samples_from="", samples_until="")
             kept.append(replace(brief, size=size, volume_bytes=volume_bytes))
@@ -40,15 +46,23 @@ def pack(inventory: Inventory) -> tuple[str, str]:
     """Return the summary as text, and the time of the newest backup that had to be dropped for it to fit, if any."""
     summary = summarize(_without_shard_ids(inventory))
     dropped = ""
+    indispensable = select(summary.backups, LATEST)
     while len(text := base64.b85encode(zlib.compress(msgspec.json.encode(summary), 9))) > MAX_SUMMARY_BYTES:
-        backups = newest_first(summary.backups)
-        branches = sorted(summary.branches, key=lambda branch: epoch(branch.ancestry.time), reverse=True)
-        if branches and (len(backups) <= 1 or epoch(branches[-1].ancestry.time) < backups[-1].taken):
+        backups = sorted(newest_first(summary.backups), key=lambda backup: backup != indispensable)
+        branches = sorted(summary.branches, key=partial(_relevant_at, backups), reverse=True)
+        if branches and (len(backups) <= 1 or _relevant_at(backups, branches[-1]) < backups[-1].taken):
             summary = replace(summary, branches=tuple(branches[:-1]))
         else:
             dropped = backups[-1].time
             summary = replace(summary, backups=tuple(backups[:-1]))
     return text.decode(), dropped
+
+
+def _relevant_at(backups: Sequence[StoredSnapshot], branch: Branch) -> float:
+    """A record without a time, such as that of a former UID, is as recent as the backups under its UIDs."""
+    uids = (branch.owner.uid, *branch.former_uids)
+    times = (backup.taken for backup in backups if backup.owner_uid in uids)
+    return epoch(branch.ancestry.time) or max(times, default=0.0)
 
 
 def unpack(text: str) -> Inventory | None:

@@ -4,6 +4,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import timestamp
+from common.snapshot.coverage import Coverage, Part
 from common.snapshot.lineage.decision import Action, latest
 from common.snapshot.lineage.model import Branch
 from common.snapshot.list_program import search_result
@@ -40,3 +41,27 @@ def test_shards_of_a_recreated_server_stay_one_cluster_with_the_largest_size():
     decision = latest(result.inventory)
     assert (result.omitted_until, decision.left_out) == ("", ())
     assert decision.sources[0].newest.size == 299
+
+
+def test_size_is_that_of_the_backup_with_the_history_after_a_disk_was_lost():
+    def shard(hour, start, size):
+        coverage = Coverage(parts=(Part("shard-0", ((start, hour),)),))
+        return backup("a", hour, shard=0, coverage=coverage, size=size, volume_bytes=2 * size)
+
+    result = search_result(holding(shard(4, 0, 900), shard(5, 0, 500), shard(7, 6, 1)), "ns/db")
+    newest = latest(result.inventory).sources[0].newest
+    assert (newest.size, newest.volume_bytes) == (500, 1000)
+
+
+def test_overfull_summary_keeps_the_former_uid_of_the_newest_cluster():
+    old = [backup(uid(number), 1) for number in range(150)]
+    link = Branch(owner=owner("recreated"), former_uids=("first",))
+    result = search_result(holding(*old, backup("first", 2), backup("recreated", 3), link), "ns/db")
+    assert result.omitted_until
+    assert latest(result.inventory).sources[0].ids == {"first", "recreated"}
+
+
+def test_overfull_summary_keeps_the_only_backup_with_data():
+    empty = [backup(uid(number), 2, empty=True) for number in range(150)]
+    result = search_result(holding(backup("a", 1), *empty), "ns/db")
+    assert latest(result.inventory).sources[0].newest.name == "a-1"

@@ -182,6 +182,8 @@ def _search(observed: ClusterObservation, start: search.Origin) -> search.Backup
     restored = origin.recorded(observed)
     if start == "data" and reported is None and restored is not None and restored.left_out:
         return replace(found, reported=Condition(search.CONDITION, "True", search.LEFT_OUT, restored.left_out))
+    if start == "data" and restored is not None:
+        return replace(found, ancestry=restored.ancestry, recent=found.recent or observed.restore is not None)
     if start != "empty":
         return found
     if reported is not None and reported.reason == search.SELECTED:  # the user has given up that restore

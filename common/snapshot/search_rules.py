@@ -6,7 +6,6 @@ from collections.abc import Sequence
 
 import msgspec
 
-from common.control.condition import epoch
 from common.control.key import Key
 from common.control.outcome import REQUEUE_WAIT_SECONDS, format_names
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, SpecFinding, Step
@@ -54,12 +53,19 @@ def with_search(plan: Plan, search: BackupSearch, application: Application, orig
     awaited = origin == "optional" and not search.found_nothing
     condition = _condition(search, application, awaited=awaited, has_data=origin == "data" or search.inherits_data)
     searching = condition is not None and condition.status == "Unknown"
+    if awaited and search.decision.unreadable and _reports_left_out(search):
+        condition = search.reported  # the Jobs were deleted, and the restore may end before their replacements
     steps, delay = _search_steps(search, application, awaited=awaited) if searching else ((), None)
     # The Jobs hold the result until the status does.
     in_use = search.locations if searching or awaited or condition != search.reported else {}
     steps += tuple(_delete(search, name, "The search has finished") for name in search.jobs if name not in in_use)
     delay = min((due for due in (plan.requeue_after, delay) if due is not None), default=None)
     return _with_condition(msgspec.structs.replace(plan, steps=(*plan.steps, *steps), requeue_after=delay), condition)
+
+
+def _reports_left_out(search: BackupSearch) -> bool:
+    reported = search.reported
+    return reported is not None and reported.status == "True" and reported.reason == SELECTED
 
 
 def _with_condition(plan: Plan, condition: Condition | None) -> Plan:
@@ -86,7 +92,7 @@ def _condition(search: BackupSearch, application: Application, *, awaited: bool,
         if was_used or reported.reason == LEFT_OUT:
             return Condition(CONDITION, "True", LEFT_OUT, reported.message)
     if has_data:
-        return _HAS_DATA if dismissed else _newer_backups(search)
+        return _HAS_DATA if dismissed else _other_backups(search)
     if dismissed:
         return Condition(CONDITION, "False", "EarlierBackupsDismissed", f"{DISMISS_ANNOTATION} is set")
     if search.concluded or not search.locations:
@@ -94,7 +100,7 @@ def _condition(search: BackupSearch, application: Application, *, awaited: bool,
     return _progress(search) if search.decision.unreadable else _unused_backups(search, application)
 
 
-def _newer_backups(search: BackupSearch) -> Condition:
+def _other_backups(search: BackupSearch) -> Condition:
     """Check a restore from a named source. If that stays in Git, it brings back the same old data after each loss."""
     was_selected = search.reported is not None and search.reported.reason == SELECTED
     forks = search.ancestry.forks if search.ancestry is not None else ()
@@ -105,8 +111,8 @@ def _newer_backups(search: BackupSearch) -> Condition:
         return _progress(search)
     ancestors = {one for fork in forks for one in fork.ids}
     others = (source for source in (*decision.sources[:1], *decision.left_out) if source.ids.isdisjoint(ancestors))
-    if newer := [source for source in others if source.newest.taken > epoch(forks[0].until)]:
-        message = f"The cluster was restored from a backup of {forks[0].until}. {_left_out(search, newer)}"
+    if unused := [source for source in others if not source.newest.empty]:
+        message = f"The cluster was restored from a backup of {forks[0].until}. {_left_out(search, unused)}"
         return Condition(CONDITION, "True", LEFT_OUT, message)
     return _HAS_DATA
 

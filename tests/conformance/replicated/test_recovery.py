@@ -301,3 +301,15 @@ def test_the_move_of_a_single_member_is_not_taken_for_a_loss():
         scenario.request("move")
         scenario.finish()
         assert back_up(scenario)
+
+
+def test_a_named_snapshot_that_is_restored_again_does_not_hide_the_newer_backups():
+    with backed_up() as scenario:
+        source = {"optional": None, "destination": DESTINATION, "key": list(scenario.adapter.bucket)[-1]}
+        lose(scenario)
+        scenario.user.edit({"spec": {"restoreFrom": source}})
+        recover(scenario)
+        back_up(scenario)
+        lose(scenario)
+        submit(scenario)
+        assert earlier_backups(scenario) == ("True", "BackupsLeftOut")

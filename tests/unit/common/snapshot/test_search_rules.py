@@ -72,8 +72,10 @@ async def test_waiting_cluster_searches_again_and_keeps_its_reason(cluster):
     [
         ((backup("a", 1), backup("a", 2)), "NotStartedEmpty"),
         ((backup("a", 1), branch("b", 2, "a", 1), backup("b", 3)), "BackupsLeftOut"),
+        ((backup("b", 0),), "BackupsLeftOut"),
+        ((backup("b", 2, empty=True),), "NotStartedEmpty"),
     ],
-    ids=["first use", "applied again after a loss"],
+    ids=["first use", "applied again after a loss", "the source is newer", "no data"],
 )
 def test_named_source_does_not_hide_the_backups_of_the_cluster_that_it_filled_before(records, reason):
     location = Location("daily", Destination(bucket="backups"), "ns/db", {}, {}, JobSettings())
@@ -81,3 +83,13 @@ def test_named_source_does_not_hide_the_backups_of_the_cluster_that_it_filled_be
     search = BackupSearch(locations={"job": location}, jobs={"job": job}, ancestry=branch("c", 4, "a", 1).ancestry)
     (condition,) = with_search(Plan(), search, Application(package="db", reference="db"), "data").conditions
     assert condition.reason == reason
+
+
+async def test_data_that_is_left_out_stays_reported_if_the_search_job_is_deleted(cluster):
+    await cluster.search_ends(result(backup("a", 1), backup("b", 2)))
+    cluster.report()
+    for name in [name for name in cluster.objects if "-search-" in name]:
+        del cluster.objects[name]
+    await cluster.reconcile()
+    assert cluster.searches()
+    assert cluster.condition.status == "True"

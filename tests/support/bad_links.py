@@ -23,6 +23,7 @@ def assert_snapshot_and_restore_resume(etcd, config, folder, size, outage_second
             result = end(timeout=100 + 10 * outage_seconds)
             print(*command, f"sent {relay.request_bytes} and received {relay.response_bytes} bytes")
             assert (result["exit"], relay.outages) == (0, 1), result
+            assert relay.cuts >= size // CONNECTION_BYTES
             return result, relay
 
     result, upload = run("snapshot", endpoint=etcd.url, **OWNER)

@@ -7,20 +7,27 @@ import pytest
 
 from common.snapshot.retry import RETRY_VARIABLE
 from tests.support.bad_links import assert_snapshot_and_restore_resume
-from tests.support.servers import S3, Etcd
+from tests.support.minio import MinIO
+from tests.support.s3_fixtures import MinIOBucket
+from tests.support.servers import Etcd
 from tests.support.storages import Azurite, s3_destination
 
 
 @pytest.mark.timeout(1800)
-@pytest.mark.parametrize("kind", [S3, Azurite])
-def test_a_snapshot_and_its_restore_do_not_start_over(kind, tmp_path, monkeypatch):
+@pytest.mark.parametrize("provider", ["s3", "azure"])
+def test_a_snapshot_and_its_restore_do_not_start_over(provider, tmp_path, monkeypatch):
     monkeypatch.delenv(RETRY_VARIABLE)
     with ExitStack() as cleanup:
         cleanup.callback(shutil.rmtree, tmp_path)
-        etcd = Etcd(tmp_path)
-        storage = kind(tmp_path)
-        for server in (etcd, storage):
+
+        def started(server):
             cleanup.callback(server.stop)
             server.start()
-        config = s3_destination(storage) if kind is S3 else storage.destination()
+            return server
+
+        etcd = started(Etcd(tmp_path))
+        if provider == "s3":  # versitygw closes each connection after one part, before it can be cut
+            config = s3_destination(MinIOBucket(cleanup.enter_context(MinIO(tmp_path))))
+        else:
+            config = started(Azurite(tmp_path)).destination()
         assert_snapshot_and_restore_resume(etcd, config, tmp_path, size=1_000_000_000, outage_seconds=60)

@@ -31,7 +31,7 @@ from common.snapshot.copies.writer import CopyWriter
 from common.snapshot.failure import Failure
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Inventory
-from common.snapshot.listing import COMPLETE, StoredSnapshot, describe_manifest
+from common.snapshot.listing import ARCHIVED, COMPLETE, StoredSnapshot, describe_manifest
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from common.snapshot.object_lock import describe_locks
 from common.snapshot.parallel import MAX_SNAPSHOTS, in_parallel
@@ -152,7 +152,9 @@ class _SnapshotRun:
         for key, snapshot in self._originals.items():
             if key in self._verified:
                 copier.keys.add(key)
-            if snapshot.state != COMPLETE:
+            if snapshot.state == ARCHIVED:
+                yield Check(snapshot.name, "Skipped", "Not copied: the original is archived")
+            elif snapshot.state != COMPLETE:
                 yield Check(snapshot.name, "Failed", "Not copied: the original does not have the size in its manifest")
             elif key in self._verified:
                 copier.count(present=2)

@@ -56,7 +56,7 @@ def copy_timelines(copier: Copier) -> Iterator[Check]:
     source = StreamStore(copier.source, copier.prefix)
     target = StreamStore(copier.target, copier.target_prefix)
     copier.mirror(f"{copier.prefix}/{STREAM_FOLDER}promotions/")
-    records = {name: source.timeline(name) for name in source.timeline_ids()}
+    records = {name: source.timeline(name) for name in source.online_timeline_ids()}
     for name, record in records.items():
         if record is None and name in source.timeline_ids():
             yield Check(f"timeline {name}", "Failed", "Not copied: its record is unreadable")

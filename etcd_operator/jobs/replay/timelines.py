@@ -51,7 +51,7 @@ class StoredTimeline(Struct, frozen=True, kw_only=True):
 def read_timelines(store: StreamStore) -> list[StoredTimeline]:
     """Return the timelines, oldest first."""
     found = []
-    for record in store.timelines():
+    for record in filter(None, map(store.timeline, store.online_timeline_ids())):
         bases, runs = store.bases(record.id), contiguous_runs(store.segments(record.id))
         last = max([record.start_revision, *(base.revision for base in bases), *(run.last for run in runs)])
         windows = recoverable_windows(bases, runs)

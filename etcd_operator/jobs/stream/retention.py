@@ -28,7 +28,7 @@ def indispensable_base(store: StreamStore, scheduled: Sequence[Manifest]) -> set
 
     A new snapshot becomes a base only when the streamer has seen it. If it misses two, it has been turned off.
     """
-    for timeline in reversed(store.timeline_ids()):
+    for timeline in reversed(store.online_timeline_ids()):
         if bases := store.bases(timeline):
             newer = [manifest for manifest in scheduled if manifest.taken > bases[-1].manifest.taken]
             return {bases[-1].manifest.key} if len(newer) < 2 else set()

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from itertools import dropwhile
 from typing import TypeVar
 
 import msgspec
@@ -15,7 +16,7 @@ from msgspec import Struct
 from common.sdk import Failure, timestamp
 from common.snapshot.catalog import MAX_CONCURRENT_READS
 from common.snapshot.encryption import encrypt, key_suffix
-from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_LOCKED, OBJECT_MISSING
+from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_LOCKED, OBJECT_MISSING, Ignoring
 from common.snapshot.listing import RecoverableWindow
 from common.snapshot.manifest import Manifest
 from common.snapshot.storage import PART_BYTES, STREAM_FOLDER, Storage, StoredObject
@@ -115,6 +116,17 @@ class StreamStore:
     def timelines(self) -> list[Timeline]:
         """Return the timelines, oldest first."""
         return list(filter(None, map(self.timeline, self.timeline_ids())))
+
+    def online_timeline_ids(self) -> list[str]:
+        """Like `timeline_ids`, without the oldest ones whose records are archived. The newest is never left out."""
+        ids = self.timeline_ids()
+        return [*dropwhile(self._is_offline, ids[:-1]), *ids[-1:]]
+
+    def _is_offline(self, timeline: str) -> bool:
+        with Ignoring(OBJECT_ARCHIVED):
+            self.timeline(timeline)
+            return False
+        return True
 
     def timeline_key(self, timeline: str) -> str:
         """Return the key of a timeline's record."""

@@ -12,8 +12,9 @@ from common.snapshot.failure import Failure
 from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
 from common.snapshot.storage import BucketConfig
-from etcd_operator.jobs.stream.store import Base, StreamStore
-from tests.support.job_programs import Jobs
+from etcd_operator.jobs.replay.timelines import read_timelines
+from etcd_operator.jobs.stream.store import Base, StreamStore, Timeline
+from tests.support.job_programs import Jobs, failed_checks
 from tests.support.s3_fixtures import MinIOBucket
 from tests.support.storages import (
     ScriptedServer,
@@ -22,6 +23,7 @@ from tests.support.storages import (
     secret_folder,
     service_account_key,
     stored_keys,
+    volume,
 )
 from tests.unit.common.snapshot.test_catalog_retention import store as store_snapshot
 
@@ -74,6 +76,7 @@ def test_archived_records_of_an_earlier_release_stop_nothing_else(jobs, etcd):
     assert (result["deleted"], result["warning"].split(":")[0], old in result["warning"]) == (1, "ObjectArchived", True)
     assert jobs.run("restore", "choose")["chosen"]["key"] == new
     assert sorted(result for result, _ in jobs.verify().values()) == ["OK", "Skipped"]
+    assert failed_checks(jobs.copy(volume(jobs.folder / "copy"), jobs.prefix)) == []
     with pytest.raises(Failure, match=r"^PrefixTaken"):
         claim_prefix(open_storage(config), jobs.prefix, Owner(uid="other"))
 
@@ -141,3 +144,15 @@ def test_an_archived_base_record_costs_only_its_own_base(azurite):
     archive(config, [new], with_metadata=False)
     with pytest.raises(Failure, match=r"^ObjectArchived"):
         store.bases("1-a")
+
+
+def test_only_an_earlier_archived_timeline_is_left_out(jobs):
+    store = StreamStore(open_storage(jobs.config), jobs.prefix)
+    for name in ("1-a", "2-b"):
+        store.write_timeline(Timeline(id=name, cluster_id="c", start_revision=1, time="2026-01-01T00:00:00Z"))
+    archive(jobs.config, [store.timeline_key("1-a")], with_metadata=False)
+    assert [timeline.record.id for timeline in read_timelines(store)] == ["2-b"]
+    assert jobs.verify()["timeline 1-a"] == ("Skipped", "Its record is archived")
+    archive(jobs.config, [store.timeline_key("2-b")], with_metadata=False)
+    with pytest.raises(Failure, match=r"^ObjectArchived"):
+        read_timelines(store)

@@ -5,6 +5,9 @@ Each side announces itself before it looks for the other, so at least one of the
 - A writer stores its index, then reads the deletion records, and relies on no object that they name.
 - A collector stores its deletion record, then reads the indexes, and deletes no file that they name.
 
+A full bucket takes no record, so a collector then deletes unused files without one. A writer therefore also relies on
+no object that may have been unused, and avoids the keys of deleted ones.
+
 Every index counts, whatever its schedule and owner, and whether or not it has a readable manifest. So does the hold of
 a restore, which is a copy of the index.
 """
@@ -12,29 +15,29 @@ a restore, which is a copy of the index.
 from __future__ import annotations
 
 import logging
-import re
 import secrets
 import time
 from collections.abc import Callable, Sequence
 
 from common.sdk import Failure
 from common.snapshot.catalog import HOLD_SECONDS, HOLD_SUFFIX, expire_incomplete
-from common.snapshot.cleanup import as_warning, best_effort, snapshot_keys
-from common.snapshot.failure import OBJECT_MISSING, STORAGE_FULL, Ignoring
+from common.snapshot.cleanup import as_warning, best_effort
+from common.snapshot.failure import STORAGE_FULL, Ignoring
 from common.snapshot.storage import Storage
-from prom_operator.jobs.blocks.index import INDEX_SUFFIX, decode_index
 from prom_operator.jobs.blocks.store import (
     DELETION_PREFIX,
     DELETION_RECORD_SECONDS,
+    MAX_DELETION_SECONDS,
     StoredFile,
     blocks_prefix,
     deletion_records,
+    index_keys,
+    named_files,
     stored_files,
 )
 
 log = logging.getLogger(__name__)
 
-MAX_DELETION_SECONDS = 3600.0
 ABANDONED_SECONDS = 7 * 86400.0
 
 
@@ -56,11 +59,7 @@ def expire_abandoned(bucket: Storage, folder: str, now: float, longest: float = 
     """
     with best_effort(folder):
         listed = bucket.scan(f"{folder}/", recursive=False)
-        expire_incomplete(bucket, listed, _is_index(folder), now, max(longest, ABANDONED_SECONDS))
-
-
-def _is_index(folder: str) -> Callable[[str], bool]:
-    return snapshot_keys(folder, "[^/]*" + re.escape(INDEX_SUFFIX))
+        expire_incomplete(bucket, listed, index_keys(folder), now, max(longest, ABANDONED_SECONDS))
 
 
 def _collect(bucket: Storage, folder: str, clock: Callable[[], float]) -> None:
@@ -71,6 +70,8 @@ def _collect(bucket: Storage, folder: str, clock: Callable[[], float]) -> None:
     while unused and not _announce(bucket, record, unused):
         # A full bucket takes no index either. Make room with the largest file, and try again.
         for file in _unused(bucket, folder, [unused.pop()], started):
+            if clock() - started >= MAX_DELETION_SECONDS:
+                return
             bucket.delete_unless_locked(file.stored.key, started)
     if unused:
         log.info("Deleting unused block files", extra={"files": len(unused)})
@@ -100,14 +101,8 @@ def _unused(bucket: Storage, folder: str, files: list[StoredFile], now: float) -
         if not files:
             break
         for stored in list(bucket.scan(f"{folder}/", recursive=False)):
-            is_index = stored.key.endswith(suffix) and _is_index(folder)(stored.key.removesuffix(suffix))
+            is_index = stored.key.endswith(suffix) and index_keys(folder)(stored.key.removesuffix(suffix))
             if files and is_index and now - stored.modified < lifetime:
-                used = _named_files(bucket, stored.key)
+                used = named_files(bucket, stored.key)
                 files = [file for file in files if file.name not in used]
     return files
-
-
-def _named_files(bucket: Storage, key: str) -> set[str]:
-    with Ignoring(OBJECT_MISSING):
-        return {file.name for file in decode_index(key, bucket.read(key)).files}
-    return set()

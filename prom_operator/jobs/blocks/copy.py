@@ -41,7 +41,7 @@ class BlockCopy:
         read_index_body(copier.target, copier.manifest(manifest))
 
         source = BlockStore(copier.source, folder_of(manifest.key))
-        target = BlockStore.for_writing(copier.target, folder, time.time())
+        target = BlockStore.for_writing(copier.target, folder, index, time.time())
         pending = [file for file in index.files if not self._is_verified(folder, file, target.objects(file))]
         list(in_parallel(partial(self._copy_file, source, target), pending))
         require_files(copier.target, folder, index)

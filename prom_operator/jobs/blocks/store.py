@@ -7,22 +7,26 @@ another run is deleting it.
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import chain, count
 from typing import NamedTuple
 
 from common.sdk import Failure
+from common.snapshot.cleanup import snapshot_keys
 from common.snapshot.encryption import SUFFIX
-from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Ignoring
+from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_MISSING, Ignoring, Unavailable
+from common.snapshot.manifest import MANIFEST_SUFFIX
 from common.snapshot.storage import HashingStream, Storage, StoredObject
 from prom_operator.jobs.archive import BLOCK_NAME
-from prom_operator.jobs.blocks.index import BlockFile, BlockIndex, flat_path
+from prom_operator.jobs.blocks.index import INDEX_SUFFIX, BlockFile, BlockIndex, decode_index, flat_path
 
 BLOCKS_FOLDER = ".blocks"
 DELETION_PREFIX = "deleting."
 """Starts the name of a deletion record, which has the keys that a run may be deleting, one in each line."""
 DELETION_RECORD_SECONDS = 86400.0
 """How long a deletion record is in force. Its run stops deleting long before that."""
+MAX_DELETION_SECONDS = 3600.0
+"""For how long a run deletes files after it has found them unused."""
 _OBJECT_NAME = re.compile(
     rf"(?P<path>{BLOCK_NAME.pattern}-[^/]+)\.(?P<sha256>[0-9a-f]{{64}})\.(?P<key_id>[0-9a-f]{{16}})\.\d+(\.age)?"
 )
@@ -76,6 +80,41 @@ def deletion_records(bucket: Storage, folder: str) -> list[StoredObject]:
     return [record for record in bucket.scan(prefix) if re.fullmatch("[0-9a-f]{16}", record.key.removeprefix(prefix))]
 
 
+def index_keys(folder: str) -> Callable[[str], bool]:
+    """Return a test for the keys of the indexes in a shard's folder."""
+    return snapshot_keys(folder, "[^/]*" + re.escape(INDEX_SUFFIX))
+
+
+def named_files(bucket: Storage, key: str) -> set[str]:
+    """Return the names in an index or a hold; none if it was deleted. Raises Failure."""
+    with Ignoring(OBJECT_MISSING):
+        return {file.name for file in decode_index(key, bucket.read(key)).files}
+    return set()
+
+
+def _orphans(bucket: Storage, folder: str, listed: Sequence[StoredObject], files: list[StoredFile]) -> list[StoredFile]:
+    """Return the files that a collector which still runs may have found unused.
+
+    An index rules that out if it has a manifest, or is older than the file or than any such collector.
+    """
+    bucket_time = max((stored.modified for stored in listed), default=0.0)
+    keys = {stored.key for stored in listed}
+    is_index = index_keys(folder)
+    for stored in sorted(listed, key=lambda stored: stored.key, reverse=True):
+        if not files or not is_index(stored.key):
+            continue
+        try:
+            names = named_files(bucket, stored.key)
+        except Unavailable:
+            raise
+        except Failure:
+            continue  # at worst, its files are stored again
+        is_settled = stored.key + MANIFEST_SUFFIX in keys or bucket_time - stored.modified > 2 * MAX_DELETION_SECONDS
+        since = float("-inf") if is_settled else stored.modified
+        files = [file for file in files if file.name not in names or file.stored.modified < since]
+    return files
+
+
 class BlockStore:
     """The block files in a shard's folder, listed once at construction."""
 
@@ -84,6 +123,7 @@ class BlockStore:
         self.bucket = bucket
         self._prefix = blocks_prefix(folder)
         self._taken_keys = set(deleting)
+        self._first_generation = 0
         self._by_path: dict[str, list[StoredFile]] = {}
         for file in stored_files(bucket, folder):
             self._taken_keys.add(file.stored.key)
@@ -91,14 +131,23 @@ class BlockStore:
                 self._by_path.setdefault(file.path, []).append(file)
 
     @classmethod
-    def for_writing(cls, bucket: Storage, folder: str, now: float) -> BlockStore:
+    def for_writing(cls, bucket: Storage, folder: str, index: BlockIndex, now: float) -> BlockStore:
         """Return the files that no run is deleting. The caller's index must already be stored: see collect.py."""
         deleting: set[str] = set()
         for record in deletion_records(bucket, folder):
             if now - record.modified < DELETION_RECORD_SECONDS:
                 with Ignoring(OBJECT_MISSING):
                     deleting.update(bucket.read(record.key).decode(errors="replace").splitlines())
-        return cls(bucket, folder, deleting, online=True)
+        store = cls(bucket, folder, deleting, online=True)
+        listed = list(bucket.scan(f"{folder}/", recursive=False))
+        names = {file.name for file in index.files}
+        reused = [file for files in store._by_path.values() for file in files if file.name in names]
+        for orphan in _orphans(bucket, folder, listed, reused):
+            store._by_path[orphan.path].remove(orphan)
+        # A late deletion must not hit a new object. A file becomes unused only after a later manifest, or after hours.
+        commits = [stored.modified for stored in listed if stored.key.endswith(MANIFEST_SUFFIX)]
+        store._first_generation = int(max(commits, default=0) + now // 3600)
+        return store
 
     def known_sha256(self, path: str, size: int, key_id: str) -> str | None:
         """Return the digest under which a file that never changes is already stored."""
@@ -118,7 +167,7 @@ class BlockStore:
 
     def new_key(self, file: BlockFile, suffix: str) -> str:
         """Return the key for a file's next generation. Concurrent runs choose the same, so it is stored once."""
-        keys = (f"{self._prefix}{file.name}.{generation}{suffix}" for generation in count())
+        keys = (f"{self._prefix}{file.name}.{generation}{suffix}" for generation in count(self._first_generation))
         return next(key for key in keys if key not in self._taken_keys)
 
     def contents(self, file: BlockFile) -> Iterator[bytes]:

@@ -57,7 +57,7 @@ class BlockUpload:
             raise Failure(CHANGED, f"Another run has started {key} in the same second")
         self.uploaded_bytes = len(body)
 
-        store = BlockStore.for_writing(bucket, folder, moment)
+        store = BlockStore.for_writing(bucket, folder, index, moment)
         missing = store.missing(index)
         log.info("Uploading blocks", extra={"key": key, "files": len(missing), "bytes": sum(f.size for f in missing)})
         for file in missing:

@@ -7,7 +7,7 @@ import pytest
 from common.snapshot.backends.volume import Volume
 from common.snapshot.failure import Failure
 from prom_operator.jobs.blocks.collect import collect_blocks
-from tests.support.prom.snapshots import FOLDER, FakeServer, block_keys, restore, write_block
+from tests.support.prom.snapshots import FOLDER, FakeServer, block_keys, files_of, restore, write_block
 
 
 def compact(server):
@@ -91,3 +91,27 @@ def test_blocks_of_an_abandoned_run_expire(config, bucket, server, label):
     server.back_up(config, 1_000_000, count=1)
     assert block_keys(config) == block_keys(config, compacted)
     assert not unfinished.exists()
+
+
+@pytest.mark.parametrize("other_collector", [False, True])
+def test_run_that_overtakes_a_deletion_without_a_record_loses_no_file(
+    config, bucket, server, into, monkeypatch, other_collector
+):
+    def refuse(*_, **__):
+        raise Failure("StorageFull", "quota")
+
+    def delete_late(self, key):
+        monkeypatch.undo()
+        if other_collector:
+            collect_blocks(bucket, FOLDER)
+        server.back_up(config, 5, count=1)
+        self.delete(key)
+
+    bucket.delete(server.back_up(config, 4).taken.key)
+    for key in block_keys(config):
+        os.utime(f"{config.directory}/{key}", (0, 0))
+    monkeypatch.setattr(Volume, "write", refuse)
+    monkeypatch.setattr(Volume, "delete", delete_late)
+    assert collect_blocks(bucket, FOLDER) == ""
+    restore(config, into)
+    assert files_of(into) == files_of(server.data)

@@ -1,4 +1,5 @@
 import json
+import os
 
 import pytest
 from msgspec.structs import replace
@@ -92,3 +93,11 @@ def test_reader_that_knows_only_archives_finds_a_wrong_size_and_checksum(config,
     manifest = json.loads(bucket.read(f"{key}.json"))
     assert manifest["size"] != bucket.size(key)
     assert manifest["sha256"] == ""
+
+
+def test_files_that_an_old_unfinished_run_had_reused_are_not_stored_again(config, bucket, server):
+    index = server.back_up(config, 4).taken.key
+    bucket.delete(f"{index}.json")
+    for modified, key in enumerate((*block_keys(config), index)):
+        os.utime(f"{config.directory}/{key}", (modified, modified))
+    assert data_bytes(bucket, server.back_up(config, 5)) == 0

@@ -9,6 +9,7 @@ import sys
 import tarfile
 import time
 from contextlib import ExitStack
+from pathlib import Path
 from urllib.request import urlopen
 
 import msgspec
@@ -176,7 +177,8 @@ def test_shared_block_is_locked_as_long_as_its_newest_snapshot(minio, tmp_path):
     assert locked.delete_markers() == []
 
 
-def test_manual_restores_a_snapshot_without_triad(jobs, tmp_path):
+def test_manual_restores_a_snapshot_without_triad(jobs, tmp_path, monkeypatch):
+    monkeypatch.setenv("PATH", str(Path(sys.executable).parent), prepend=":")
     server = FakeServer(tmp_path / "server", (0, 2), (2, 4))
     server.back_up(jobs.config, 4, label="nightly")
     script = re.search(r"```bash\n(.*?)```", (ROOT / "docs/prometheus/snapshot-format.md").read_text(), re.DOTALL)[1]

@@ -14,14 +14,17 @@ from msgspec.structs import replace
 from common.control.condition import epoch
 from common.sdk import Failure, format_names, timestamp
 from common.snapshot.lineage.model import Ancestry, Fork, encode_ancestry
+from common.snapshot.restore import SKIP_INITIAL_RESTORE
 from es_operator.client.restore_target import delete_indices, read_inventory, stop_background_jobs
 from es_operator.client.snapshots import SnapshotClient, SnapshotInfo
 from es_operator.jobs import recovery, recovery_plan, safety
+from es_operator.jobs.aliases import remove_moved_aliases
 from es_operator.jobs.coverage import covered_snapshots
 from es_operator.jobs.ownership import owner_of
 from es_operator.jobs.recovery_plan import SnapshotPiece, describe, part_names
 from es_operator.jobs.restore_request import RestoreRequest
 from es_operator.jobs.restore_steps import (
+    INDEX_EXISTS,
     NOTHING_TO_RESTORE,
     TWO_WRITE_INDICES,
     fitting_lines,
@@ -57,6 +60,7 @@ async def recover(
         for name, source in zip(names, sources, strict=True):
             await register_source(snapshots, request, name, source)
             found[name] = await _usable_snapshots(snapshots, request, name, source)
+            await _require_new_cluster(snapshots, found[name])
         pieces, notes = _plan(request, found)
         return await _Assembly(snapshots, request, notes).run(pieces)
     finally:
@@ -76,6 +80,18 @@ async def _usable_snapshots(
     if source.until:
         found = [one for one in found if int(one.taken) <= epoch(source.until)]
     return [one for one in found if one.taken < request.cutoff and not one.snapshot.startswith(safety.PREFIX)]
+
+
+async def _require_new_cluster(snapshots: SnapshotClient, found: Sequence[SnapshotInfo]) -> None:
+    """New PVCs can bind to retained volumes, whose data is newer than the snapshots and must not be replaced."""
+    uuid = (await snapshots.request("GET", "/?filter_path=cluster_uuid")).get("cluster_uuid")
+    for snapshot in reversed(found):
+        if (owner := owner_of(snapshot)) is not None and owner.cluster_id == uuid:
+            raise Failure(
+                INDEX_EXISTS,
+                f"The cluster took {describe(snapshot)} itself, so its volumes already have its data. "
+                f"To open it with that data, set the annotation {SKIP_INITIAL_RESTORE} to its UID.",
+            )
 
 
 def _plan(request: RestoreRequest, found: Mapping[str, list[SnapshotInfo]]) -> tuple[list[SnapshotPiece], list[str]]:
@@ -112,6 +128,7 @@ class _Assembly:
                 log.info("Restored from a snapshot", extra={"snapshot": piece.backup.info.snapshot, "parts": restored})
                 parts.append(f"{format_names(restored)}: {describe(piece.backup.info)}")
         await recovery.require_started(self._snapshots, sorted(self._indices))
+        self._notes += await remove_moved_aliases(self._snapshots, pieces)
         if extra := sorted(filter(is_user_index, earlier.keys() - self._indices)):
             self._notes.append(f"{format_names(extra)}: not selected, but kept from an earlier attempt")
         skipped = fitting_lines([*self._notes, *self._skipped(pieces)], MAX_LIST_BYTES)
@@ -151,7 +168,7 @@ class _Assembly:
         system = {index for state in info.feature_states for index in state.indices}
         wanted = {name for name in part_names(piece) - system if is_selected(self._request.indices, name)}
         present = {index: name for index in earlier if (name := part_of(index, info.data_streams)) in wanted}
-        broken = {present[index] for index in await recovery.red_indices(self._snapshots, list(present))}
+        broken = {present[index] for index in await recovery.unrecoverable_indices(self._snapshots, list(present))}
         if broken:
             log.info("Deleting what an earlier attempt left incomplete", extra={"parts": sorted(broken)})
             await delete_indices(self._snapshots, sorted(broken), info.data_streams)

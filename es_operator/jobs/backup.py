@@ -225,9 +225,7 @@ async def _start_snapshot(
     if snapshots.version.api >= OLDEST_WITH_METADATA:
         live = await read_inventory(snapshots, features=False)
         metadata = {"owner": owner.uid, "cluster": owner.cluster_id, "schedule": request.schedule, "run": request.run}
-        body["metadata"] = with_scope(
-            metadata, request.indices, live, lost_indices(earlier, owner) - live.indices.keys()
-        )
+        body["metadata"] = with_scope(metadata, request.indices, live, lost_indices(earlier, owner, live))
     await retry_while_busy(lambda: snapshots.start(request.repository, name, body))
     return name
 

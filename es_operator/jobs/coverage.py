@@ -65,7 +65,7 @@ def with_scope(
     """
     scope = scope_of(patterns)
     scope += [f"-{name}" for name in _indirectly_excluded(scope, live)]
-    unsaved = [name for name in (*live.closed, *lost) if in_scope(data_stream_of(name) or name, scope)]
+    unsaved = [name for name in (*live.closed, *lost) if _is_requested(name, scope, live)]
     for recorded in ({"indices": ",".join(scope)}, {}):
         for length in range(max(map(len, unsaved), default=0), -1, -1):
             prefixes = {name if len(name) <= length else f"{name[:length]}*" for name in unsaved}
@@ -73,6 +73,11 @@ def with_scope(
             if len(msgspec.json.encode(extended)) <= MAX_METADATA_BYTES:
                 return extended
     return dict(metadata)
+
+
+def _is_requested(name: str, scope: Sequence[str], live: Inventory) -> bool:
+    aliases = live.indices[name].aliases if name in live.indices else ()
+    return any(in_scope(one, scope) for one in (data_stream_of(name) or name, *aliases))
 
 
 def _indirectly_excluded(scope: Sequence[str], live: Inventory) -> list[str]:
@@ -89,6 +94,12 @@ def _indirectly_excluded(scope: Sequence[str], live: Inventory) -> list[str]:
 def unsaved_patterns(snapshot: SnapshotInfo) -> list[str]:
     """Return the indices that were closed or lost when a snapshot was taken."""
     return [name for name in str((snapshot.metadata or {}).get("unsaved", "")).split(",") if name]
+
+
+def unsaved_among(snapshot: SnapshotInfo, names: Iterable[str]) -> set[str]:
+    """Return the names that were closed or lost. The snapshot may have a new index with the name of a lost one."""
+    patterns = unsaved_patterns(snapshot)
+    return {name for name in names if in_scope(name, patterns)} if patterns else set()
 
 
 def proven_scope(snapshot: SnapshotInfo, derived: Sequence[str]) -> tuple[str, ...]:
@@ -145,7 +156,7 @@ def covered_snapshots(
             coverage = Coverage(
                 parts=tuple(parts.setdefault(name, Part(name)) for name in whole),
                 scope=proven_scope(snapshot, [*derived, *closed]),
-                # The server leaves a data stream out of the list if one of its indices has failed.
+                # The server may leave a data stream out of the list if one of its indices has failed.
                 missing=tuple(sorted({*missing, *filter(None, map(data_stream_of, failed))})),
             )
             covered.append(CoveredSnapshot(snapshot, coverage, repository))

@@ -20,6 +20,7 @@ POLL_SECONDS = 2.0
 OLDEST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
 RESTORE_INCOMPLETE = "RestoreIncomplete"
 RESTORE_REPOSITORY_PREFIX = "restore-"
+_ACTIVITY_FIELDS = ("initializing_shards", "number_of_in_flight_fetch", "number_of_pending_tasks")
 
 
 async def _recovered_indices(snapshots: SnapshotClient, repository: str) -> dict[str, str]:
@@ -126,3 +127,14 @@ async def red_indices(snapshots: SnapshotClient, names: Sequence[str]) -> list[s
         return []
     routing = await _routing_table(snapshots)
     return [name for name in names if name in routing and routing[name].lacks_primary]
+
+
+async def unrecoverable_indices(snapshots: SnapshotClient, names: Sequence[str]) -> list[str]:
+    """Return those of the indices that are still red once the nodes have started what is on their disks."""
+    path = f"/_cluster/health?filter_path={','.join(_ACTIVITY_FIELDS)}"
+    while await red_indices(snapshots, names):
+        health = await snapshots.request("GET", path)
+        if not any(map(health.get, _ACTIVITY_FIELDS)):
+            return await red_indices(snapshots, names)
+        await asyncio.sleep(POLL_SECONDS)
+    return []

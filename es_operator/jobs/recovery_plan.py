@@ -7,7 +7,8 @@ from collections.abc import Iterator, Sequence
 from common.sdk import format_names, timestamp
 from common.snapshot.coverage import Coverage, Part, Piece, assemble, in_scope
 from es_operator.client.snapshots import SnapshotInfo
-from es_operator.jobs.coverage import CoveredSnapshot, schedule_of, state_parts, unsaved_patterns
+from es_operator.jobs.coverage import CoveredSnapshot, schedule_of, state_parts, unsaved_among, unsaved_patterns
+from es_operator.jobs.ownership import owner_of
 from es_operator.observation.restore import is_user_index
 from es_operator.rules.restore_selection import GLOBAL_STATE, data_stream_of, is_selected, is_state, part_of
 
@@ -86,9 +87,40 @@ def left_out(
         "not selected by indices": {name for name in chosen if not is_selected(patterns, name)},
         "deleted, according to a later snapshot": known - restored - incomplete - unsaved,
     }
+    for piece in pieces:
+        yield from _before_loss(newest_first, piece)
+        yield from _newer_backing_indices(newest_first, piece, restored)
     for why, names in reasons.items():
         if own := sorted(filter(_is_user_part, names)):
             yield f"{format_names(own)}: {why}"
+
+
+def _before_loss(newest_first: Sequence[CoveredSnapshot], piece: SnapshotPiece) -> Iterator[str]:
+    """Name the indices that a client has created again after the cluster had lost its state."""
+    info = piece.backup.info
+    if (owner := owner_of(info)) is None:
+        return
+    names = {index for index in unsaved_among(info, info.indices) if Part(index) in piece.parts or _has(piece, index)}
+    for one in newest_first:
+        theirs = owner_of(one.info)
+        if theirs is None or theirs.uid != owner.uid or theirs.cluster_id == owner.cluster_id:
+            continue
+        if found := sorted(names.intersection(one.info.indices)):
+            names.difference_update(found)
+            yield f"{format_names(found)}: lost and created again; the earlier documents are in {describe(one.info)}"
+
+
+def _newer_backing_indices(
+    newest_first: Sequence[CoveredSnapshot], piece: SnapshotPiece, restored: set[str]
+) -> Iterator[str]:
+    """One red backing index makes a data stream incomplete in every snapshot, for however long it keeps growing."""
+    streams = set(user_parts(piece)).intersection(piece.backup.info.data_streams)
+    for one in newest_first:
+        if one.taken > piece.backup.taken and (incomplete := streams.intersection(one.covers.missing)):
+            streams -= incomplete
+            if found := sorted({index for index in one.info.indices if data_stream_of(index) in incomplete} - restored):
+                problem = f"its data stream is incomplete in {describe(one.info)}"
+                yield f"{format_names(found)}: {problem}; name that to restore it"
 
 
 def _has(piece: SnapshotPiece, index: str) -> bool:

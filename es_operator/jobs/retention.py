@@ -15,7 +15,7 @@ from common.snapshot.retention import expired
 from common.snapshot.storage import Storage
 from es_operator.client.snapshots import SnapshotInfo
 from es_operator.jobs import safety
-from es_operator.jobs.coverage import CoveredSnapshot, failed_indices
+from es_operator.jobs.coverage import CoveredSnapshot, failed_indices, unsaved_among
 from es_operator.jobs.ownership import owner_of
 from es_operator.jobs.storage_errors import BUCKET_FULL
 from es_operator.observation.restore import Inventory, is_user_index
@@ -29,12 +29,14 @@ def last_copies(
     `found` has those of the whole repository, oldest first. The cluster itself shows what was deleted, so this needs no
     recorded scope.
     """
-    names = {name for name in live.indices if is_user_index(name)} | lost_indices(found, owner)
+    lost = lost_indices(found, owner, live)
+    names = {name for name in live.indices if is_user_index(name)} | lost
     parts = {name: Part(name) for name in names}
     covered = []
     for one in reversed(found):
         if one.state in ("SUCCESS", "PARTIAL") and not one.snapshot.startswith(safety.PREFIX):
-            saved = sorted(names.intersection(one.indices) - failed_indices(one))
+            namesakes = lost if (one.metadata or {}).get("cluster") == owner.cluster_id else set()
+            saved = sorted(names.intersection(one.indices) - failed_indices(one) - namesakes)
             covered.append(CoveredSnapshot(one, Coverage(parts=tuple(parts[name] for name in saved))))
     older = {one.snapshot for one in owned[:-1]}
     # The annotation has whole seconds.
@@ -42,22 +44,31 @@ def last_copies(
     return [piece for piece in pieces if piece.backup.info.snapshot in older]
 
 
-def lost_indices(oldest_first: Sequence[SnapshotInfo], owner: Owner) -> set[str]:
-    """Return the indices and data streams that vanished with the cluster's state, and have not been saved since.
+def lost_indices(oldest_first: Sequence[SnapshotInfo], owner: Owner, live: Inventory) -> set[str]:
+    """Return the indices and data streams that vanished with the cluster's state, and have not been restored since.
 
-    As long as a cluster keeps its UUID, an index disappears only if it is deleted.
+    As long as a cluster keeps its UUID, an index disappears only if it is deleted. A client's next write creates a lost
+    index again, but only a restored one is older than its snapshot.
     """
-    last_runs: dict[object, set[str]] = {}
-    saved: set[str] = set()
+    last_runs: dict[object, SnapshotInfo] = {}
+    since = []
     for one in oldest_first:
         theirs = owner_of(one)
         if theirs is None or one.state != "SUCCESS":
             continue
         if theirs.cluster_id == owner.cluster_id:
-            saved.update(one.indices, one.data_streams)
+            since.append(one)
         elif theirs.uid == owner.uid:
-            last_runs[theirs.cluster_id, (one.metadata or {}).get("schedule")] = {*one.indices, *one.data_streams}
-    return {name for names in last_runs.values() for name in names - saved if is_user_index(name)}
+            last_runs[theirs.cluster_id, (one.metadata or {}).get("schedule")] = one
+    by_age = sorted(last_runs.values(), key=lambda one: one.taken)
+    last_saved = {name: one.taken for one in by_age for name in (*one.indices, *one.data_streams)}
+    lost = {
+        name for name, taken in last_saved.items() if name not in live.indices or live.indices[name].created > taken
+    }
+    for one in since:
+        present = lost.intersection(one.indices)
+        lost.difference_update(present - unsaved_among(one, present), one.data_streams)
+    return set(filter(is_user_index, lost))
 
 
 def snapshots_to_delete(

@@ -115,6 +115,21 @@ async def test_second_recovery_combines_the_schedules_and_the_predecessor(cluste
     assert len(list(cluster.folder.glob("**/index.latest"))) == 2
 
 
+async def test_alias_that_was_moved_after_the_nightly_snapshot_has_one_index(cluster):
+    await cluster.write("v1", "v2")
+    await cluster.api.request("PUT", "/v1/_alias/orders")
+    await cluster.snapshot("nightly")
+    await cluster.api.request("DELETE", "/v1/_alias/orders")
+    await cluster.api.request("PUT", "/v2/_alias/orders")
+    await cluster.snapshot("hourly")
+    await cluster.lose()
+    result = await cluster.recover()
+    assert await cluster.counts() == {"v1": 1, "v2": 1}
+    assert any(line.startswith("The alias orders of v1") for line in result.skipped)
+    if cluster.api.version.api >= backup.OLDEST_WITH_METADATA:
+        assert list(await cluster.api.request("GET", "/_alias/orders")) == ["v2"]
+
+
 async def test_drill_finds_the_repository_of_the_first_owner_of_a_prefix(cluster):
     await cluster.write("orders")
     await cluster.snapshot("nightly")

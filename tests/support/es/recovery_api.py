@@ -20,6 +20,13 @@ class RecoveryApi(Elasticsearch):
         """The snapshot of each restored index."""
         self.restarted = False
         """Whether the nodes have forgotten their recoveries."""
+        self.uuid = "new"
+        self.created = dict.fromkeys(indices, int(self.clock) * 1000)
+        """Any other index was created just now."""
+        self.aliases = {}
+        """By index, the aliases that name no write index."""
+        self.starting = set()
+        """The indices whose primary is recovering from its disk, until the next request for the health."""
 
     def successor(self):
         """Return an empty cluster with the same buckets."""
@@ -36,16 +43,29 @@ class RecoveryApi(Elasticsearch):
             del self.restored[parts[0]], self.origins[parts[0]]
             self.damaged.discard(parts[0])
             return 200, DONE
+        if parts == ["_aliases"]:
+            for action in body["actions"]:
+                self.aliases[action["remove"]["index"]].remove(action["remove"]["alias"])
+            return 200, DONE
         return super()._answer(method, parts, body)
 
     def _asked(self, parts):
         answer = super()._asked(parts)
+        if parts == [""]:
+            answer["cluster_uuid"] = self.uuid
+        if parts == ["_cluster", "health"]:
+            answer["initializing_shards"] = len(self.starting)
+            self.starting = set()
+        if "routing_table" in answer:
+            shards = {"shards": {"0": [{"primary": True, "state": "INITIALIZING"}]}}
+            answer["routing_table"]["indices"] |= dict.fromkeys(self.starting, shards)
         if parts == ["_recovery"]:
             for name, index in answer.items():
                 (shard,) = index["shards"]
                 shard["source"] = {} if self.restarted else shard["source"] | {"snapshot": self.origins[name]}
         for name, index in answer.get("metadata", {}).get("indices", {}).items():
-            created = 1 if name in self.restored else int(self.clock + 1) * 1000
+            created = 1 if name in self.restored else self.created.get(name, int(self.clock + 1) * 1000)
+            index["aliases"] += self.aliases.get(name, [])
             index["settings"] = {"index": {"creation_date": str(created)}}
         return answer
 
@@ -54,7 +74,10 @@ class RecoveryApi(Elasticsearch):
             return error(400, "action_request_validation_exception", "metadata must be smaller than 1024 bytes")
         answer = super()._take(name, body)
         opened = {*self.target.indices, *self.restored} - self.closed
-        self.snapshots[name]["indices"] = sorted(one for one in opened if in_scope(one, body["indices"].split(",")))
+        terms = body["indices"].split(",")
+        by_alias = {one for one in opened if set(terms).intersection(self.aliases.get(one, ()))}
+        self.snapshots[name]["indices"] = sorted(one for one in opened if in_scope(one, terms) or one in by_alias)
+        self.snapshots[name]["aliases"] = dict(self.aliases)
         self.snapshots[name]["write_aliases"] = dict(self.target.write_aliases)
         return answer
 
@@ -63,6 +86,8 @@ class RecoveryApi(Elasticsearch):
         aliases = self.snapshots[name]["write_aliases"] if body.get("include_aliases", True) else {}
         for index in self.restored.keys() - self.origins.keys():
             self.origins[index] = name
+            if body.get("include_aliases", True):
+                self.aliases[index] = list(self.snapshots[name]["aliases"].get(index, ()))
             if index in aliases:
                 self.target.write_aliases[index] = aliases[index]
         return answer

@@ -12,6 +12,7 @@ from common.snapshot.lineage.model import decode_ancestry
 from common.snapshot.manifest import Owner
 from common.snapshot.result import MAX_MESSAGE_BYTES
 from common.snapshot.storage import BucketConfig
+from es_operator.jobs import recovery
 from es_operator.observation.restore import SourceRepository
 from tests.support.es.recovery_api import RecoveryApi
 from tests.unit.es_operator.jobs import test_restore
@@ -196,3 +197,67 @@ async def test_old_snapshot_proves_no_deletion_of_an_index_that_a_later_one_reco
     await run(es, "nightly", version="7.2.0")
     await run(es, "nightly", version="7.17.0")
     assert (await recover(es.successor(), schedules=(("nightly", []),))).indices == 2
+
+
+async def test_cluster_that_came_back_on_retained_volumes_is_not_changed():
+    es = RecoveryApi("orders")
+    await run(es, "nightly")
+    es.uuid = OWNER.cluster_id
+    with pytest.raises(Failure, match=r"IndexExists.*took snapshot .* itself.*skip-initial-restore"):
+        await recover(es, global_state=True)
+    assert not any(line.endswith("_restore") for line in es.log)
+
+
+async def test_index_that_is_still_starting_from_its_disk_is_not_deleted(monkeypatch):
+    monkeypatch.setattr(recovery, "POLL_SECONDS", 0)
+    es = await lost_shop()
+    await recover(es)
+    es.restarted = True
+    es.starting = {"orders"}
+    await recover(es)
+    assert "DELETE orders" not in es.log
+
+
+@pytest.mark.parametrize(
+    ("pattern", "closed", "kept", "note"),
+    [
+        ("orders", set(), [], "The alias orders of v1: removed"),
+        ("v2", set(), ["orders"], "The alias orders of v1: may be outdated"),
+        ("*", {"v1"}, ["orders"], "The alias orders of v1: may be outdated"),
+    ],
+)
+async def test_alias_that_has_moved_does_not_silently_point_to_both_indices(pattern, closed, kept, note):
+    es = RecoveryApi("v1", "v2")
+    es.aliases = {"v1": ["orders"]}
+    await run(es, "nightly")
+    es.aliases = {"v2": ["orders"]}
+    es.closed = closed
+    await run(es, "hourly", pattern)
+    es = es.successor()
+    result = await recover(es)
+    assert es.aliases == {"v1": kept, "v2": ["orders"]}
+    assert any(line.startswith(note) for line in result.skipped)
+
+
+async def test_closed_index_keeps_the_alias_by_which_a_schedule_selects_it():
+    es = RecoveryApi("v1", "v2")
+    es.aliases = {"v1": ["orders"], "v2": ["orders"]}
+    await run(es, "hourly", "orders")
+    es.closed = {"v1"}
+    await run(es, "hourly", "orders")
+    new = es.successor()
+    await recover(new)
+    assert new.aliases == es.aliases
+
+
+async def test_backing_index_that_only_partial_snapshots_have_is_named():
+    first, second = (f".ds-logs-2026.11.25-00000{generation}" for generation in (1, 2))
+    es = RecoveryApi(first)
+    await run(es, "nightly")
+    es.target.indices.add(second)
+    await run(es, "nightly")
+    complete, partial = es.snapshots.values()
+    complete["data_streams"] = ["logs"]
+    partial |= {"data_streams": ["logs"], "state": "PARTIAL", "failures": [{"index": first}]}
+    result = await recover(es.successor())
+    assert result.skipped[0].startswith(f"{second}: its data stream is incomplete in snapshot {partial['snapshot']}")

@@ -48,3 +48,22 @@ async def test_index_that_was_lost_with_the_cluster_state_is_kept_and_recovered(
         result = await run(es, "nightly", count=1, owner=replace(OWNER, cluster_id="formed-again"))
     assert result.warning.startswith(SHRANK)
     assert (await recover(es.successor())).indices == 2
+
+
+async def test_lost_index_that_a_client_has_created_again_is_kept_until_it_is_restored(es):
+    owner = replace(OWNER, cluster_id="formed-again")
+    (original,) = es.snapshots
+    created = es.created.pop("customers")
+    for _ in range(2):
+        assert (await run(es, "nightly", count=1, owner=owner)).warning.startswith(SHRANK)
+    skipped = (await recover(es.successor())).skipped
+    assert skipped[0].startswith(f"customers: lost and created again; the earlier documents are in snapshot {original}")
+
+    es.target.indices.remove("customers")  # to make way for the restore
+    await run(es, "nightly", count=1, owner=owner)
+    assert original in es.snapshots
+
+    es.target.indices.add("customers")
+    es.created["customers"] = created
+    assert (await run(es, "nightly", count=1, owner=owner)).warning == ""
+    assert original not in es.snapshots

@@ -58,10 +58,10 @@ def _server_of_snapshot(owner: Key | None, world: World) -> Iterator[Key]:
 
 
 def _schedules_of_server(server: Key | None, world: World) -> Iterator[Key]:
-    """They are suspended while the pods stop or start."""
+    """They are suspended while the pods stop or start. A running snapshot may have lost its replica."""
     if server is not None and server.kind == v1.KIND.key:
         for snapshot in world.runs(v1_snapshot.KIND, server.namespace, server.name):
-            if snapshot.spec.schedule is not None:
+            if snapshot.spec.schedule is not None or snapshot.status.get("phase") == "Running":
                 yield Key(v1_snapshot.KIND.key, server.namespace, snapshot.metadata.name)
 
 

@@ -60,6 +60,10 @@ from prom_operator.controllers.snapshot.observation import (
     SnapshotSource,
 )
 from prom_operator.controllers.snapshot.rules.drills import drill_steps, with_drill_status
+from prom_operator.controllers.snapshot.rules.predecessor import (
+    delete_predecessors_cron_jobs,
+    discard_predecessors_jobs,
+)
 from prom_operator.controllers.snapshot.rules.replicas import (
     delete_spent_jobs,
     due_follow_up,
@@ -78,9 +82,11 @@ _WAITING_EDIT = Operation(OperationType.RESTART, "an edit of the Prometheus")
 def analyze_snapshot(observed: SnapshotObservation) -> Plan:
     """Return the plan for a PrometheusSnapshot."""
     if observed.spec.schedule is None:
-        return _on_demand(observed)
-    plan = with_drill_status(_scheduled(observed), observed)
-    return with_copy_status(plan, observed.snapshots, idle=observed.hibernated)
+        plan = _on_demand(observed)
+    else:
+        plan = with_drill_status(_scheduled(observed), observed)
+        plan = with_copy_status(plan, observed.snapshots, idle=observed.hibernated)
+    return msgspec.structs.replace(plan, steps=(*discard_predecessors_jobs(observed), *plan.steps))
 
 
 def blocker(observed: SnapshotObservation) -> Reason | None:
@@ -180,7 +186,8 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
     condition = snapshot_condition(observed.snapshots, schedules, observed.now, "spec")
     if reason is not None:
         conditions = [condition] if condition is not None and observed.snapshots.schedules else []
-        return _blocked(observed, reason, *conditions)
+        steps = tuple(delete_predecessors_cron_jobs(observed))
+        return msgspec.structs.replace(_blocked(observed, reason, *conditions), steps=steps)
     awaited = next(filter(None, (_awaited(observed, source) for source in observed.sources)), None)
     waiting = "" if awaited is None else f"The schedule is suspended for {awaited.description}"
     if waiting and condition is not None and condition.status == "True":

@@ -15,6 +15,7 @@ from prom_operator.controllers.prometheus.objects.replica import Replica
 
 SOURCE_LABEL = "triad.dev/source"
 """The replica that a Job reads, such as `shard-0-replica-1`."""
+SERVER_UID_LABEL = "triad.dev/prometheus-uid"
 ROLE_LABEL = "triad.dev/snapshot-role"
 FALLBACK = "fallback"
 FOLLOW_UP = "follow-up"
@@ -64,6 +65,8 @@ class JobSource(Struct, frozen=True, kw_only=True):
     replica: int
     created: float
     """When the Job was created, in seconds since the epoch."""
+    server_uid: str = ""
+    """The Prometheus under whose name it stores the snapshot; empty if unknown."""
     fallback: bool = False
     """It takes a snapshot only if the chosen replica is down or has less history."""
     follow_up: bool = False
@@ -84,6 +87,7 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     all_runs: tuple[SnapshotRun, ...] = ()
     jobs: Mapping[str, JobSource] = {}
     """By name, for all runs."""
+    cron_jobs: Mapping[str, JobSource] = {}
     deployed: bool = False
     """Whether the Prometheus has a StatefulSet, which it gets only after its initial restore."""
     shard_count: int = 1
@@ -107,7 +111,7 @@ class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
 
 
 class DiscardJob(Call, frozen=True):
-    """Delete a snapshot Job that has nothing to report, or whose pod cannot start."""
+    """Delete a snapshot Job that has nothing to report, or whose replica is down or gone."""
 
     name: str
     uid: str

@@ -15,6 +15,7 @@ from prom_operator.controllers.prometheus.objects.replica import Replica
 from prom_operator.controllers.snapshot.observation import (
     FALLBACK,
     ROLE_LABEL,
+    SERVER_UID_LABEL,
     SOURCE_LABEL,
     SnapshotObservation,
     SnapshotSource,
@@ -45,6 +46,7 @@ def snapshot_task(
     labels = common_names.labels(names.OPERATOR, names.SNAPSHOT_APPLICATION, KIND.key, owner.name)
     labels |= {ON_DEMAND_LABEL: owner.name} if spec.schedule is None else {SCHEDULE_LABEL: shard_name(replica.shard)}
     labels[SOURCE_LABEL] = f"{shard_name(replica.shard)}-replica-{replica.number}"
+    labels[SERVER_UID_LABEL] = source.meta.uid
     if role:
         labels[ROLE_LABEL] = role
     return JobTemplate(

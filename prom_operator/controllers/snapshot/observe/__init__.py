@@ -35,7 +35,7 @@ from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.snapshot.observation import SnapshotObservation
 from prom_operator.controllers.snapshot.observe.copies import with_copy
 from prom_operator.controllers.snapshot.observe.drills import observe_drills
-from prom_operator.controllers.snapshot.observe.jobs import observe_job_sources
+from prom_operator.controllers.snapshot.observe.jobs import observe_cron_job_sources, observe_job_sources
 from prom_operator.controllers.snapshot.observe.sources import (
     is_ready,
     observe_sources,
@@ -68,6 +68,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
         snapshots=await with_destinations(counted, key.namespace, [spec.destination], world),
         all_runs=snapshots.runs,
         jobs=jobs,
+        cron_jobs=observe_cron_job_sources(key, world),
         drills=observe_drills(key, resource, world),
         missing_secret=missing_secret(key.namespace, spec.destination, world),
     )

@@ -13,7 +13,14 @@ from common.snapshot.observation import SCHEDULE_LABEL
 from common.snapshot.observe import jobs_with_pods, read_result
 from common.workload.names import APPLICATION
 from prom_operator.api import v1_snapshot
-from prom_operator.controllers.snapshot.observation import FALLBACK, FOLLOW_UP, ROLE_LABEL, SOURCE_LABEL, JobSource
+from prom_operator.controllers.snapshot.observation import (
+    FALLBACK,
+    FOLLOW_UP,
+    ROLE_LABEL,
+    SERVER_UID_LABEL,
+    SOURCE_LABEL,
+    JobSource,
+)
 from prom_operator.server.names import SNAPSHOT_APPLICATION
 from prom_operator.server.observation.referral import Referral
 
@@ -24,6 +31,12 @@ def observe_job_sources(key: Key, world: World) -> dict[str, JobSource]:
         job.metadata.name: replace(_source(job.metadata), fuller=read_result(pods, Referral).fuller)
         for job, pods in jobs_with_pods(key, world, SNAPSHOT_APPLICATION)
     }
+
+
+def observe_cron_job_sources(key: Key, world: World) -> dict[str, JobSource]:
+    """Return the same for its CronJobs."""
+    own = (cron_job.metadata for cron_job in world.owned(key, CRON_JOB))
+    return {meta.name: _source(meta) for meta in own if meta.labels.get(APPLICATION) == SNAPSHOT_APPLICATION}
 
 
 def newest_referrals(server: Key, world: World) -> dict[int, JobSource]:
@@ -40,10 +53,7 @@ def scheduled_sources(server: Key, world: World) -> Iterator[JobSource]:
     if any(one.spec.destination.volume for one in world.runs(v1_snapshot.KIND, server.namespace, server.name)):
         return
     for key in _snapshot_keys(server, world):
-        for cron_job in world.owned(key, CRON_JOB):
-            source = _source(cron_job.metadata)
-            if cron_job.metadata.labels.get(APPLICATION) == SNAPSHOT_APPLICATION and not source.fallback:
-                yield source
+        yield from (source for source in observe_cron_job_sources(key, world).values() if not source.fallback)
 
 
 def _snapshot_keys(server: Key, world: World) -> Iterator[Key]:
@@ -59,6 +69,7 @@ def _source(meta: ObjectMeta) -> JobSource:
         shard=int(shard) if shard.isdecimal() else -1,
         replica=int(replica) if replica.isdecimal() else 0,
         created=epoch(meta.creation_timestamp),
+        server_uid=meta.labels.get(SERVER_UID_LABEL, ""),
         fallback=meta.labels.get(ROLE_LABEL) == FALLBACK,
         follow_up=meta.labels.get(ROLE_LABEL) == FOLLOW_UP,
     )

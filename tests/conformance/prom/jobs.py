@@ -5,12 +5,15 @@ from urllib.parse import urlsplit
 import msgspec
 
 from common.sdk import timestamp
+from common.snapshot.lineage.model import Branch, Inventory, decode_ancestry
+from common.snapshot.list_program import search_result
+from common.snapshot.listing import COMPLETE, StoredSnapshot
+from common.snapshot.manifest import Owner
 from common.snapshot.result import BaseResult
-from common.snapshot.search import NewestBackup
 from common.testing.kubernetes.pods import ProcessExit
 from prom_operator.controllers.snapshot.observation import FALLBACK, ROLE_LABEL
 from prom_operator.jobs.backup import STARTUP_TIMEOUT_SECONDS
-from prom_operator.server.observation.job_results import RestoreResult, SnapshotResult, SnapshotSummary
+from prom_operator.server.observation.job_results import RestoreResult, RestoreSource, SnapshotResult, SnapshotSummary
 
 RETRY_SECONDS = 5.0
 TRANSFER_SECONDS = 30.0
@@ -28,6 +31,10 @@ class FakeJobs:
     def __init__(self, kubernetes):
         self.kubernetes = kubernetes
         self.bucket = {}
+        self.listed = []
+        self.branches = set()
+        self.unused_restores = set()
+        """The samples that restores have written. A server that has run has more."""
 
     def run(self, pod):
         program = getattr(self, pod.container["name"].replace("-", "_"))
@@ -48,15 +55,34 @@ class FakeJobs:
             raise failure("GaveWay")
         key = f"{pod.option('prefix')}/{pod.name}.tar"
         self.bucket[key] = samples
+        self._record(pod, key)
         taken = SnapshotSummary(key, timestamp(self.kubernetes.now), 1, 1000, 2000, "")
         return SnapshotResult(bucket="backups", shard=int(pod.option("shard") or 0), taken=taken, newest=(taken,))
 
+    def _record(self, pod, key):
+        uid = pod.option("owner-uid")
+        prefix, _, shard = pod.option("prefix").rpartition("/shard-")
+        time = timestamp(self.kubernetes.now)
+        self.listed.append(
+            StoredSnapshot(name=key, key=key, prefix=prefix, time=time, state=COMPLETE, owner_uid=uid, shard=int(shard))
+        )
+        if (ancestry := decode_ancestry(pod.option("ancestry"))) is not None:
+            self.branches.add(Branch(owner=Owner(uid=uid), ancestry=ancestry))
+
     def restore(self, pod):
         yield TRANSFER_SECONDS
-        if pod.volume.data is not None:
+        replaceable = "--replace" in pod.container["args"] and pod.volume.data in self.unused_restores
+        if pod.volume.data is not None and not replaceable:
             raise failure("VolumeNotEmpty", code=2)
-        pod.volume.data = self.bucket[pod.option("key")]
-        return RestoreResult(key=pod.option("key"))
+        key = pod.option("key") or self._newest_key(pod)
+        pod.volume.data = self.bucket[key]
+        self.unused_restores.add(pod.volume.data)
+        return RestoreResult(key=key)
+
+    def _newest_key(self, pod):
+        """Unlike the real program, this reads only the first source and fills no gaps."""
+        ids = msgspec.json.decode(pod.option("source"), type=RestoreSource).ids
+        return [one.key for one in self.listed if one.owner_uid in ids and one.shard == int(pod.option("shard"))][-1]
 
     def copy_volume(self, pod):
         samples = pod.volumes["source"].data
@@ -70,6 +96,6 @@ class FakeJobs:
         return BaseResult()
 
     def list_snapshots(self, pod):
-        """No pair starts with backups of an earlier cluster."""
         yield RETRY_SECONDS
-        return NewestBackup()
+        inventory = Inventory(backups=tuple(self.listed), branches=tuple(self.branches))
+        return search_result(inventory, pod.option("prefix"), pod.option("owner-uid"), pod.option("running-since"))

@@ -72,7 +72,7 @@ def observe_sources(
     referrals = newest_referrals(key, world)
     scheduled = list(scheduled_sources(key, world))
     for shard in range(shards):
-        count = deployed.get(shard, min(server.spec.replicas, len(world.owned(key, POD))))
+        count = deployed.get(shard, min(server.spec.replicas, len(world.owned(key, PVC))))
         if not removal_waits:
             count = min(count, server.spec.replicas)
         replicas = (Replica(key.name, spec, shard, number, assigned) for number in range(max(1, count)))

@@ -190,3 +190,10 @@ def test_a_backup_pvc_is_mounted_on_another_node_only_while_the_first_replica_is
     world.put(*applied(plan))
     world.put(world.pods["prometheus-x-0"])
     assert replicas(request_snapshot(world, **spec)) == {MAIN: 0}
+
+
+def test_every_replica_counts_while_a_move_has_deleted_the_stateful_set(world):
+    lose_disk(world)
+    world.orphan_pods()
+    world.remove_pod("prometheus-x-1")
+    assert replicas(scheduled(world))[MAIN] == 1

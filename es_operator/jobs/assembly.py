@@ -84,7 +84,7 @@ async def _usable_snapshots(
 
 async def _require_new_cluster(snapshots: SnapshotClient, found: Sequence[SnapshotInfo]) -> None:
     """New PVCs can bind to retained volumes, whose data is newer than the snapshots and must not be replaced."""
-    uuid = (await snapshots.request("GET", "/?filter_path=cluster_uuid")).get("cluster_uuid")
+    uuid = (await snapshots.request("GET", "/_cluster/state/version?filter_path=cluster_uuid")).get("cluster_uuid")
     for snapshot in reversed(found):
         if (owner := owner_of(snapshot)) is not None and owner.cluster_id == uuid:
             raise Failure(

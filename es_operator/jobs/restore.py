@@ -17,6 +17,7 @@ from common.snapshot.lineage import store
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.lineage.store import OWNER_MARKER
+from common.snapshot.listing import PARTIAL, StoredSnapshot
 from common.snapshot.retry import INTERACTIVE_SECONDS
 from common.snapshot.storage import Storage
 from es_operator.client.restore_target import has_security_plugin, read_inventory
@@ -142,8 +143,12 @@ def with_sources(bucket: Storage, request: RestoreRequest, prefix: str) -> Resto
         base_path=decision.sources[0].newest.prefix,
         sources=tuple(SourceRepository(source.newest.prefix, source.until) for source in decision.sources),
         ancestry=encode_ancestry(decision.ancestry) or "",
-        left_out=tuple(f"Snapshots in {one.prefix}, up to {one.time}: taken by another cluster" for one in others),
+        left_out=tuple(f"Snapshots in {one.prefix}, up to {one.time}: {_why_unused(one)}" for one in others),
     )
+
+
+def _why_unused(newest: StoredSnapshot) -> str:
+    return "none of them is complete" if newest.state == PARTIAL else "taken by another cluster"
 
 
 def _other_paths(request: RestoreRequest, cluster_uuid: str) -> list[str]:

@@ -130,6 +130,16 @@ async def test_alias_that_was_moved_after_the_nightly_snapshot_has_one_index(clu
         assert list(await cluster.api.request("GET", "/_alias/orders")) == ["v2"]
 
 
+@pytest.mark.parametrize("node", RELEASES[1:], indirect=True)
+async def test_cluster_that_took_the_snapshots_is_not_recovered(cluster):
+    state = await cluster.api.request("GET", "/_cluster/state/metadata")
+    cluster.owner = Owner(uid=cluster.owner.uid, cluster_id=state["metadata"]["cluster_uuid"])
+    await cluster.write("orders")
+    await cluster.snapshot("nightly")
+    with pytest.raises(Failure, match="its volumes already have its data"):
+        await cluster.recover()
+
+
 async def test_drill_finds_the_repository_of_the_first_owner_of_a_prefix(cluster):
     await cluster.write("orders")
     await cluster.snapshot("nightly")

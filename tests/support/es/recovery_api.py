@@ -51,7 +51,7 @@ class RecoveryApi(Elasticsearch):
 
     def _asked(self, parts):
         answer = super()._asked(parts)
-        if parts == [""]:
+        if parts == ["_cluster", "state", "version"]:
             answer["cluster_uuid"] = self.uuid
         if parts == ["_cluster", "health"]:
             answer["initializing_shards"] = len(self.starting)

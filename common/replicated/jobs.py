@@ -227,16 +227,36 @@ def _select(storage: Storage, options: argparse.Namespace, owner: Owner) -> tupl
     )
 
 
+def _load_verified(chunks: Iterator[bytes], directory: Path, load: Load) -> None:
+    """Raise the error of the download, even if the application has caught it or got it in another thread."""
+    errors: list[BaseException] = []
+
+    def watched() -> Iterator[bytes]:
+        while True:
+            try:
+                chunk = next(chunks, None)
+            except BaseException as error:
+                errors.append(error)
+                raise
+            if chunk is None:
+                return
+            yield chunk
+
+    try:
+        load(watched(), directory)
+    finally:
+        if errors:
+            raise errors[0]
+        sum(map(len, chunks))  # the checksum is verified after the last chunk, and explains a failed load
+
+
 def _fill(data: Path, chunks: Iterator[bytes], load: Load, result: JobResult) -> None:
     """The directory appears only when it is complete, verified and on disk."""
     staging = data.with_name("restoring")
     shutil.rmtree(staging, ignore_errors=True)
     staging.mkdir()
     try:
-        try:
-            load(chunks, staging)
-        finally:
-            sum(map(len, chunks))  # the checksum is verified after the last chunk, and explains a failed load
+        _load_verified(chunks, staging, load)
     except Exception:
         shutil.rmtree(staging, ignore_errors=True)  # a cluster that starts without the data needs the room
         raise

@@ -3,6 +3,7 @@
 import json
 import shutil
 import time
+from contextlib import suppress
 from dataclasses import replace
 from itertools import count
 
@@ -63,3 +64,19 @@ def test_a_snapshot_of_grown_volumes_asks_for_room_within_the_limit(run, tmp_pat
     assert run("restore", f"--volume-bytes={GIBIBYTE}", limit) == (0, {"volumeBytes": 3 * GIBIBYTE})
     assert not (tmp_path / "volume/current").exists()
     assert "taken" in run("restore", f"--volume-bytes={3 * GIBIBYTE}", limit)[1]
+
+
+@pytest.mark.parametrize("raises", [False, True])
+def test_a_damaged_snapshot_is_reported_although_the_application_catches_the_error(run, tmp_path, raises):
+    def load_carelessly(chunks, directory):
+        with suppress(Exception):
+            (directory / "data").write_bytes(b"".join(chunks))
+        if raises:
+            raise RuntimeError("The load has failed")
+
+    _, first = run(*SCHEDULED)
+    stored = tmp_path / "backups" / first["taken"]["key"]
+    stored.write_bytes(bytes(stored.stat().st_size))
+    _, result = run("restore", "--owner-uid=2", backups=replace(CACHE.backups, load=load_carelessly))
+    assert result.get("reason") == "ChecksumMismatch"
+    assert not (tmp_path / "volume/current").exists()

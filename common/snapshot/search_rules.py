@@ -161,7 +161,10 @@ def _conflict(search: BackupSearch) -> Condition:
     if decision.promotion is not None:
         return Condition(CONDITION, "Unknown", PROMOTED, messages.superseded_backup(decision.promotion))
     options = [messages.describe(one, _url(search, one)) for one in (*decision.sources[:1], *decision.left_out)]
-    return Condition(CONDITION, "Unknown", DIVERGED, messages.diverged(options))
+    message = messages.diverged(options)
+    if search.followed and any(source.destination == search.followed for source in decision.left_out):
+        message += " A standby loads only its primary's newest timeline. For another, use spec.restoreFrom instead."
+    return Condition(CONDITION, "Unknown", DIVERGED, message)
 
 
 def _url(search: BackupSearch, source: Source) -> str:

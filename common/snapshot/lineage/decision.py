@@ -83,8 +83,8 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
     read = {name: inventory for name, inventory in destinations.items() if inventory is not None}
     lineage = Lineage(*read.values())
     tips = _tips(lineage, lineage.backups)
-    head = _select(lineage, intent, tips, read)
-    if head is None:
+    wanted = _select(lineage, intent, tips, read)
+    if wanted is None:
         unusable = tuple(_newest_source(lineage, tip, read) for tip in tips)
         if intent.follows and not (unusable and intent.promote):
             return Decision(action=Action.FOLLOW, left_out=unusable)
@@ -92,6 +92,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
             return Decision(action=Action.WAIT, left_out=unusable)
         return _without_backups(lineage, intent)
 
+    head = _loaded_by_standby(lineage, wanted, read[intent.follows]) if intent.follows else wanted
     others = [tip for tip in tips if tip != head and not all(backup.empty for backup in lineage.backups_of(tip))]
     sources = tuple(_line(lineage, head, read))
     promotion = lineage.superseding(head)
@@ -105,12 +106,12 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
         left_out=tuple(_newest_source(lineage, other, read) for other in others),
         promotion=promotion,
     )
-    is_chosen = intent.chosen in head
+    has_rival = head != wanted or any(_overlaps(lineage, head, other) for other in others)
+    diverged = has_rival and intent.chosen not in head
     if any(source.destination == intent.follows and source.ids == head for source in sources):
         # Following changes nothing, but a promotion cannot be undone.
-        in_doubt = intent.promote and not is_chosen and any(_overlaps(lineage, head, other) for other in others)
+        in_doubt = intent.promote and diverged
         return replace(decision, action=Action.WAIT if in_doubt else Action.FOLLOW, promotion=None)
-    diverged = not is_chosen and any(_overlaps(lineage, head, other) for other in others)
     return replace(decision, action=Action.WAIT) if diverged or promotion is not None else decision
 
 
@@ -192,6 +193,13 @@ def _select(lineage: Lineage, intent: Intent, tips: Sequence[Cluster], read: Map
     if followed not in tips:
         return _newest(lineage, heirs) or followed
     return followed if lineage.superseding(followed) is None else _newest(lineage, [followed, *heirs])
+
+
+def _loaded_by_standby(lineage: Lineage, wanted: Cluster, followed: Inventory) -> Cluster:
+    """The members of a standby load the newest continuous backup, even if another cluster there is wanted."""
+    stream = next((backup for backup in newest_first(followed.backups) if backup.timeline), None)
+    is_there = any(lineage.cluster_of(backup.writer) == wanted for backup in followed.backups)
+    return lineage.cluster_of(stream.writer) if stream is not None and is_there else wanted
 
 
 def _newest(lineage: Lineage, clusters: Sequence[Cluster]) -> Cluster | None:

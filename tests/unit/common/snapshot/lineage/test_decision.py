@@ -142,3 +142,15 @@ def test_revision_decides_between_backups_that_clocks_cannot_order(time, destina
     stream = backup("a", 1, cluster_id="1", revision=9, name="", timeline="t")
     decision = decide(Intent(), {"snapshots": holding(snapshot), "stream": holding(stream)})
     assert decision.sources[0].destination == destination
+
+
+def test_standby_reports_the_branch_that_its_members_will_load():
+    followed = [backup("a", 1, timeline="1-a"), backup("b", 2, timeline="2-b", empty=True)]
+    assert answer(followed=followed) == (Action.FOLLOW, "b-2", ["a-1"])
+    assert answer(followed=followed, promote=True)[0] is Action.WAIT
+
+
+def test_standby_is_not_promoted_on_another_branch_than_the_chosen_one():
+    followed = [branch("b", 2, "a", 1), backup("a", 3, timeline="1-a"), backup("b", 4, timeline="2-b")]
+    assert answer(followed=followed, promote=True, chosen="a")[0] is Action.WAIT
+    assert answer(followed=followed, promote=True, chosen="b") == (Action.FOLLOW, "b-4", ["a-3"])

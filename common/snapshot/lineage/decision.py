@@ -103,7 +103,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
         action=Action.RESTORE,
         sources=sources,
         ancestry=lineage.ancestry_from(replace(sources[0].newest, time=newest.time), now),
-        left_out=tuple(_newest_source(lineage, other, read) for other in others),
+        left_out=(*(_newest_source(lineage, other, read) for other in others), *_only_partial(lineage, head, read)),
         promotion=promotion,
     )
     has_rival = head != wanted or any(_overlaps(lineage, head, other) for other in others)
@@ -244,3 +244,13 @@ def _newest_source(lineage: Lineage, cluster: Cluster, read: Mapping[str, Invent
     newest = select(backups, LATEST) or backups[0]
     name = next(name for name, inventory in read.items() if newest in inventory.backups)
     return Source(destination=name, newest=newest, ids=cluster)
+
+
+def _only_partial(lineage: Lineage, cluster: Cluster, read: Mapping[str, Inventory]) -> Iterator[Source]:
+    """Yield the prefixes that are no source, because one red index has made all of their snapshots partial."""
+    known = {(source.destination, source.newest.prefix) for source in _sources(lineage, cluster, "", read)}
+    for name, inventory in read.items():
+        for backup in newest_first(one for one in inventory.backups if one.state == PARTIAL and not one.safety):
+            if lineage.cluster_of(backup.writer) == cluster and (name, backup.prefix) not in known:
+                known.add((name, backup.prefix))
+                yield Source(destination=name, newest=backup, ids=cluster)

@@ -15,7 +15,7 @@ from common.control.condition import epoch
 from common.snapshot.coverage import assemble
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Branch, Inventory
-from common.snapshot.listing import COMPLETE, LATEST, StoredSnapshot, newest_first, select
+from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 
 MAX_SUMMARY_BYTES = 3300
 
@@ -36,7 +36,8 @@ def summarize(inventory: Inventory) -> Inventory:
         needed = (*shards, *(piece.backup for piece in assemble(series)))
         size = max((backup.size or 0 for backup in needed), default=0)
         volume_bytes = max((backup.volume_bytes for backup in needed), default=0)
-        for backup in filter(None, (group[0], select(group, LATEST), *streams[:1], *complete[-1:], group[-1])):
+        best = select(group, LATEST) or next((backup for backup in group if backup.state == PARTIAL), None)
+        for backup in filter(None, (group[0], best, *streams[:1], *complete[-1:], group[-1])):
             brief = replace(backup, key="", coverage=None, indices=(), samples_from="", samples_until="")
             kept.append(replace(brief, size=size, volume_bytes=volume_bytes))
     return replace(inventory, backups=tuple(dict.fromkeys(kept)))

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from common.snapshot.lineage.decision import Action, Intent, decide, latest
 from common.snapshot.lineage.graph import derived_branches
 from common.snapshot.lineage.model import Branch, OwnerRecord
-from common.snapshot.listing import CORRUPT
+from common.snapshot.listing import CORRUPT, PARTIAL
 from tests.support.lineage.records import at, backup, branch, holding, owner
 
 PROMOTION = branch("b", 2, "a", 1, revision=7, promoted=True, name="dr")
@@ -43,6 +43,12 @@ def test_backups_after_a_deliberate_restore_point_are_no_source():
         Intent(), {"own": holding(backup("a", 1), backup("a", 2), branch("b", 3, "a", 1), backup("b", 4))}
     )
     assert [source.newest.name for source in decision.sources] == ["b-4", "a-1"]
+
+
+def test_destination_with_only_partial_snapshots_is_named():
+    decision = decide(Intent(), {"nightly": holding(backup("a", 1, state=PARTIAL)), "hourly": holding(backup("a", 2))})
+    assert decision.action is Action.RESTORE
+    assert [source.destination for source in decision.left_out] == ["nightly"]
 
 
 def test_successor_with_only_corrupt_backups_is_named():

@@ -8,6 +8,7 @@ from common.snapshot.coverage import Coverage, Part
 from common.snapshot.lineage.decision import Action, latest
 from common.snapshot.lineage.model import Branch
 from common.snapshot.list_program import search_result
+from common.snapshot.listing import FAILED, PARTIAL
 from common.snapshot.result import MAX_MESSAGE_BYTES
 from tests.support.lineage.records import backup, holding, owner
 
@@ -65,3 +66,10 @@ def test_overfull_summary_keeps_the_only_backup_with_data():
     empty = [backup(uid(number), 2, empty=True) for number in range(150)]
     result = search_result(holding(backup("a", 1), *empty), "ns/db")
     assert latest(result.inventory).sources[0].newest.name == "a-1"
+
+
+def test_partial_snapshot_between_failed_ones_is_named():
+    states = enumerate((FAILED, PARTIAL, FAILED))
+    nightly = [backup("a", hour, prefix="ns/db/nightly", state=state) for hour, state in states]
+    result = search_result(holding(*nightly, backup("a", 4)), "ns/db")
+    assert [source.newest.name for source in latest(result.inventory).left_out] == ["a-1"]

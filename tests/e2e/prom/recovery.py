@@ -44,8 +44,9 @@ class Recoverable(Server):
     def write(self):
         """Write one sample to every pod, and return its value."""
         number = next(self._numbers)
+        sample = request_body(number, "item")
         for pod in self.pods():
-            assert _write(pod, number)
+            assert _write(pod, sample)
         return number
 
     def stored(self, pod=None):
@@ -126,7 +127,7 @@ class Recoverable(Server):
                     status, body = _request(pod, "GET", f"/api/v1/query?{urlencode({'query': 'item[1h]'})}")
                     if status == 200:
                         answers.append(_values(json.loads(body)["data"]["result"]))
-                    if _write(pod, number):
+                    if _write(pod, request_body(number, "item")):
                         acknowledged[pod["metadata"]["name"]].add(number)
 
         thread = threading.Thread(target=retry)
@@ -146,8 +147,8 @@ def _values(result):
     return {int(value) for series in result for _, value in series["values"]}
 
 
-def _write(pod, number):
-    return _request(pod, "POST", "/api/v1/write", request_body(number, "item"))[0] == 204
+def _write(pod, sample):
+    return _request(pod, "POST", "/api/v1/write", sample)[0] == 204
 
 
 def _request(pod, method, path, body=None):

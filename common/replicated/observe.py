@@ -29,9 +29,9 @@ from common.replicated.application import ClusterContext, Connection, Replicated
 from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
 from common.resources.kind import CustomResource
 from common.snapshot import observe as snapshots
-from common.snapshot.copies.observation import CopyPod
 from common.snapshot.copies.observe import with_copies
 from common.snapshot.observation import SnapshotOutcome
+from common.snapshot.observed_copies import CopyPod
 from common.snapshot.result import decode_result
 from common.snapshot.search import BackupSearch
 from common.snapshot.search_observe import observe_search, schedule_locations

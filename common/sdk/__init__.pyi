@@ -192,11 +192,6 @@ from common.snapshot.api import SnapshotSchedule as SnapshotSchedule
 from common.snapshot.api import StorageLocation as StorageLocation
 from common.snapshot.api import WebIdentity as WebIdentity
 from common.snapshot.backup_volumes import ClaimState as ClaimState
-from common.snapshot.copies.observation import CopyCronJob as CopyCronJob
-from common.snapshot.copies.observation import CopyPod as CopyPod
-from common.snapshot.copies.observation import CopyRun as CopyRun
-from common.snapshot.copies.observation import DesiredCopy as DesiredCopy
-from common.snapshot.copies.observation import ObservedCopies as ObservedCopies
 from common.snapshot.job_settings import JobSettings as JobSettings
 from common.snapshot.observation import ObservedCronJob as ObservedCronJob
 from common.snapshot.observation import ObservedJob as ObservedJob
@@ -204,6 +199,11 @@ from common.snapshot.observation import ObservedRun as ObservedRun
 from common.snapshot.observation import ObservedSnapshots as ObservedSnapshots
 from common.snapshot.observation import SnapshotEntry as SnapshotEntry
 from common.snapshot.observation import SnapshotOutcome as SnapshotOutcome
+from common.snapshot.observed_copies import CopyCronJob as CopyCronJob
+from common.snapshot.observed_copies import CopyPod as CopyPod
+from common.snapshot.observed_copies import CopyRun as CopyRun
+from common.snapshot.observed_copies import DesiredCopy as DesiredCopy
+from common.snapshot.observed_copies import ObservedCopies as ObservedCopies
 from common.snapshot.result import BaseResult as BaseResult
 from common.testing.conformance.scenario import AdapterFactory as AdapterFactory
 from common.testing.conformance.user import ManifestPath as ManifestPath

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 
 from common.control.retained import COUNT_FLAG, MAX_AGE_FLAG, BackupLimits
 from common.snapshot.api import Retention, SnapshotSchedule
-from common.snapshot.copies.observation import COPY_LABEL
+from common.snapshot.copies.names import COPY_LABEL
 from common.snapshot.observation import SCHEDULE_LABEL
 
 

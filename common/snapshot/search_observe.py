@@ -17,7 +17,7 @@ from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.snapshot.api import CopySchedule, SnapshotSchedule
 from common.snapshot.arguments import key_prefix
-from common.snapshot.copies.observation import COPY_SUFFIX
+from common.snapshot.copies.names import COPY_SUFFIX
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.observe import job_image, job_start_error, termination_result
 from common.snapshot.restore import CREATED_BY_RESTORE

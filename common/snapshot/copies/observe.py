@@ -16,18 +16,11 @@ from common.kube.resource import CRON_JOB, JOB, POD, SECRET
 from common.resources.kind import CustomResource
 from common.snapshot.api import CopyStatus, SnapshotSchedule
 from common.snapshot.arguments import key_prefix
+from common.snapshot.copies.names import COPY_APPLICATION, COPY_LABEL
 from common.snapshot.copies.objects import DESTINATION_ANNOTATION
-from common.snapshot.copies.observation import (
-    COPY_APPLICATION,
-    COPY_LABEL,
-    CopyCronJob,
-    CopyPod,
-    CopyRun,
-    DesiredCopy,
-    ObservedCopies,
-)
 from common.snapshot.observation import ObservedSnapshots, T
 from common.snapshot.observe import JOB_NAME, RESULT_LOST, job_start_error, termination_result
+from common.snapshot.observed_copies import CopyCronJob, CopyPod, CopyRun, DesiredCopy, ObservedCopies
 from common.snapshot.report import CopyResult
 from common.snapshot.result import decode_result
 from common.workload import names

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from common.control.retained import WHEN_DELETED, WHEN_SCALED
 from common.sdk import CustomResource, Key, Retained, World
-from common.snapshot.copies.observation import COPY_LABEL
+from common.snapshot.copies.names import COPY_LABEL
 from common.snapshot.limits import backup_limits
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 

@@ -1,0 +1,50 @@
+"""The snapshot Job while its storage is unavailable."""
+
+from functools import partial
+
+import pytest
+
+from common.snapshot import retry
+from common.snapshot.backends.volume import Volume
+from common.snapshot.failure import Failure, Unavailable
+from prom_operator.jobs import backup
+from tests.support.prom.snapshots import FORMATS, write_block
+
+ATTEMPT_SECONDS = 20
+OUTAGE_SECONDS = 200
+
+
+@pytest.fixture
+def outage(monkeypatch):
+    """Fail uploads before they read a chunk, on a simulated clock. Return the failed attempts."""
+    attempts = []
+    upload = Volume.upload
+
+    def now():
+        return len(attempts) * ATTEMPT_SECONDS
+
+    def attempt(storage, key, *arguments):
+        if now() < OUTAGE_SECONDS:
+            attempts.append(key)
+            raise Unavailable("StorageError", "Busy")
+        return upload(storage, key, *arguments)
+
+    monkeypatch.delenv(retry.RETRY_VARIABLE)
+    monkeypatch.setattr(retry, "MAX_DELAY_SECONDS", 0.02)
+    monkeypatch.setattr(Volume, "upload", lambda *arguments: retry.Retrier().call(partial(attempt, *arguments)))
+    monkeypatch.setattr(backup, "HealthGuard", partial(backup.HealthGuard, clock=now))
+    return attempts
+
+
+@pytest.mark.parametrize("format", FORMATS)
+def test_a_stalled_upload_releases_the_volume_only_if_the_server_is_down(server, config, outage, format):
+    write_block(server.data, 4, 5, size=2 << 20)
+    server.is_healthy = lambda: False
+    with pytest.raises(Failure, match=backup.VOLUME_RELEASED):
+        server.back_up(config, 5, format)
+    assert backup.MAX_DOWN_SECONDS < len(outage) * ATTEMPT_SECONDS < OUTAGE_SECONDS
+    assert list((server.data / "snapshots").iterdir()) == []
+
+    outage.clear()
+    server.is_healthy = lambda: True
+    assert server.back_up(config, 6, format).taken

@@ -22,8 +22,10 @@ RETRY_SECONDS = 300.0
 """How long a request is retried without progress."""
 RETRY_VARIABLE = "TRIAD_STORAGE_RETRY_SECONDS"
 """Replaces RETRY_SECONDS."""
+FIRST_CONTACT_SECONDS = 65.0
+"""The limit if the endpoint has never accepted a connection. It may be wrong, or be down for a minute."""
 INTERACTIVE_SECONDS = 10.0
-"""The limit if somebody waits for the answer, or if the endpoint has never accepted a connection and may be wrong."""
+"""The limit if somebody waits for the answer."""
 PROMPT_SECONDS = 1.0
 """The limit for a caller that has its own loop, or that can do without the answer."""
 FIRST_DELAY_SECONDS = 0.05
@@ -76,7 +78,7 @@ class Retrier:
         """How long a request is retried at present."""
         if self._gave_up or sigterm_count() != self._sigterms:
             return 0.0
-        return self._seconds if self._connected else min(self._seconds, INTERACTIVE_SECONDS)
+        return self._seconds if self._connected else min(self._seconds, FIRST_CONTACT_SECONDS)
 
 
 class Backoff:

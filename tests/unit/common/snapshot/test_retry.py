@@ -52,9 +52,19 @@ def test_the_user_can_set_the_limit(clock, monkeypatch, value, seconds):
 
 def test_an_endpoint_is_reported_soon_unless_it_has_worked(clock):
     retrier = Retrier()
-    assert clock.seconds_until_failure(retrier, connected=False) == 10
+    assert clock.seconds_until_failure(retrier, connected=False) == 65
     retrier.call(lambda: None)
     assert clock.seconds_until_failure(retrier, connected=False) == 300
+
+
+def test_an_outage_of_a_minute_may_begin_before_the_first_request(clock):
+    def request():
+        if clock.now < 60:
+            raise Unavailable("EndpointUnreachable", "Connection refused", connected=False)
+        return "answer"
+
+    assert Retrier().call(request) == "answer"
+    assert clock.seconds_until_failure(Retrier(retry.INTERACTIVE_SECONDS), connected=False) == 10
 
 
 def test_later_requests_do_not_each_wait_for_the_same_outage(clock):

@@ -58,7 +58,7 @@ class Bucket(RemoteStorage):
     def _connect(self, secret_digest: bytes) -> None:
         # Not with the bucket's retrier, which would take success for an answer of the endpoint.
         connect = partial(S3Clients, self._config, self._secret, CONNECT_SECONDS, READ_SECONDS)
-        self._clients = self._call(connect, retrier=self._prompt_retrier)
+        self._clients = self._call(connect, retrier=Retrier(self._retrier.seconds))
         self._client = self._clients.default
         self._locks = LockReader(self._client, self.name)
         self._secret_digest = secret_digest

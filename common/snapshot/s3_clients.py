@@ -8,6 +8,7 @@ from contextlib import suppress
 from typing import Any
 
 from common.kube.json_types import JsonDict
+from common.snapshot.multipart import content_md5
 from common.snapshot.remote import SMALL_BODY_BYTES
 from common.snapshot.s3_session import AwsSecret, create_session
 from common.snapshot.storage import MAX_CONNECTIONS, BucketConfig
@@ -32,6 +33,7 @@ class S3Clients:
         self._for_large_bodies: Any = None
         self.default = self._create(connect_seconds)
         self.default.meta.events.register_last("before-call.s3", _send_body_at_once)
+        self.default.meta.events.register("before-call.s3.PutObjectRetention", _add_md5)
 
     def sending(self, size: int) -> Any:
         """Return the client for a request with a body of this many bytes."""
@@ -79,6 +81,11 @@ def _share_tls_contexts(client: Any) -> None:
 def _send_body_at_once(params: JsonDict, **_: object) -> None:
     """Waiting for `100 Continue` would double the round trips of a small write."""
     params["headers"].pop("Expect", None)
+
+
+def _add_md5(params: JsonDict, **_: object) -> None:
+    """boto3 sends only a CRC-32, which some servers refuse with MissingContentMD5."""
+    params["headers"]["Content-MD5"] = content_md5(params["body"])
 
 
 def _require_whole_response(operation_model: Any, response_dict: JsonDict, **_: object) -> None:

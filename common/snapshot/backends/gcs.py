@@ -56,10 +56,11 @@ class GcsBucket(CloudStorage):
         listing = self._listing(parameters, "ListBucketResult")
         objects = map(_stored_object, listing.iterfind("{*}Contents"))
         folders = (entry.text or "" for entry in listing.iterfind("{*}CommonPrefixes/{*}Prefix"))
+        is_truncated = listing.findtext("{*}IsTruncated") == "true"
         return Page(
             objects=[stored for stored in objects if is_addressable(stored.key)],
             folders=[folder for folder in folders if is_addressable(folder.removesuffix("/"))],
-            token=listing.findtext("{*}NextContinuationToken") or None,
+            token=listing.findtext("{*}NextContinuationToken") or ("" if is_truncated else None),
         )
 
     def _write_headers(self, body: bytes, *, only_new: bool, content_type: str) -> dict[str, str]:
@@ -89,7 +90,8 @@ class GcsBucket(CloudStorage):
 
     def abort(self, key: str, upload: str) -> None:
         """Abort a multipart upload and discard its parts."""
-        self._prompt_retrier.call(partial(self._send, "write", "DELETE", key, {"uploadId": upload}))
+        request = partial(self._send, "write", "DELETE", key, {"uploadId": upload}, {"content-length": "0"})
+        self._prompt_retrier.call(request)
 
     def _explain(self, error: ServiceError, action: Action, key: str) -> Failure | None:
         if error.getting_token:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import re
 import ssl
 import threading
@@ -24,8 +25,23 @@ from common.snapshot.tls import shared_by_threads
 
 _BLOCK_BYTES = 128 << 10
 _MAX_ERROR_BYTES = 64 << 10
-_SIGNATURE = re.compile(r"(?i)(\bsig|assertion|client_secret)=[^&\s\"]+")
+_SIGNATURE = re.compile(r"(?i)(sig|assertion|client_secret)(?:=|%3D)[^&\s\"]+")
 _ERROR_FIELD = re.compile(r"<(Code|Message|Details|AuthenticationErrorDetail)>([^<\n]*)")
+
+
+def _redact(text: str) -> str:
+    return _SIGNATURE.sub(r"\1=REDACTED", text)
+
+
+def _redact_record(record: logging.LogRecord) -> bool:
+    """urllib3 logs the URL with its SAS token, for example if a response has a malformed header."""
+    record.msg = _redact(record.getMessage())
+    record.args = ()
+    return True
+
+
+logging.getLogger("urllib3.connection").addFilter(_redact_record)
+logging.getLogger("urllib3.connectionpool").addFilter(_redact_record)
 
 
 class Request(Struct):
@@ -70,7 +86,7 @@ class ServiceError(Exception):
             summary = ": ".join(fields.values()) or f"status {error.status} {self.code} {text}"
         else:
             summary = f"the connection failed ({getattr(error.__cause__, 'strerror', None) or error})"
-        super().__init__(summarize(_SIGNATURE.sub(r"\1=REDACTED", summary)))
+        super().__init__(summarize(_redact(summary)))
 
     @property
     def transient(self) -> bool:
@@ -91,6 +107,7 @@ class Transport:
         self._managers: dict[tuple[str, str], urllib3.PoolManager] = {}
         self._lock = threading.Lock()
         self._tls = shared_by_threads(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
+        self._tls.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # `ca` may be an intermediate one
         self._has_public_cas = False
         if ca:
             try:
@@ -151,7 +168,11 @@ class Transport:
         options: dict[str, Any] = {"maxsize": MAX_CONNECTIONS, "blocksize": _BLOCK_BYTES, "ssl_context": self._tls}
         if not self._use_proxy or not (proxy := _proxy_for(scheme, host)):
             return urllib3.PoolManager(**options)
-        if credentials := urllib3.util.parse_url(proxy).auth:
+        try:
+            credentials = urllib3.util.parse_url(proxy).auth
+        except exceptions.LocationParseError:  # its text quotes the password
+            raise ServiceError(ValueError("the proxy's URL is malformed; percent-encode its password")) from None
+        if credentials:
             options["proxy_headers"] = urllib3.make_headers(proxy_basic_auth=unquote(credentials))
         return urllib3.ProxyManager(proxy, **options)
 

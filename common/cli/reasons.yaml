@@ -116,7 +116,7 @@
     InvalidAnnotation: An annotation has an invalid value, which starts and stops nothing. | Correct the annotation that
       the message names.
 - title: Earlier backups
-  text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../gitops.md#recover-a-lost-cluster).
+  text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../disaster-recovery.md).
   entries:
     SearchingBackups: A Job is listing the destinations of the schedules. A cluster with an optional restore waits for it.
     BackupSearchFailed: A destination cannot be read, so earlier backups may exist. A cluster with an optional restore does

@@ -79,7 +79,9 @@ class Copier(CopyWriter):
 
     def expired(self, snapshots: Sequence[StoredSnapshot]) -> set[str]:
         """Return the keys that the copy's retention does not keep."""
-        return self.retention.expired(snapshots, self._lineage(snapshots)) if self.retention.is_limited else set()
+        if not self.retention.is_limited:
+            return set()
+        return self.retention.expired(snapshots, self._lineage(snapshots), time.time())
 
     def deletable(self, copies: Sequence[StoredSnapshot], newest: StoredSnapshot) -> set[str]:
         """Return the keys of the cluster that took the source's newest snapshot. A predecessor's never expire."""

@@ -154,9 +154,23 @@ class _TimelineCopy:
         except ChainBroken as broken:
             self._replace_segment_after(broken.last_revision)
             end, description = _read_to_end(self._target, start, self._bases)
-        damage = self._check_leftovers(checkpoint)
+        if damage := self._check_leftovers(checkpoint):
+            return damage  # without a new checkpoint, so that the Job's next pod does not succeed
+        gap = self._check_gap(checkpoint)
         self._copier.marker.set_checkpoint(self._name, end.revision, end.digest)
-        return damage or Check(self._name, "OK", description)
+        return gap or Check(self._name, "OK", description)
+
+    def _check_gap(self, checkpoint: tuple[int, ...]) -> Check | None:
+        """Report the revisions that the source has expired since the last run, if the copy would have kept them."""
+        resumed = self._first.revision
+        if not checkpoint or checkpoint[0] >= resumed:
+            return None
+        runs = contiguous_runs(self._target.segments(self._timeline, checkpoint[0]))
+        last = next((run.last for run in runs if run.first <= checkpoint[0] + 1), checkpoint[0])
+        if last >= resumed or all(base.revision > last for base in self._target.bases(self._timeline)):
+            return None
+        problem = f"The copy lacks revisions {last + 1} to {resumed}, which had already expired"
+        return Check(self._name, "Skipped", f"{problem}; copy more often")
 
     def _check_leftovers(self, checkpoint: tuple[int, ...]) -> Check | None:
         """Read what a killed run has copied before the first base that the source still has."""

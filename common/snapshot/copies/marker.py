@@ -10,7 +10,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
-from common.snapshot.failure import OBJECT_LOCKED, PREFIX_TAKEN, Failure
+from common.snapshot.failure import OBJECT_ARCHIVED, OBJECT_LOCKED, PREFIX_TAKEN, Failure
 from common.snapshot.storage import Storage
 
 COPY_MARKER = ".copy.json"
@@ -29,7 +29,7 @@ _DECODER = msgspec.json.Decoder(_Contents)
 class CopyMarker:
     """The marker of one prefix. Its methods raise Failure.
 
-    An immutable container cannot overwrite it, so there each version gets the next number as a suffix.
+    If it is immutable or archived, it cannot be overwritten, and its next version gets the next number as a suffix.
     """
 
     def __init__(self, storage: Storage, prefix: str, source: str) -> None:
@@ -101,7 +101,7 @@ class CopyMarker:
         try:
             self._storage.write(self._key, msgspec.json.encode(contents))
         except Failure as failed:
-            if failed.reason != OBJECT_LOCKED:
+            if failed.reason not in (OBJECT_LOCKED, OBJECT_ARCHIVED):
                 raise
             self._version += 1
             self._storage.write(self._key, msgspec.json.encode(contents))

@@ -29,22 +29,22 @@ class CopyRetention(Struct, frozen=True, kw_only=True):
         """Whether anything can expire."""
         return self.count is not None or self.max_age is not None
 
-    def expired(self, snapshots: Iterable[StoredSnapshot], lineage: Lineage) -> set[str]:
+    def expired(self, snapshots: Iterable[StoredSnapshot], lineage: Lineage, now: float) -> set[str]:
         """Return the keys of the scheduled snapshots beyond the limits, except those with data that no newer has."""
         series: dict[tuple[str, str, Cluster], list[StoredSnapshot]] = {}
         for one in newest_first(snapshots):
             if one.schedule and not one.safety:
                 folder = one.key.rpartition("/")[0]
                 series.setdefault((folder, one.schedule, lineage.cluster_of(one.writer)), []).append(one)
-        return {key for members in series.values() for key in self._expired_in(members)}
+        return {key for members in series.values() for key in self._expired_in(members, now)}
 
-    def _expired_in(self, series: list[StoredSnapshot]) -> set[str]:
+    def _expired_in(self, series: list[StoredSnapshot], now: float) -> set[str]:
         good = [one for one in series if one.state == COMPLETE]
         if not good or not self.is_limited:
             return set()
         needed = {piece.backup.key for piece in irreplaceable(good, self.released_until)}
         needed.add(next((one for one in good if not one.empty), good[0]).key)
-        limits = (self.count, self.max_age, good[0].taken)
+        limits = (self.count, self.max_age, min(good[0].taken, now))  # a node with a wrong clock may have taken it
         found = expired(good, *limits)
         # An incomplete snapshot displaces no other, and expires when it would as a complete one.
         found += (one for one in series if one.state != COMPLETE and one in expired([*good, one], *limits))

@@ -11,7 +11,15 @@ from contextlib import suppress
 import msgspec
 
 from common.snapshot.copies.marker import CopyMarker
-from common.snapshot.failure import ACCESS_DENIED, OBJECT_LOCKED, OBJECT_MISSING, PREFIX_TAKEN, Failure, Ignoring
+from common.snapshot.failure import (
+    ACCESS_DENIED,
+    OBJECT_ARCHIVED,
+    OBJECT_LOCKED,
+    OBJECT_MISSING,
+    PREFIX_TAKEN,
+    Failure,
+    Ignoring,
+)
 from common.snapshot.lineage.graph import derived_branches
 from common.snapshot.lineage.model import Branch, OwnerRecord
 from common.snapshot.lineage.ownership import Claim, judge_claim
@@ -73,7 +81,7 @@ class CopyWriter:
                 record_branch(self.target, self.moved(folder), record)
         self.branches += (*records, *copied)
         if changed:
-            with Ignoring(OBJECT_LOCKED):
+            with Ignoring(OBJECT_LOCKED, OBJECT_ARCHIVED):
                 self.target.write(self.moved(key), msgspec.json.encode(ours))
 
     def object(self, key: str, size: int, target_key: str = "") -> bool:
@@ -120,10 +128,11 @@ class CopyWriter:
         """Copy a folder of small records that the source overwrites. An immutable container keeps their first state."""
         for stored in self.source.scan(folder):
             key = self.moved(stored.key)
-            with Ignoring(OBJECT_MISSING), Ignoring(OBJECT_LOCKED):
+            with Ignoring(OBJECT_MISSING):
                 body = self.source.read(stored.key) if stored.size else b""
                 if body and (self.target.size(key) is None or self.target.read(key) != body):
-                    self.target.write(key, body)
+                    with Ignoring(OBJECT_LOCKED, OBJECT_ARCHIVED):
+                        self.target.write(key, body)
 
     def discard(self, target_key: str) -> bool:
         """Delete an object that failed its verification, so that the next run copies it. Return whether it is gone."""

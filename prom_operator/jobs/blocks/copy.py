@@ -46,7 +46,8 @@ class BlockCopy:
         list(in_parallel(partial(self._copy_file, source, target), pending))
         require_files(copier.target, folder, index)
         message = f"{manifest.size} bytes in {len(index.files)} files, {len(pending)} of them new"
-        warning = extend_locks(target, key, index.files, time.time())
+        if warning := extend_locks(target, key, index.files, time.time()):
+            copier.warnings.append(warning)
         return Check(snapshot.name, "OK", f"{message}. {warning}" if warning else message)
 
     def _is_verified(self, folder: str, file: BlockFile, objects: list[StoredObject]) -> bool:

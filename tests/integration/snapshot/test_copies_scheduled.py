@@ -72,3 +72,30 @@ def test_the_first_timeline_of_an_emptied_bucket_follows_those_in_the_copy(copy,
         assert list(copy.run()) == ["newest"]
     assert [name[0] for name in stream_store(copy.target_config, "q").timeline_ids()] == ["1", "3"]
     assert_recoverable(copy, rig)
+
+
+def replace_bases(copy, rig):
+    """Take a snapshot, and delete the source's earlier ones as its retention would."""
+    stream(rig, 1)
+    rig.jobs.run("snapshot", endpoint=rig.url, owner_uid="uid-1", owner="default/db", schedule="hourly")
+    stream(rig, 1)
+    rig.running.wait_for(lambda _: len(rig.store.bases(rig.timeline)) == 3)
+    for base in rig.store.bases(rig.timeline)[:-1]:
+        copy.source.delete(base.manifest.key)
+        copy.source.delete(f"{base.manifest.key}.json")
+
+
+def test_revisions_that_expired_before_they_were_copied_are_reported(copy, rig):
+    copy.run()
+    last = rig.revision
+    replace_bases(copy, rig)
+    assert f"lacks revisions {last + 1} to {last + 1}" in copy.run().get("warning", "")
+
+
+def test_damage_that_cannot_be_repaired_also_fails_the_retry(copy, rig):
+    copy.run()
+    stream(rig, 1)
+    copy.run_failing(lambda method, key: method == "read" and key.startswith("q/") and key.endswith(".seg"))
+    flip_byte(copy.target, data_read(copy)[-1], -1)
+    replace_bases(copy, rig)
+    assert [copy.run().get("reason") for _ in range(2)] == ["CopyIncomplete"] * 2

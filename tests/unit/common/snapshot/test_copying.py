@@ -198,3 +198,25 @@ def test_retention_deletes_what_killed_runs_have_left(copy):
         os.utime(copy.folder / "target" / key, (0, 0))
     copy.run(keep=1)
     assert copy.used("delete") == [abandoned, "q/1.db.json"]
+
+
+def test_archived_records_do_not_stop_the_copy(copy):
+    def overwrites(method, key):
+        return method == "write" and copy.target.size(key) is not None
+
+    take(copy, 1)
+    copy.run(scheduled=False)
+    take(copy, 2)
+    owner = json.loads(copy.source.read("p/.owner.json"))
+    copy.source.write("p/.owner.json", json.dumps(owner | {"uid": "2", "predecessors": ["1"]}).encode())
+    assert copy.run_failing(overwrites, "ObjectArchived") == {"newest": day(2)}
+
+
+def test_a_snapshot_from_the_future_does_not_expire_the_others(copy):
+    take(copy, 1, 2)
+    copy.run()
+    take(copy, 3, 4)
+    manifest = copy.source.read("p/3.db.json")
+    copy.source.write("p/3.db.json", manifest.replace(b"2026-", b"2226-"))
+    copy.run(max_age=100 * 365 * 86400)
+    assert days(copy) == [1, 2, 3, 4]

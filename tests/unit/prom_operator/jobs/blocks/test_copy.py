@@ -6,6 +6,7 @@ from common.snapshot.backends import open_storage
 from common.snapshot.backends.volume import Volume
 from common.snapshot.copies.retention import CopyRetention
 from common.snapshot.copying import Copier
+from common.snapshot.object_lock import Lock
 from prom_operator.jobs import backups
 from prom_operator.jobs.listing import all_snapshots
 from tests.support.prom.snapshots import PREFIX, block_keys, files_of, flip_byte, restore, write_block
@@ -71,3 +72,13 @@ def test_retention_of_the_copy_deletes_only_its_own_unused_blocks(config, bucket
     server.back_up(config, 6)
     assert (copy(bucket, target, count=1), backups.collect(open_storage(target), "q")) == ([], "")
     assert (len(block_keys(config)), len(block_keys(target, folder=COPIES))) == (12, 8)
+
+
+def test_blocks_whose_lock_was_not_extended_are_a_warning(config, bucket, server, target, monkeypatch):
+    server.back_up(config, 4)
+    copy(bucket, target)
+    server.back_up(config, 5)
+    monkeypatch.setattr(Volume, "lock", lambda *_: Lock("unreadable"))
+    copier = Copier(bucket, PREFIX, open_storage(target), "q")
+    assert list(backups.copy(copier, all_snapshots(bucket, PREFIX))) == []
+    assert "may lose their lock" in "".join(copier.warnings)

@@ -19,7 +19,7 @@ from es_operator.client.restore_target import delete_indices, read_inventory, st
 from es_operator.client.snapshots import SnapshotClient, SnapshotInfo
 from es_operator.jobs import recovery, recovery_plan, safety
 from es_operator.jobs.aliases import remove_moved_aliases
-from es_operator.jobs.coverage import covered_snapshots
+from es_operator.jobs.coverage import covered_snapshots, failed_indices
 from es_operator.jobs.ownership import owner_of
 from es_operator.jobs.recovery_plan import SnapshotPiece, describe, part_names
 from es_operator.jobs.restore_request import RestoreRequest
@@ -74,12 +74,18 @@ async def _usable_snapshots(
 ) -> list[SnapshotInfo]:
     """Raises Failure for a repository without any, because the others alone would hide that data is missing."""
     found = await snapshots.list_(name, request.key or "*", details=False)
-    newest = select_snapshot(found, request, source.path)
     if request.key:
-        return [newest]
+        return [select_snapshot(found, request, source.path)]
     if source.until:
         found = [one for one in found if int(one.taken) <= epoch(source.until)]
-    return [one for one in found if one.taken < request.cutoff and not one.snapshot.startswith(safety.PREFIX)]
+    found = [one for one in found if one.taken < request.cutoff and not one.snapshot.startswith(safety.PREFIX)]
+    if request.drill or not any(map(_has_complete_index, found)):
+        select_snapshot(found, request, source.path)  # raises unless one has succeeded
+    return found
+
+
+def _has_complete_index(snapshot: SnapshotInfo) -> bool:
+    return snapshot.state in ("SUCCESS", "PARTIAL") and bool(set(snapshot.indices) - failed_indices(snapshot))
 
 
 async def _require_new_cluster(snapshots: SnapshotClient, found: Sequence[SnapshotInfo]) -> None:

@@ -134,7 +134,7 @@ async def take_snapshot(
     resumed = None if request.only_repository else await _unfinished_snapshot(snapshots, request)
     earlier = await snapshots.list_(request.repository, details=False)
     if bucket is None and resumed is None:
-        require_no_other_writer(earlier, request.base_path, owner)
+        await _require_own_repository(snapshots, request, earlier, owner)
     base = SnapshotResult(bucket=request.place.bucket, repository=request.repository)
     if request.only_repository:
         return base, []
@@ -158,6 +158,17 @@ async def take_snapshot(
     await _require_contents(snapshots, request, owner, done)
     log.info("Snapshot completed", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
     return replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
+
+
+async def _require_own_repository(
+    snapshots: SnapshotClient, request: SnapshotRequest, earlier: Sequence[SnapshotInfo], owner: Owner
+) -> None:
+    """Another cluster's repository must not stay registered, or a safety snapshot would be written to it."""
+    try:
+        require_no_other_writer(earlier, request.base_path, owner)
+    except Failure:
+        await snapshots.unregister(request.repository)
+        raise
 
 
 def _record(

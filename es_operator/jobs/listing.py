@@ -70,7 +70,7 @@ def read_snapshots(bucket: Storage, request: ListRequest) -> list[StoredSnapshot
         return found
     if request.select == LATEST:
         sources = latest(read_inventory(bucket, request.prefix, found), request.owner_uid).sources
-        selected = sources[0].newest if sources else None
+        selected = next((source.newest for source in sources if source.newest.state == COMPLETE), None)
     else:
         # A copy of the namespace writes next to the cluster's own repository, and its snapshots have the same names.
         own = [s for s in found if request.owner_uid and s.owner_uid == request.owner_uid]

@@ -12,13 +12,12 @@ from msgspec.structs import replace
 from common.sdk import Failure, format_names
 from common.snapshot.backends import open_storage
 from common.snapshot.entrypoint import request_from, run_restore_job
-from common.snapshot.failure import PERMANENT_REASONS
+from common.snapshot.failure import ACCESS_DENIED, CREDENTIALS_MISSING, IDENTITY_REJECTED, PERMANENT_REASONS
 from common.snapshot.lineage import store
 from common.snapshot.lineage.decision import latest
 from common.snapshot.lineage.model import encode_ancestry
 from common.snapshot.lineage.store import OWNER_MARKER
 from common.snapshot.listing import PARTIAL, StoredSnapshot
-from common.snapshot.retry import INTERACTIVE_SECONDS
 from common.snapshot.storage import Storage
 from es_operator.client.restore_target import has_security_plugin, read_inventory
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
@@ -55,6 +54,7 @@ log = logging.getLogger(__name__)
 MAX_SKIPPED_BYTES = 2000
 INDEX_LATEST_BLOB = "index.latest"
 """The blob at the root of every repository."""
+NO_CREDENTIALS = (CREDENTIALS_MISSING, IDENTITY_REJECTED, ACCESS_DENIED)
 PERMANENT_FAILURES = PERMANENT_REASONS | {
     PLUGIN_MISSING,
     SNAPSHOT_MISSING,
@@ -116,12 +116,11 @@ def _locate(request: RestoreRequest) -> RestoreRequest:
 
 
 def _with_listed_sources(request: RestoreRequest, prefix: str) -> RestoreRequest:
-    """If only the nodes can reach the bucket, the base path is the only source, and the result says so."""
-    has_access = has_own_access(request.place, request.client)
+    """If only the nodes have credentials, the base path is the only source, and the result says so."""
     try:
-        return with_sources(open_storage(request.place, None if has_access else INTERACTIVE_SECONDS), request, prefix)
+        return with_sources(open_storage(request.place), request, prefix)
     except Failure as failed:
-        if has_access:
+        if has_own_access(request.place, request.client) or failed.reason not in NO_CREDENTIALS:
             raise
         return replace(request, left_out=(f"Other repositories below {prefix}: cannot be listed ({failed.reason})",))
 

@@ -103,7 +103,7 @@ def decide(intent: Intent, destinations: Mapping[str, Inventory | None], now: st
         action=Action.RESTORE,
         sources=sources,
         ancestry=lineage.ancestry_from(replace(sources[0].newest, time=newest.time), now),
-        left_out=(*(_newest_source(lineage, other, read) for other in others), *_only_partial(lineage, head, read)),
+        left_out=tuple(_newest_source(lineage, other, read) for other in others),
         promotion=promotion,
     )
     has_rival = head != wanted or any(_overlaps(lineage, head, other) for other in others)
@@ -122,7 +122,7 @@ def latest(inventory: Inventory, own_id: str = "", now: str = "") -> Decision:
     the action is to wait, and reports what is left out.
     """
     lineage = Lineage(inventory)
-    own = select(lineage.backups_of(lineage.cluster(own_id)), LATEST) if own_id else None
+    own = _usable(lineage.backups_of(lineage.cluster(own_id))) if own_id else None
     intent = Intent(chosen=own_id, is_running=True) if own is not None and not own.empty else Intent()
     return decide(intent, {"-": inventory}, now)
 
@@ -149,7 +149,7 @@ def _tips(lineage: Lineage, backups: Sequence[StoredSnapshot]) -> list[Cluster]:
     replaced = {
         ancestor
         for cluster in clusters
-        if select(lineage.backups_of(cluster), LATEST) is not None
+        if _usable(lineage.backups_of(cluster)) is not None
         for ancestor, descent in lineage.ancestors(cluster).items()
         if _replaces(lineage, cluster, ancestor, descent)
     }
@@ -179,7 +179,7 @@ def _replaces(lineage: Lineage, cluster: Cluster, ancestor: Cluster, descent: De
 def _select(lineage: Lineage, intent: Intent, tips: Sequence[Cluster], read: Mapping[str, Inventory]) -> Cluster | None:
     """Return the cluster whose data is wanted, or None if no backup is usable."""
     chosen = lineage.cluster(intent.chosen)
-    if chosen and select(lineage.backups_of(chosen), LATEST) is not None:
+    if chosen and _usable(lineage.backups_of(chosen)) is not None:
         # The choice may stay in Git. After the next loss, it must not bring back the same old data.
         heirs = [tip for tip in tips if chosen in lineage.ancestors(tip)]
         return chosen if intent.is_running or chosen in tips else _newest(lineage, heirs) or chosen
@@ -203,13 +203,14 @@ def _loaded_by_standby(lineage: Lineage, wanted: Cluster, followed: Inventory) -
 
 
 def _newest(lineage: Lineage, clusters: Sequence[Cluster]) -> Cluster | None:
-    backup = select((backup for cluster in clusters for backup in lineage.backups_of(cluster)), LATEST)
+    best = newest_first(filter(None, (_usable(lineage.backups_of(cluster)) for cluster in clusters)))
+    backup = min(best, key=lambda one: one.empty, default=None)
     return None if backup is None else lineage.cluster_of(backup.writer)
 
 
 def _overlaps(lineage: Lineage, head: Cluster, other: Cluster) -> bool:
     """Whether another cluster still stored backups after this one had started."""
-    theirs = select(lineage.backups_of(other), LATEST)
+    theirs = _usable(lineage.backups_of(other))
     started = lineage.restored_at(head) or lineage.backups_of(head)[-1].taken
     return theirs is not None and (theirs.taken > started or head in lineage.ancestors(other))
 
@@ -226,7 +227,7 @@ def _sources(lineage: Lineage, cluster: Cluster, until: str, read: Mapping[str, 
         own = [backup for backup in inventory.backups if lineage.cluster_of(backup.writer) == cluster]
         applying = [backup for backup in own if not until or backup.taken <= epoch(until)]
         for prefix in dict.fromkeys(backup.prefix for backup in applying):
-            if newest := select((backup for backup in applying if backup.prefix == prefix), LATEST):
+            if newest := _usable([backup for backup in applying if backup.prefix == prefix]):
                 sources.append(Source(destination=name, newest=newest, ids=cluster, until=until))
     by_time = sorted(sources, key=lambda source: (not source.newest.empty, source.newest.taken), reverse=True)
     return sorted(by_time, key=lambda source: _revisions_ahead(source.newest, by_time[0].newest), reverse=True)
@@ -241,16 +242,12 @@ def _revisions_ahead(backup: StoredSnapshot, newest: StoredSnapshot) -> int:
 
 def _newest_source(lineage: Lineage, cluster: Cluster, read: Mapping[str, Inventory]) -> Source:
     backups = lineage.backups_of(cluster)
-    newest = select(backups, LATEST) or backups[0]
+    newest = _usable(backups) or backups[0]
     name = next(name for name, inventory in read.items() if newest in inventory.backups)
     return Source(destination=name, newest=newest, ids=cluster)
 
 
-def _only_partial(lineage: Lineage, cluster: Cluster, read: Mapping[str, Inventory]) -> Iterator[Source]:
-    """Yield the prefixes that are no source, because one red index has made all of their snapshots partial."""
-    known = {(source.destination, source.newest.prefix) for source in _sources(lineage, cluster, "", read)}
-    for name, inventory in read.items():
-        for backup in newest_first(one for one in inventory.backups if one.state == PARTIAL and not one.safety):
-            if lineage.cluster_of(backup.writer) == cluster and (name, backup.prefix) not in known:
-                known.add((name, backup.prefix))
-                yield Source(destination=name, newest=backup, ids=cluster)
+def _usable(backups: Sequence[StoredSnapshot]) -> StoredSnapshot | None:
+    """Return the latest backup, or else the newest partial one: one red index can make all of them partial."""
+    partial = newest_first(backup for backup in backups if backup.state == PARTIAL and not backup.safety)
+    return select(backups, LATEST) or next(iter(partial), None)

@@ -1,6 +1,6 @@
 """A recovery takes each part from the newest snapshot that covers it."""
 
-from contextlib import suppress
+from contextlib import asynccontextmanager, suppress
 
 import msgspec
 import pytest
@@ -12,7 +12,9 @@ from common.snapshot.lineage.model import decode_ancestry
 from common.snapshot.manifest import Owner
 from common.snapshot.result import MAX_MESSAGE_BYTES
 from common.snapshot.storage import BucketConfig
+from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs import recovery
+from es_operator.jobs import restore as program
 from es_operator.observation.restore import SourceRepository
 from tests.support.es.recovery_api import RecoveryApi
 from tests.unit.es_operator.jobs import test_restore
@@ -261,3 +263,34 @@ async def test_backing_index_that_only_partial_snapshots_have_is_named():
     partial |= {"data_streams": ["logs"], "state": "PARTIAL", "failures": [{"index": first}]}
     result = await recover(es.successor())
     assert result.skipped[0].startswith(f"{second}: its data stream is incomplete in snapshot {partial['snapshot']}")
+
+
+async def test_repository_with_only_partial_snapshots_is_recovered_but_fails_its_drill():
+    es = RecoveryApi("a", "b")
+    es.state = "PARTIAL"
+    with suppress(Failure):
+        await run(es, "nightly")
+    es = es.successor()
+    with pytest.raises(Failure, match="SnapshotMissing"):
+        await restore(es, drill=True)
+    assert (await recover(es)).skipped[0].startswith("a: incomplete")
+    assert schedules(es) == {"b": "nightly"}
+
+
+@pytest.mark.parametrize(("reason", "restores"), [("CredentialsMissing", True), ("EndpointUnreachable", False)])
+async def test_outage_is_not_taken_for_a_prefix_without_successors(reason, restores, monkeypatch):
+    es = await lost_shop()
+    es.clients.add("default")
+
+    @asynccontextmanager
+    async def connected(*_):
+        yield SnapshotClient(es, es.target.version), "new"
+
+    def unreadable(*_):
+        raise Failure(reason, "")
+
+    monkeypatch.setattr(program, "connect_when_ready", connected)
+    monkeypatch.setattr(program, "open_storage", unreadable)
+    with suppress(Failure):
+        await program.run_restore(msgspec.structs.replace(test_restore.make_request(base_path=PATH), client=""))
+    assert bool(es.restored) == restores

@@ -21,5 +21,6 @@ async def test_the_cluster_that_wrote_last_keeps_the_path():
     await take(OWNER)
     with pytest.raises(Failure, match=r"PrefixTaken.*UID u-1"):
         await take(Owner(uid="u-2", cluster_id="c-2"))
+    assert es.repositories == {}
     await take(OWNER)
     assert len(es.snapshots) == 2

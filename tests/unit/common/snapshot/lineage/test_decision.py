@@ -45,10 +45,11 @@ def test_backups_after_a_deliberate_restore_point_are_no_source():
     assert [source.newest.name for source in decision.sources] == ["b-4", "a-1"]
 
 
-def test_destination_with_only_partial_snapshots_is_named():
+def test_destination_with_only_partial_snapshots_is_a_source():
     decision = decide(Intent(), {"nightly": holding(backup("a", 1, state=PARTIAL)), "hourly": holding(backup("a", 2))})
     assert decision.action is Action.RESTORE
-    assert [source.destination for source in decision.left_out] == ["nightly"]
+    assert [source.destination for source in decision.sources] == ["hourly", "nightly"]
+    assert decide(Intent(), {"nightly": holding(backup("a", 1, state=PARTIAL))}).action is Action.RESTORE
 
 
 def test_successor_with_only_corrupt_backups_is_named():

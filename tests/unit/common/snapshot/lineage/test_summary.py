@@ -68,8 +68,8 @@ def test_overfull_summary_keeps_the_only_backup_with_data():
     assert latest(result.inventory).sources[0].newest.name == "a-1"
 
 
-def test_partial_snapshot_between_failed_ones_is_named():
+def test_partial_snapshot_between_failed_ones_is_a_source():
     states = enumerate((FAILED, PARTIAL, FAILED))
     nightly = [backup("a", hour, prefix="ns/db/nightly", state=state) for hour, state in states]
     result = search_result(holding(*nightly, backup("a", 4)), "ns/db")
-    assert [source.newest.name for source in latest(result.inventory).left_out] == ["a-1"]
+    assert [source.newest.name for source in latest(result.inventory).sources] == ["a-4", "a-1"]

@@ -188,7 +188,9 @@ def main(arguments: Sequence[str]) -> int:
         result, newest = take_snapshot(request_from(SnapshotRequest, options, owner=owner), timeout=options.patience)
         return encode_with_newest(result, [summarize(manifest) for manifest in newest])
 
-    return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
+    # The claim of the prefix and the retention wait for the storage too.
+    with while_waiting(HealthGuard(PrometheusClient(options.url).is_healthy).check):
+        return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:

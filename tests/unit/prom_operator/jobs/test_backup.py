@@ -48,3 +48,13 @@ def test_a_stalled_upload_releases_the_volume_only_if_the_server_is_down(server,
     outage.clear()
     server.is_healthy = lambda: True
     assert server.back_up(config, 6, format).taken
+
+
+def test_a_stall_before_the_upload_releases_the_volume_too(server, outage, monkeypatch, tmp_path):
+    server.is_healthy = lambda: False
+    monkeypatch.setattr(backup, "PrometheusClient", lambda url: server)
+    monkeypatch.setattr(backup, "shard_owner", lambda bucket, *_: bucket.upload("record", [b"{}"]))
+    monkeypatch.setattr(backup, "run_snapshot_job", lambda work, *_: work())
+    arguments = ["--bucket=b", "--provider=volume", f"--directory={tmp_path}", f"--data={server.data}"]
+    with pytest.raises(Failure, match=backup.VOLUME_RELEASED):
+        backup.main([*arguments, "--url=fake", "--owner=a/p", "--owner-uid=u", "--prefix=p", "--label=s"])

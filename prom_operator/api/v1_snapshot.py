@@ -10,7 +10,17 @@ from typing import Annotated, Literal
 from msgspec import Struct
 
 from common.resources.fields import ObjectName, StatusMessage
-from common.sdk import Column, CopySchedule, Destination, JobSettings, Readiness, Resource, Retention, doc
+from common.sdk import (
+    Column,
+    CopySchedule,
+    Destination,
+    JobSettings,
+    Readiness,
+    Resource,
+    Retention,
+    SnapshotSchedule,
+    doc,
+)
 from common.snapshot.api import (
     CopyStatuses,
     CronSchedule,
@@ -47,6 +57,20 @@ class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
     def cluster_name(self) -> str:
         """The name by which the core finds the snapshots of a cluster."""
         return self.prometheus_name
+
+    def as_schedules(self, name: str) -> list[SnapshotSchedule]:
+        """Return the schedule as the other applications list theirs, given the name of the resource."""
+        if self.schedule is None:
+            return []
+        schedule = SnapshotSchedule(
+            name=name,
+            schedule=self.schedule,
+            destination=self.destination,
+            retention=self.retention,
+            time_zone=self.time_zone,
+            copy=self.copy,
+        )
+        return [schedule]
 
 
 class SnapshotInfo(Struct, rename="camel", frozen=True, kw_only=True):

@@ -9,6 +9,7 @@ from contextlib import suppress
 from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit, Forecast
+from common.cli.preview.retention import retention_losses
 from common.control import accepted_spec
 from common.control.storage import GrowClaim
 from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
@@ -32,6 +33,7 @@ from common.sdk import (
     World,
 )
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
+from prom_operator.api import v1_snapshot
 from prom_operator.cli.forecast_desired import BUILDERS, Desired, build_desired, without_pending_templates
 from prom_operator.cli.forecast_messages import (
     budget_messages,
@@ -107,9 +109,11 @@ async def _read_references(unread: Iterable[Reference], world: World, cache: Ref
 
 
 async def forecast(edit: Edit) -> Forecast:
-    """Predict the effects of an edit. A snapshot or restore has none: a restore only creates a new Prometheus."""
+    """Predict the effects of an edit. A restore has none, because it only creates a new Prometheus."""
     key = edit.key
     resource = edit.after.custom[key.kind].get(key.namespace, key.name)
+    if key.kind == v1_snapshot.KIND.key:
+        return _snapshot_forecast(edit)
     if key.kind not in BUILDERS or resource is None:
         return Forecast()
     if resource.spec.paused:
@@ -145,6 +149,13 @@ async def forecast(edit: Edit) -> Forecast:
         findings=(*after.findings, *(item.finding for item in after.skipped)),
         selected=frozenset((*_selected(after), *(item.ref for item in after.skipped))),
     )
+
+
+def _snapshot_forecast(edit: Edit) -> Forecast:
+    name = edit.key.name
+    resources = (world.resource(edit.key) for world in (edit.before, edit.after))
+    before, after = ([] if one is None or one.spec is None else one.spec.as_schedules(name) for one in resources)
+    return Forecast(data_loss=tuple(retention_losses(v1_snapshot.KIND.resource.kind, name, before, after)))
 
 
 def _predict_effects(running: Running, before: Desired | None, after: Desired) -> Forecast:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.sdk import CopyPod, CustomResource, Key, SnapshotSchedule, World
+from common.sdk import CopyPod, CustomResource, Key, World
 from common.snapshot.copies.observe import with_copies
 from common.workload.names import labels
 from prom_operator.api.v1 import KIND as PROMETHEUS
@@ -23,11 +23,4 @@ def with_copy(snapshots: Snapshots, key: Key, resource: CustomResource, world: W
         source = next(observe_sources(server_key, server, 1, world, removal_waits=False), None)
     pod_labels = labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name)
     pod = CopyPod("prom_operator", pod_labels, source.replica.pod_template if source else {}, spec.jobs)
-    schedule = SnapshotSchedule(
-        name=key.name,
-        schedule=spec.schedule or "",
-        destination=spec.destination,
-        time_zone=spec.time_zone,
-        copy=spec.copy,
-    )
-    return with_copies(snapshots, resource, world, [schedule] if spec.schedule else [], pod, cluster=name, path="spec")
+    return with_copies(snapshots, resource, world, spec.as_schedules(key.name), pod, cluster=name, path="spec")

@@ -8,11 +8,12 @@ from common.cli.preview.forecast import Edit
 from common.control.key import Key
 from common.control.plan import Refused
 from common.kube.resource import NAMESPACE as NAMESPACES
+from prom_operator.api import v1_snapshot
 from prom_operator.cli.forecast import forecast
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from tests.support.prom.deployed import CLOSED, SPECS, Deployed
 from tests.support.prom.handover import AdoptedCluster
-from tests.support.prom.observations import NAMESPACE, rules, service_monitor
+from tests.support.prom.observations import NAMESPACE, Cluster, resource, rules, service_monitor
 
 DELETE = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete", "whenDeleted": "Delete"}}
 RETAIN = {"shardRetentionPolicy": {"whenScaled": "Retain"}}
@@ -242,3 +243,20 @@ def test_adopted_pods_restart_when_the_operator_replaces_their_template(kind, ed
     result = asyncio.run(forecast(Edit(after.operator, key, before.world, after.world)))
     after.reconcile()
     assert bool(result.restarts) == (not after.adopted())
+
+
+@pytest.mark.parametrize(
+    ("own", "copied", "subjects"), [(2, 3, ["schedule s"]), (3, 2, ["the copy of schedule s"]), (4, 4, [])]
+)
+def test_a_lower_retention_of_snapshots_or_their_copy_is_a_loss(own, copied, subjects):
+    def schedule(bucket, count):
+        return {"schedule": "@daily", "destination": {"bucket": bucket}, "retention": {"count": count}}
+
+    def keeping(own, copied):
+        spec = {"prometheusName": "x", **schedule("first", own), "copy": schedule("second", copied)}
+        return Cluster(resource("PrometheusSnapshot", "s", spec))
+
+    after = keeping(own, copied)
+    edit = Edit(after.operator, Key(v1_snapshot.KIND.key, NAMESPACE, "s"), keeping(3, 3).world, after.world)
+    for loss, subject in zip(asyncio.run(forecast(edit)).data_loss, subjects, strict=True):
+        assert f"The next run of {subject} deletes" in str(loss)

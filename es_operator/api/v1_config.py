@@ -59,6 +59,7 @@ KIND = Kind(
     categories=("triad",),
     columns=(Column("Cluster", ".spec.clusterName"), Column("Synced", ".status.synced"), AGE),
     family="config",
+    revision=2,
     doc="Settings, templates, pipelines, policies and role mappings inside an Elasticsearch cluster.",
     readiness=Readiness(stalled=frozenset({"ItemInvalid", "ItemRejected", "NameTaken"}), conditions=("Synced",)),
     auxiliary=True,

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.sdk import CopyPod, CustomResource, Job, Key, ObjectMeta, Pod, SnapshotOutcome, World
+from common.sdk import CopyPod, CustomResource, Job, Key, ObjectMeta, ObservedSnapshots, Pod, SnapshotOutcome, World
 from common.snapshot.copies.observe import with_copies
-from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills, ObservedSnapshots
+from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
 from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, read_result, snapshot_outcome
 from common.snapshot.restore import CREATED_BY_RESTORE, initial_restore_name
 from common.snapshot.result import decode_result

@@ -9,10 +9,13 @@ Kubernetes: [
   ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
   PodScheduled,
 ]
-states of listed snapshots: [Complete, Corrupt, Partial]
+states of listed snapshots: [Archived, Complete, Corrupt, Partial]
+answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Returned, Successor]
+states of a restored Prometheus PVC: [Abandoned, Unfinished]
+fields of storage responses: [ETag, EnumerationResults, ListBucketResult, Name, NextMarker, Parts, UploadId, Uploads]
 internal marks of a plan: [Deferred]
 results of a verification: [Skipped]
-Azure: [BlobArchived, KeyVault]
+Azure: [KeyVault]
 stages of an etcd import and TLS switch: [
   Aborted, Aborting, Checking, Completed, Promoting, Removing, Advertising, Issuing, Preparing,
 ]

@@ -127,12 +127,16 @@ class World:
         found = self.store(SECRET).get(namespace, name)
         return None if found is None or self.secrets is None else await self.secrets.read(found.metadata)
 
+    def find_secret(self, namespace: str, name: str) -> Object | None:
+        """Return a watched Secret. An operator can cache the user's apart from its own, under another kind."""
+        stores = (store for resource, store in self.stores.items() if resource.plural == SECRET.plural)
+        return next(filter(None, (store.get(namespace, name) for store in stores)), None)
+
     async def secret_keys(self, namespace: str, name: str) -> frozenset[str] | None:
         """Return the keys that have a value in a watched Secret; None if it does not exist or cannot be read."""
         if self.secrets is None:
             return self.file_secret_keys.get((namespace, name))
-        stores = (store for resource, store in self.stores.items() if resource.kind == SECRET.kind)
-        found = next(filter(None, (store.get(namespace, name) for store in stores)), None)
+        found = self.find_secret(namespace, name)
         return None if found is None else await self.secrets.keys(found.metadata)
 
     def keys_to_enqueue(self, kind: str, namespace: str, name: str) -> list[Key]:

@@ -17,7 +17,7 @@ from common.control.operator import World
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import HIBERNATED_REPLICAS, Job, ObjectMeta, Pod
-from common.kube.resource import CRON_JOB, JOB, POD, PVC, SECRET, STATEFUL_SET
+from common.kube.resource import CRON_JOB, JOB, POD, PVC, STATEFUL_SET
 from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
@@ -191,7 +191,7 @@ def find_missing_secrets(key: Key, world: World, secrets: Iterable[str]) -> tupl
     """Return the names of the given Secrets that do not exist."""
     if world.offline:
         return ()
-    return tuple(s for s in dict.fromkeys(secrets) if world.store(SECRET).get(key.namespace, s) is None)
+    return tuple(s for s in dict.fromkeys(secrets) if world.find_secret(key.namespace, s) is None)
 
 
 def pending_resource_keys(world: World, kinds: Iterable[Kind], namespace: str) -> list[Key]:

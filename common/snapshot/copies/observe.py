@@ -12,14 +12,14 @@ from common.control.key import Key
 from common.control.operator import World
 from common.kube.json_types import JsonDict
 from common.kube.objects import Job, ObjectMeta
-from common.kube.resource import CRON_JOB, JOB, POD, SECRET
+from common.kube.resource import CRON_JOB, JOB, POD
 from common.resources.kind import CustomResource
 from common.snapshot.api import CopyStatus, SnapshotSchedule
 from common.snapshot.arguments import key_prefix
 from common.snapshot.copies.names import COPY_APPLICATION, COPY_LABEL
 from common.snapshot.copies.objects import DESTINATION_ANNOTATION
 from common.snapshot.observation import ObservedSnapshots, T
-from common.snapshot.observe import JOB_NAME, RESULT_LOST, job_start_error, termination_result
+from common.snapshot.observe import JOB_NAME, RESULT_LOST, find_missing_secrets, job_start_error, termination_result
 from common.snapshot.observed_copies import CopyCronJob, CopyPod, CopyRun, DesiredCopy, ObservedCopies
 from common.snapshot.report import CopyResult
 from common.snapshot.result import decode_result
@@ -75,18 +75,12 @@ def with_copies(
         reported=_reported(resource),
     )
     secrets = (copy.spec.destination.secret_name for copy in desired)
-    missing = (name for name in secrets if name and _is_missing(key.namespace, name, world))
+    missing = find_missing_secrets(key, world, filter(None, secrets))
     return replace(snapshots, copies=copies, missing_secrets=(*snapshots.missing_secrets, *missing))
 
 
 def _is_copy(meta: ObjectMeta) -> bool:
     return meta.labels.get(names.APPLICATION) == COPY_APPLICATION
-
-
-def _is_missing(namespace: str, secret: str, world: World) -> bool:
-    """An operator can have one cache for its own Secrets, and another for the user's."""
-    stores = (store for resource, store in world.stores.items() if resource.kind == SECRET.kind)
-    return not world.offline and all(store.get(namespace, secret) is None for store in stores)
 
 
 def _cron_jobs(key: Key, world: World) -> Iterator[CopyCronJob]:

@@ -5,6 +5,7 @@ from common.control.offline import load_world
 from common.control.planner import compute_plan
 from common.kube.resource import SECRET
 from prom_operator.operator import OPERATOR as PROMETHEUS
+from prom_operator.server.observe.views import REFERENCED_SECRET
 from tests.support.planning import resource
 from tests.unit.common.snapshot.copies.test_objects import COPY, SCHEDULE
 
@@ -21,6 +22,7 @@ async def test_secret_of_a_copy_is_found_in_the_cache_of_the_users_secrets(tmp_p
     file.write_text(yaml.safe_dump_all(manifests))
     world, (key, *_) = load_world(PROMETHEUS, [str(file)])
     world.offline = False
+    world.store(REFERENCED_SECRET).put(world.store(SECRET).get("default", name))
     world.store(SECRET).discard("default", name)  # a running operator has only its own Secrets there
     plan = await compute_plan(PROMETHEUS, key, world.resource(key), world)
     (condition,) = (one for one in plan.conditions if one.type == "CopiesSucceed")

@@ -45,6 +45,9 @@ def test_the_encrypted_stream_stores_no_data_in_plain_text(upgraded):
 def test_a_standby_is_promoted_with_all_data(upgraded, stream_name):
     standby = upgraded.operations.standbys[stream_name]
     standby.edit({"standby": {"promote": True, "notifyPrimary": False}})  # later tests use the primary
+    # The promotion restarts the pod, which would break a port forward.
+    wait("the promotion", has_condition, standby.resource, "Available")
+    wait("the restart after it", has_condition, standby.resource, "Ready")
     upgraded.tours["etcd"].verify(standby)
     written = set(upgraded.streams[stream_name].revisions)
     wait("the streamed keys", lambda: State(standby.keys(PREFIX) == written, "they differ"))

@@ -162,9 +162,10 @@ def _compile(pattern: str) -> re.Pattern[str]:
 def _uncovered(ranges: Iterable[TimeRange], known: Part) -> tuple[TimeRange, ...]:
     gaps: list[TimeRange] = []
     whole = merge_ranges(ranges)
+    covered = merge_ranges(known.ranges)
     for first, end in whole:
         start = max(first, known.horizon)
-        for known_start, known_end in merge_ranges(known.ranges):
+        for known_start, known_end in covered:
             gaps.append((start, min(end, known_start)))
             start = max(start, known_end)
         gaps.append((start, end))

@@ -6,7 +6,7 @@ import json
 from typing import Any
 
 from common.control.plan import Call
-from common.kube.json_types import JsonMapping
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.workload.manifests import owner_reference, to_unstructured
@@ -35,10 +35,18 @@ def initial_restore_name(cluster: ObjectMeta) -> str:
     return f"{cluster.name}-{cluster.uid[:8]}"
 
 
-def initial_restore_manifest(kind: Resource, cluster_kind: Resource, cluster: ObjectMeta, spec: object) -> str:
+def initial_restore_manifest(
+    kind: Resource, cluster_kind: Resource, cluster: ObjectMeta, spec: object, annotations: JsonMapping | None = None
+) -> str:
     """Return the restore resource that fills a new cluster, which owns it, as JSON."""
     owners = [owner_reference(cluster_kind, cluster)]
-    metadata = {"name": initial_restore_name(cluster), "namespace": cluster.namespace, "ownerReferences": owners}
+    metadata: JsonDict = {
+        "name": initial_restore_name(cluster),
+        "namespace": cluster.namespace,
+        "ownerReferences": owners,
+    }
+    if annotations:
+        metadata["annotations"] = annotations
     manifest = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata, "spec": spec}
     return json.dumps(manifest, sort_keys=True)
 

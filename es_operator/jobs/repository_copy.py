@@ -142,7 +142,7 @@ class RepositoryCopy:
         if not kept:
             return
         if kept == self._originals and not self._copier.marker.scheduled and storage.size(read_only) is not None:
-            with Ignoring(OBJECT_LOCKED), Ignoring(ACCESS_DENIED):
+            with Ignoring(OBJECT_LOCKED, ACCESS_DENIED):
                 storage.delete(read_only)
         key = self._target.root + INDEX_LATEST_BLOB
         latest = self._target.generation.to_bytes(8, "big")

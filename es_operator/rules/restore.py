@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterator
 
 import msgspec
@@ -58,9 +57,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
         # A new node creates system indices, from 8.18 also the security index. None of them holds anything to save.
         contents |= {"featureStates": [ALL_FEATURE_STATES], "skipSafetySnapshot": True}
     name, spec = initial_restore_name(observed.meta), {"clusterName": observed.key.name, "source": source, **contents}
-    manifest = json.loads(initial_restore_manifest(KIND.resource, observed.resource, observed.meta, spec))
-    manifest["metadata"] |= without_empty({"annotations": annotations})
-    call = AskForRestore(name, json.dumps(manifest, sort_keys=True))
+    manifest = initial_restore_manifest(KIND.resource, observed.resource, observed.meta, spec, annotations)
+    call = AskForRestore(name, manifest)
     return (Step(call, f"Creating ElasticsearchRestore {name} for spec.restoreFrom"),)
 
 

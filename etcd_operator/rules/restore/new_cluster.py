@@ -83,7 +83,7 @@ def provide_first_data(observed: Observation) -> Plan | None:
 
 def _unrecorded_promotion(search: BackupSearch) -> Branch | None:
     """Return the promotion of the data to restore, if the cluster was lost before it had notified its primary."""
-    followed = next((search.inventories[name] for name, at in search.locations.items() if at.role == "followed"), None)
+    followed = search.inventories.get(search.followed)
     if followed is None:
         return None
     line = {id_ for source in search.decision.sources for id_ in source.ids}

@@ -82,6 +82,6 @@ def _commit_times(bucket: Storage, folder: str) -> dict[str, float]:
     for stored in sorted(bucket.scan(f"{folder}/", recursive=False), key=lambda stored: stored.modified):
         if stored.key.endswith(INDEX_SUFFIX + MANIFEST_SUFFIX):
             key = stored.key.removesuffix(MANIFEST_SUFFIX)
-            with Ignoring(OBJECT_MISSING), Ignoring(CHECKSUM_MISMATCH), Ignoring(OBJECT_ARCHIVED):
+            with Ignoring(OBJECT_MISSING, CHECKSUM_MISMATCH, OBJECT_ARCHIVED):
                 times |= {file.name: stored.modified for file in decode_index(key, bucket.read(key)).files}
     return times

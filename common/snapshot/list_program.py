@@ -130,13 +130,14 @@ def search_result(inventory: Inventory, prefix: str, owner_uid: str = "", runnin
 
     Raises Failure if there are only unusable snapshots, which prove that the cluster had data.
     """
-    if not running_since:
-        _require_newest_online(inventory.backups)
-    inventory = replace(inventory, backups=tuple(backup for backup in inventory.backups if backup.state != ARCHIVED))
     if running_since:
         others = (backup for backup in inventory.backups if backup.owner_uid != owner_uid)
         earlier = (backup for backup in others if backup.timeline or backup.taken <= epoch(running_since))
         inventory = replace(inventory, backups=tuple(earlier))
+    online = tuple(backup for backup in inventory.backups if backup.state != ARCHIVED)
+    if not running_since or not online:
+        _require_newest_online(inventory.backups)
+    inventory = replace(inventory, backups=online)
     if inventory == Inventory():
         return NewestBackup()
     summary, omitted_until = pack(inventory)

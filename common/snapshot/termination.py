@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import logging
 import signal
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 
+log = logging.getLogger(__name__)
 _received: list[None] = []
 
 
@@ -19,13 +21,25 @@ def sigterm_count() -> int:
     return len(_received)
 
 
-def raise_on_sigterm() -> AbstractContextManager[None]:
-    """Raise Terminated in the main thread when SIGTERM arrives."""
+@contextmanager
+def raise_on_sigterm() -> Iterator[None]:
+    """Raise Terminated in the main thread when SIGTERM arrives, and in place of any error that follows from it.
+
+    Code that is interrupted can fail in its own way. In `threading.Condition.wait`, that is a RuntimeError.
+    """
 
     def terminate() -> None:
         raise Terminated
 
-    return _handle_sigterm(terminate)
+    before = sigterm_count()
+    try:
+        with _handle_sigterm(terminate):
+            yield
+    except Exception as error:
+        if sigterm_count() == before:
+            raise
+        log.warning("Error after SIGTERM", exc_info=error)
+        raise Terminated from error
 
 
 def ignore_sigterm() -> AbstractContextManager[None]:

@@ -43,7 +43,7 @@ def stalled_snapshot(etcd, config, tmp_path):
 def test_a_job_that_gives_up_exits_with_its_code(stalled_snapshot, monkeypatch):
     monkeypatch.setenv(RETRY_VARIABLE, "0")
     result = stalled_snapshot()()
-    assert (result["reason"], result["exit"]) == ("EndpointUnreachable", 1)
+    assert (result["reason"], result["exit"]) == ("EndpointUnreachable", 1), result["log"]
 
 
 @pytest.mark.parametrize("config", ["azure"], indirect=True)
@@ -51,7 +51,7 @@ def test_a_terminated_job_does_not_wait_for_its_retries(stalled_snapshot):
     end = stalled_snapshot()
     end.process.terminate()
     result = end()
-    assert (result["reason"], result["exit"]) == ("Interrupted", 1)
+    assert (result["reason"], result["exit"]) == ("Interrupted", 1), result["log"]
 
 
 @pytest.mark.parametrize("config", ["s3"], indirect=True)

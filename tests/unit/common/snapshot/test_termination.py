@@ -89,3 +89,16 @@ def test_signal_after_the_work_does_not_lose_its_result(tmp_path):
         return ('"%s"' % reason).encode()
     """
     assert run(tmp_path, work) == (1, "AccessDenied", [])
+
+
+def test_error_of_the_code_that_the_signal_interrupts_is_not_the_result(tmp_path):
+    """`Condition.wait` releases its lock like this, just before the `try` that acquires it again."""
+    work = """
+    import threading
+
+    def work():
+        with (lock := threading.Condition()):
+            lock.release()
+            terminate()
+    """
+    assert run(tmp_path, work) == (1, "Interrupted", [])

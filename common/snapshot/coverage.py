@@ -48,6 +48,8 @@ class Coverage(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=
     """Patterns of the names that it would hold if they existed. `*` is a wildcard, and a leading `-` excludes."""
     missing: tuple[str, ...] = ()
     """The names in the scope that it lacks although nobody deleted them."""
+    uncertain: tuple[str, ...] = ()
+    """Only in the listing of a partial backup: the names that it may have in full, and that later runs lack."""
 
 
 WHOLE = Coverage(parts=(Part("data"),))

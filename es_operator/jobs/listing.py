@@ -33,7 +33,8 @@ from es_operator.rules.restore_selection import GLOBAL_STATE, data_stream_of
 SNAPSHOT_BLOB_PREFIX = "snap-"
 """The prefix of the blob that each snapshot adds at the root of its repository."""
 _SUCCESS = 1
-_STATES = {_SUCCESS: COMPLETE, 3: PARTIAL}
+_PARTIAL = 3
+_STATES = {_SUCCESS: COMPLETE, _PARTIAL: PARTIAL}
 MAX_LISTED_PARTS = 200_000
 """With more indices in a repository's snapshots, each is listed only for the last run of a schedule that has it."""
 REPLACED_SECONDS = 10.0  # every snapshot and deletion replaces index-N, possibly while it is being read
@@ -99,7 +100,7 @@ def _snapshots_at(bucket: Storage, path: str) -> Iterator[StoredSnapshot]:
     written = {o.key: o.modified for o in bucket.list_(blob)}  # old versions record no time in index-N
     owner = _owner(bucket, path)
     records = read_records(bucket, path)
-    coverages = _coverages(data, records, abridged=counts.total() > MAX_LISTED_PARTS)
+    coverages = _coverages(data, records, abridged=counts.total() > MAX_LISTED_PARTS) | _partial_coverages(data)
     for one in data.snapshots:
         record = _record_of(one.name, records)
         yield StoredSnapshot(
@@ -131,7 +132,7 @@ def _record_of(name: str, records: Sequence[ScheduleRecord]) -> ScheduleRecord |
 
 
 def _coverages(data: _RepositoryData, records: Sequence[ScheduleRecord], *, abridged: bool) -> dict[str, Coverage]:
-    """Return the user's data in each successful snapshot, by UUID. `index-N` does not say what a partial one lacks."""
+    """Return the user's data in each successful snapshot, by UUID."""
     ordered = sorted((one for one in data.snapshots if one.state == _SUCCESS), key=lambda one: one.name)
     parts = _user_parts(data, ordered, abridged=abridged)
     last = {label_of(one.name): one for one in ordered}
@@ -161,6 +162,26 @@ def _user_parts(data: _RepositoryData, ordered: Sequence[_Snapshot], *, abridged
         for uuid in {labels[uuid]: uuid for uuid in holders}.values() if abridged else holders:
             parts[uuid].add(part)
     return parts
+
+
+def _partial_coverages(data: _RepositoryData) -> dict[str, Coverage]:
+    """Return what each partial snapshot has beyond the later successful runs. `index-N` does not say what it lacks."""
+    ordered = sorted(data.snapshots, key=lambda one: one.name)
+    last = {label_of(one.name): one for one in ordered if one.state == _SUCCESS}
+    successors = {
+        one.uuid: newest.uuid
+        for one in ordered
+        if one.state == _PARTIAL and (newest := last.get(label_of(one.name))) and newest.name > one.name
+    }
+    if not successors:
+        return {}
+    names = defaultdict(set)
+    for name, uuids in (entry for entry in data.contents() if is_user_index(entry[0])):
+        holders = set(uuids)
+        for uuid in holders.intersection(successors):
+            if successors[uuid] not in holders:
+                names[uuid].add(data_stream_of(name) or name)
+    return {uuid: Coverage(uncertain=tuple(sorted(found))) for uuid, found in names.items()}
 
 
 def _repository_data(bucket: Storage, path: str) -> _RepositoryData:

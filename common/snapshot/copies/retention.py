@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from msgspec import Struct
+from msgspec.structs import replace
 
-from common.snapshot.coverage import irreplaceable
+from common.snapshot.coverage import Coverage, Part, irreplaceable
 from common.snapshot.lineage.graph import Cluster, Lineage
 from common.snapshot.listing import COMPLETE, StoredSnapshot, newest_first
 from common.snapshot.retention import expired
@@ -48,4 +49,12 @@ class CopyRetention(Struct, frozen=True, kw_only=True):
         found = expired(good, *limits)
         # An incomplete snapshot displaces no other, and expires when it would as a complete one.
         found += (one for one in series if one.state != COMPLETE and one in expired([*good, one], *limits))
-        return {one.key for one in found} - needed
+        return {one.key for one in found if not self._may_be_last_copy(one, good)} - needed
+
+    def _may_be_last_copy(self, snapshot: StoredSnapshot, good: list[StoredSnapshot]) -> bool:
+        """Each partial snapshot is judged alone, because another one may lack shards of the same index."""
+        if not snapshot.covers.uncertain:
+            return False
+        assumed = replace(snapshot, coverage=Coverage(parts=tuple(map(Part, snapshot.covers.uncertain))))
+        kept = irreplaceable(newest_first([*good, assumed]), self.released_until)
+        return any(piece.backup is assumed for piece in kept)

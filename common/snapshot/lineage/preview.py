@@ -46,7 +46,7 @@ def without_part_names(listing: Listing) -> Listing:
         if snapshot.coverage is None:
             return snapshot
         parts = tuple(part for part in snapshot.coverage.parts if part.ranges)
-        return replace(snapshot, coverage=replace(snapshot.coverage, parts=parts))
+        return replace(snapshot, coverage=replace(snapshot.coverage, parts=parts, uncertain=()))
 
     return replace(listing, snapshots=tuple(map(shorten, listing.snapshots)))
 

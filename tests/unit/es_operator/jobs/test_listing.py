@@ -7,8 +7,10 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.snapshot.backends import open_storage
+from common.snapshot.copies.retention import CopyRetention
 from common.snapshot.coverage import assemble
 from common.snapshot.failure import Failure
+from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Ancestry, Fork
 from es_operator.jobs import listing
 from es_operator.jobs.backup import claim_repository
@@ -35,12 +37,13 @@ def name(day, label):
     return f"2026010{day}t000000z-{label}"
 
 
-def store(place, path, *snapshots):
+def store(place, path, *snapshots, partial=()):
     """Write the index of a repository. Each snapshot is a day, a label and its indices."""
     data = {"snapshots": [], "indices": {}}
     for day, label, *indices in snapshots:
         start = int(epoch(f"2026-01-0{day}T00:00:00Z") * 1000)
-        data["snapshots"].append({"name": name(day, label), "uuid": str(day), "start_time_millis": start})
+        entry = {"name": name(day, label), "uuid": str(day), "start_time_millis": start}
+        data["snapshots"].append(entry | {"state": 3 if day in partial else 1})
         for index in indices:
             data["indices"].setdefault(index, {"snapshots": []})["snapshots"].append(str(day))
     open_storage(place).write(f"{path}/index-0", json.dumps(data).encode())
@@ -95,3 +98,22 @@ def test_coverage_is_recorded_or_derived_from_the_previous_run(place, limit, mon
     assert pieces == {name(4, "hourly"): ["orders", "global state"], name(2, "nightly"): ["logs"]}
     assert [one.schedule for one in found] == ["hourly", "", "", ""]
     assert found[0].group_volume_bytes == (("data", 5),)
+
+
+@pytest.mark.parametrize(
+    ("scope", "newest", "expired_days"),
+    [(("*", "-new"), ["orders"], [1]), (("*",), ["orders"], [1, 2, 3]), (("*",), ["orders", "new"], [1, 2, 3])],
+    ids=["closed", "deleted", "saved"],
+)
+@pytest.mark.parametrize("limit", [0, listing.MAX_LISTED_PARTS])
+def test_copy_keeps_the_partial_snapshots_that_may_alone_have_an_index(
+    place, scope, newest, expired_days, limit, monkeypatch
+):
+    monkeypatch.setattr(listing, "MAX_LISTED_PARTS", limit)
+    runs = [["orders"], ["orders", "new"], ["orders", "new"], newest]
+    store(place, "shop", *((day, "nightly", *indices) for day, indices in enumerate(runs, 1)), partial=(2, 3))
+    record = ScheduleRecord(snapshot=name(4, "nightly"), schedule="nightly", scope=scope)
+    write_record(open_storage(place), "shop", record)
+    found = listing.stored_snapshots(open_storage(place), "shop")
+    expired = CopyRetention(count=1).expired(found, Lineage(), found[0].taken)
+    assert expired == {name(day, "nightly") for day in expired_days}

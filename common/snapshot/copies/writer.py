@@ -75,7 +75,7 @@ class CopyWriter:
             raise Failure(PREFIX_TAKEN, f"{problem}, which does not own the original; copy to an empty prefix")
         changed = ours is not None and ours != theirs
         if changed and theirs is not None:
-            records += derived_branches(theirs)
+            records += derived_branches(theirs, copied)
         for record in records:
             if record not in copied:
                 record_branch(self.target, self.moved(folder), record)

@@ -146,10 +146,14 @@ class Lineage:
         return replace(branch, owner=next(namesakes, replace(branch.owner, uid=f"{branch.owner}@{time}")))
 
 
-def derived_branches(marker: OwnerRecord) -> list[Branch]:
-    """Return the restores that an owner marker implies, if they are not recorded."""
+def derived_branches(marker: OwnerRecord, recorded: Iterable[Branch] = ()) -> list[Branch]:
+    """Return the restores that an owner marker implies, if they are not recorded.
+
+    The Job of an earlier release drops `has_branches` when it rewrites a marker, so each handover also has a record.
+    """
     if marker.has_branches or not marker.predecessors:
         return []
+    handovers = {(branch.previous_owner, branch.owner.uid) for branch in recorded}
     uids = (*marker.predecessors, marker.uid)
     return [
         Branch(
@@ -157,4 +161,5 @@ def derived_branches(marker: OwnerRecord) -> list[Branch]:
             ancestry=Ancestry(forks=(Fork((parent,)),)),
         )
         for parent, child in pairwise(uids)
+        if (parent, child) not in handovers
     ]

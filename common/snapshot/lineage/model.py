@@ -67,6 +67,8 @@ class Branch(Struct, frozen=True, rename="camel", kw_only=True, omit_defaults=Tr
     """The UIDs that it had before its resource was recreated."""
     ignored_promotion: str = ""
     """The time of a promotion despite which the user keeps this cluster in use."""
+    previous_owner: str = ""
+    """The UID from which it took the prefix over. That alone does not make it a descendant."""
 
 
 class OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):

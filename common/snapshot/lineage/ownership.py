@@ -44,7 +44,8 @@ def judge_claim(
         return Claim.RETURNED
     if str(owner) != str(marker):
         return None
-    lineage = Lineage(Inventory(branches=(*branches, *derived_branches(marker), writer)), owners=[marker])
+    derived = derived_branches(marker, branches)
+    lineage = Lineage(Inventory(branches=(*branches, *derived, writer)), owners=[marker])
     ours = lineage.cluster_of(owner)
     theirs = lineage.cluster_of(marker)
     restored = lineage.restored_at(ours)

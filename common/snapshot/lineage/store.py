@@ -60,7 +60,9 @@ def claim_prefix(
     if claim is None:
         problem = f"{bucket.name}/{prefix} contains snapshots of cluster {found} ({found.uid})"
         raise Failure(failure.PREFIX_TAKEN, f"{problem}; use another prefix, or delete {key} to take this one over")
-    records = [*derived_branches(found), branch]
+    records = [*_unrecorded_branches(bucket, prefix, found), branch]
+    if claim is Claim.SUCCESSOR:
+        records.append(Branch(owner=owner, previous_owner=found.uid))
     former_uids = {former.partition("/")[0] for former in former_owners}
     if claim in (Claim.OWNER, Claim.RECREATED):
         former_uids.add(found.uid)
@@ -83,11 +85,16 @@ def hand_over_prefix(bucket: Storage, prefix: str, successor: Owner) -> None:
     try:
         found = read_owner(bucket, key)
         if str(found) == str(successor) and found.uid != successor.uid:
-            for record in derived_branches(found):
+            handover = Branch(owner=successor, previous_owner=found.uid)
+            for record in (*_unrecorded_branches(bucket, prefix, found), handover):
                 record_branch(bucket, prefix, record)
             bucket.write(key, msgspec.json.encode(next_marker(found, successor, Claim.SUCCESSOR, "")))
     except Failure as refused:
         log.warning("Cannot take over the prefix", extra={"key": key, "error": refused.message})
+
+
+def _unrecorded_branches(bucket: Storage, prefix: str, marker: OwnerRecord) -> list[Branch]:
+    return derived_branches(marker, read_branches(bucket, prefix)) if derived_branches(marker) else []
 
 
 def read_owner(bucket: Storage, key: str) -> OwnerRecord:
@@ -149,9 +156,10 @@ def read_inventory(
     backups = tuple(backups)
     branches = list(derived)
     for folder in backup_folders(prefix, backups):
-        branches += read_branches(bucket, folder)
+        recorded = read_branches(bucket, folder)
+        branches += (branch for branch in recorded if not branch.previous_owner)
         with failure.Ignoring(failure.OBJECT_MISSING, failure.PREFIX_TAKEN, failure.OBJECT_ARCHIVED):
-            branches += derived_branches(read_owner(bucket, _marker_key(folder)))
+            branches += derived_branches(read_owner(bucket, _marker_key(folder)), recorded)
     return Inventory(backups=backups, branches=tuple(dict.fromkeys(branches)))
 
 

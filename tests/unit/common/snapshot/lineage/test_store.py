@@ -48,6 +48,29 @@ def test_handover_alone_is_no_evidence_of_a_restore(bucket):
     assert ancestors(bucket, "b") == []
 
 
+def rewrite_marker_as_released(bucket):
+    """After a rollback, the Job of a release drops the fields that it does not know."""
+    marker = msgspec.json.decode(bucket.read("p/.owner.json"))
+    del marker["hasBranches"]
+    bucket.write("p/.owner.json", msgspec.json.encode(marker))
+
+
+def test_rollback_does_not_turn_a_handover_into_a_restore(bucket):
+    hand_over_prefix(bucket, "p", owner("b"))
+    rewrite_marker_as_released(bucket)
+    assert ancestors(bucket, "b") == []
+    claim_prefix(bucket, "p", owner("b"))
+    assert ancestors(bucket, "b") == []
+
+
+def test_rollback_does_not_make_the_previous_owner_an_ancestor(bucket):
+    claim(bucket, branch("b", 2, "a", 1))
+    claim(bucket, branch("c", 4, "a", 1))
+    rewrite_marker_as_released(bucket)
+    hand_over_prefix(bucket, "p", owner("d"))
+    assert ancestors(bucket, "c") == ["a"]
+
+
 def test_ancestry_in_a_released_marker_survives_its_replacement(bucket):
     released = {"uid": "b", "namespace": "ns", "name": "db", "clusterId": "1", "predecessors": ["a"]}
     bucket.write("p/.owner.json", msgspec.json.encode(released))

@@ -64,6 +64,13 @@ async def delete_indices(snapshots: SnapshotClient, names: Iterable[str], data_s
         await snapshots.request("DELETE", f"{api}/{quote(name, safe='')}")
 
 
+async def has_taken_writes(snapshots: SnapshotClient, name: str) -> bool:
+    """Whether a shard of an index or data stream has been written to since it started. A restore does not count."""
+    response = await snapshots.request("GET", f"/{quote(name, safe='')}/_stats/indexing?level=cluster")
+    counters = response.get("_all", {}).get("total", {}).get("indexing", {})
+    return bool(counters.get("index_total") or counters.get("delete_total"))
+
+
 async def has_security_plugin(snapshots: SnapshotClient) -> bool:
     """Whether this is OpenSearch with its security plugin enabled."""
     if not snapshots.version.is_opensearch:

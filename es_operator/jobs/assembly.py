@@ -15,7 +15,7 @@ from common.control.condition import epoch
 from common.sdk import Failure, format_names, timestamp
 from common.snapshot.lineage.model import Ancestry, Fork, encode_ancestry
 from common.snapshot.restore import SKIP_INITIAL_RESTORE
-from es_operator.client.restore_target import delete_indices, read_inventory, stop_background_jobs
+from es_operator.client.restore_target import delete_indices, has_taken_writes, read_inventory, stop_background_jobs
 from es_operator.client.snapshots import SnapshotClient, SnapshotInfo
 from es_operator.jobs import recovery, recovery_plan, safety
 from es_operator.jobs.aliases import remove_moved_aliases
@@ -168,7 +168,7 @@ class _Assembly:
     async def _keep_complete(self, piece: SnapshotPiece, earlier: Mapping[str, str]) -> dict[str, str]:
         """Return the parts that an earlier attempt has finished, with their snapshot if known, and delete its others.
 
-        Those came from a snapshot, cannot start, have never had a client, and are restored again next.
+        Those came from a snapshot, cannot start, and are restored again next.
         """
         info = piece.backup.info
         system = {index for state in info.feature_states for index in state.indices}
@@ -176,9 +176,19 @@ class _Assembly:
         present = {index: name for index in earlier if (name := part_of(index, info.data_streams)) in wanted}
         broken = {present[index] for index in await recovery.unrecoverable_indices(self._snapshots, list(present))}
         if broken:
+            await self._require_unused(sorted(filter(is_user_index, broken)))
             log.info("Deleting what an earlier attempt left incomplete", extra={"parts": sorted(broken)})
             await delete_indices(self._snapshots, sorted(broken), info.data_streams)
         return {name: earlier[index] for index, name in present.items() if name not in broken}
+
+    async def _require_unused(self, parts: Sequence[str]) -> None:
+        """A closed cluster still takes the writes that come through a Service of the user's own."""
+        if used := [name for name in parts if await has_taken_writes(self._snapshots, name)]:
+            raise Failure(
+                INDEX_EXISTS,
+                f"A client has written to {format_names(used)}, which is incomplete and must be restored again. "
+                "Stop the client, copy its documents to another index, delete the incomplete one, and retry.",
+            )
 
     async def _restore(
         self, piece: SnapshotPiece, parts: Sequence[str], earlier: Collection[str], *, aliases: bool = True

@@ -159,6 +159,24 @@ async def test_index_that_a_client_has_created_is_never_replaced(cluster):
     assert await cluster.counts() == {"orders": 1}
 
 
+async def test_incomplete_index_is_replaced_only_until_a_client_writes_to_it(cluster):
+    settings = ONE_SHARD | {"number_of_shards": 2}
+    await cluster.api.request("PUT", "/orders", {"settings": settings})
+    await cluster.write(*["orders"] * 4)
+    await cluster.snapshot("nightly")
+    await cluster.lose()
+    (second_shard,) = cluster.folder.glob("**/indices/*/1/snap-*")
+    second_shard.unlink()
+    for _ in ("the first attempt", "one that replaces the index"):
+        with pytest.raises(Failure, match="RestoreIncomplete"):
+            await cluster.recover()
+    for number in range(8):  # those for the first shard succeed
+        await cluster.client.send("PUT", f"/orders/_doc/{number}?refresh=true&timeout=10ms", {"late": True})
+    with pytest.raises(Failure, match="IndexExists: A client has written to orders"):
+        await cluster.recover()
+    assert (await cluster.api.request("GET", "/orders/_count?q=late:true"))["count"]
+
+
 @pytest.mark.parametrize("node", RELEASES[-1:], indirect=True)
 async def test_closed_index_outlasts_retention_and_is_recovered_with_a_data_stream(cluster):
     """Elastic's test distributions cannot delete a data stream."""

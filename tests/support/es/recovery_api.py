@@ -27,6 +27,8 @@ class RecoveryApi(Elasticsearch):
         """By index, the aliases that name no write index."""
         self.starting = set()
         """The indices whose primary is recovering from its disk, until the next request for the health."""
+        self.writes = {}
+        """By index, the number of documents that clients have written to its started shards."""
 
     def successor(self):
         """Return an empty cluster with the same buckets."""
@@ -43,6 +45,9 @@ class RecoveryApi(Elasticsearch):
             del self.restored[parts[0]], self.origins[parts[0]]
             self.damaged.discard(parts[0])
             return 200, DONE
+        if parts[1:] == ["_stats", "indexing"]:
+            counters = {"index_total": self.writes.get(parts[0], 0), "delete_total": 0}
+            return 200, {"_all": {"total": {"indexing": counters}}}
         if parts == ["_aliases"]:
             for action in body["actions"]:
                 self.aliases[action["remove"]["index"]].remove(action["remove"]["alias"])

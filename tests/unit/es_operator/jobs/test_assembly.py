@@ -148,6 +148,17 @@ async def test_next_attempt_replaces_only_what_is_incomplete(restarted):
     assert any(line.startswith("orders: kept from an earlier attempt") for line in result.skipped) == restarted
 
 
+async def test_incomplete_index_that_has_taken_writes_is_not_deleted():
+    es = await lost_shop()
+    es.damaged = {"customers"}
+    with pytest.raises(Failure, match="RestoreIncomplete"):
+        await recover(es)
+    es.writes = {"customers": 1}
+    with pytest.raises(Failure, match="IndexExists: A client has written to customers"):
+        await recover(es)
+    assert "DELETE customers" not in es.log
+
+
 async def test_index_that_came_from_no_snapshot_fails_the_recovery():
     es = await lost_shop()
     es.target.indices.add("orders")

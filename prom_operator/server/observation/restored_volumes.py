@@ -12,6 +12,8 @@ UNFINISHED = "Unfinished"
 COMPLETE = "Complete"
 ABANDONED = "Abandoned"
 """The user has started the server without waiting for the data."""
+UNKNOWN = "Unknown"
+"""The restore recorded no state, and no server was running on the volume when the operator found it."""
 ANCESTRY_ANNOTATION = "triad.dev/ancestry"
 
 

@@ -9,13 +9,14 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.sdk import Condition, Plan, Refused, Step, format_names, wait
+from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
 from common.snapshot.restore import (
+    CREATED_BY_RESTORE,
     SKIP_INITIAL_RESTORE,
     initial_restore_name,
     skips_initial_restore,
 )
-from common.snapshot.search import CONDITION, DISMISS_ANNOTATION, SELECTED, Application, BackupSearch, Origin
+from common.snapshot.search import CONDITION, DISMISS_ANNOTATION, LEFT_OUT, SELECTED, Application, BackupSearch, Origin
 from common.snapshot.search_rules import await_search
 from prom_operator.controllers.prometheus.objects.recovery import recovery_manifest
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
@@ -27,6 +28,7 @@ from prom_operator.server.observation.restored_volumes import (
     COMPLETE,
     STATE_ANNOTATION,
     UNFINISHED,
+    UNKNOWN,
     stored_ancestry,
 )
 
@@ -72,6 +74,12 @@ def reported_search(observed: Observation) -> BackupSearch:
     restore = observed.initial_restore
     if _lacks_data(observed) or (restore.pvcs_in(ABANDONED) and not restore.pvcs_in(COMPLETE)):
         return replace(search, inherits_data=False)
+    if unknown := sorted(pvc.name for pvc in restore.pvcs if _desired_state(observed, pvc) == UNKNOWN):
+        message = (
+            f"Cannot tell whether the restore to PVC {format_names(unknown)} has finished. If the history is missing, "
+            f"`triad restore` restores it. Otherwise, set the annotation {DISMISS_ANNOTATION}=true."
+        )
+        return replace(search, reported=Condition(CONDITION, "True", LEFT_OUT, message))
     if not restore.left_out or search.reported is None or search.concluded:
         return search
     message = (
@@ -151,6 +159,20 @@ def _await_unfinished_volumes(observed: Observation) -> Plan | None:
     return wait("RestoreUnfinished", f"{problem}. {remedy}. {_skip(observed)}")
 
 
+def _desired_state(observed: Observation, pvc: ObjectMeta) -> str:
+    """Return the state of a PVC once the server starts; empty if no restore has created it."""
+    restore = observed.initial_restore
+    state = pvc.annotations.get(STATE_ANNOTATION, "")
+    if state == UNFINISHED:
+        return ABANDONED if _lacks_data(observed) else COMPLETE
+    if state or CREATED_BY_RESTORE not in pvc.annotations:
+        return state
+    # An earlier release has created it.
+    if _has_started(observed) or restore.phase == "Succeeded" or restore.created_server:
+        return COMPLETE
+    return UNKNOWN if restore.other_pvcs else ""
+
+
 def _record_restore(observed: Observation) -> Iterator[Step]:
     """Record on the PVCs how the restore has ended. New ones get the ancestry too, because any one can be lost."""
     restore = observed.initial_restore
@@ -158,8 +180,8 @@ def _record_restore(observed: Observation) -> Iterator[Step]:
     in_use = {claim.name for claim in observed.claims}
     for pvc in restore.pvcs:
         marks = {}
-        if pvc.annotations.get(STATE_ANNOTATION) == UNFINISHED:
-            marks[STATE_ANNOTATION] = ABANDONED if _lacks_data(observed) else COMPLETE
+        if (state := _desired_state(observed, pvc)) != pvc.annotations.get(STATE_ANNOTATION, ""):
+            marks[STATE_ANNOTATION] = state
         if ancestry and (marks or pvc.name in in_use) and pvc.annotations.get(ANCESTRY_ANNOTATION) != ancestry:
             marks[ANCESTRY_ANNOTATION] = ancestry
         if marks:

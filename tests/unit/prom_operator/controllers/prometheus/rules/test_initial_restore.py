@@ -95,8 +95,12 @@ class Recovery(Cluster):
         return parser().parse_args(pod_of(self.jobs[0])["containers"][0]["args"][2:])
 
 
+def stateful_set_of(plan):
+    return next((manifest for manifest in applied(plan) if manifest["kind"] == "StatefulSet"), None)
+
+
 def starts(plan):
-    return any(manifest["kind"] == "StatefulSet" for manifest in applied(plan))
+    return stateful_set_of(plan) is not None
 
 
 def marks(plan):
@@ -160,6 +164,37 @@ def test_retained_volumes_are_restored_again_unless_all_were_complete(marked):
     assert starts(world.reconcile()) == (marked == 2)
     if marked < 2:
         assert world.start_restore().options().replace
+
+
+def without_state(pvcs):
+    """Return the PVCs as the restore of a release has created them."""
+    for pvc in pvcs:
+        del pvc["metadata"]["annotations"]["triad.dev/restore-state"]
+    return pvcs
+
+
+def test_retained_volumes_of_a_restore_without_a_recorded_end_start_with_a_warning():
+    pvcs = without_state(Recovery().start_restore().pvcs)
+    world = Recovery(retained=pvcs)
+    plan = world.plan()
+    assert starts(plan)
+    reported = condition(plan, "EarlierBackupsIgnored")
+    assert (reported.status, reported.reason) == ("True", "BackupsLeftOut")
+    for pvc, mark in zip(pvcs, marks(plan), strict=True):
+        pvc["metadata"]["annotations"] |= mark
+        world.put(pvc)
+    world.create(stateful_set_of(plan))
+    assert condition(world.reconcile(), "EarlierBackupsIgnored") == reported
+    world.annotate({"triad.dev/ignore-earlier-backups": "true"})
+    assert condition(world.reconcile(), "EarlierBackupsIgnored").status == "False"
+
+
+def test_server_that_already_runs_on_such_volumes_gets_no_warning():
+    world = Recovery(retained=without_state(Recovery().start_restore().pvcs))
+    world.create(stateful_set_of(world.plan()))
+    plan = world.reconcile()
+    assert condition(plan, "EarlierBackupsIgnored").status == "False"
+    assert marks(plan) == [{"triad.dev/restore-state": "Complete"}] * 2
 
 
 @pytest.mark.parametrize("annotations", [{}, OPTIONAL, {SKIP: "uid-0"}])

@@ -84,11 +84,14 @@ def other_branches(store: StreamStore, own_id: str) -> OtherBranches:
     return OtherBranches(excluded, f"The data in {left_out} is not restored")
 
 
-def ancestry_of(store: StreamStore, manifest: Manifest, until: str = "", revision: int = 0) -> Ancestry:
+def ancestry_of(
+    store: StreamStore, manifest: Manifest, until: str = "", revision: int = 0, *, parent_only: bool = False
+) -> Ancestry:
     """Return the ancestry of a cluster that starts from a snapshot, or from a later revision of its timeline."""
     snapshot = describe_manifest(manifest, store.prefix)
     point = replace(snapshot, time=until or snapshot.time, revision=revision or snapshot.revision)
-    return Lineage(read_inventory(store.bucket, store.prefix, [point])).ancestry_from(point, timestamp(time.time()))
+    inventory = Inventory(backups=(point,)) if parent_only else read_inventory(store.bucket, store.prefix, [point])
+    return Lineage(inventory).ancestry_from(point, timestamp(time.time()))
 
 
 class PromotionWatch:

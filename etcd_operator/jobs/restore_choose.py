@@ -13,7 +13,6 @@ from common.sdk import Failure
 from common.snapshot.catalog import hold_snapshot
 from common.snapshot.entrypoint import owner_from
 from common.snapshot.failure import PERMANENT_REASONS
-from common.snapshot.lineage.model import Ancestry
 from common.snapshot.lineage.store import hand_over_prefix
 from common.snapshot.storage import Storage
 from etcd_operator.jobs.lineage import OtherBranches, ancestry_of, other_branches
@@ -48,7 +47,7 @@ def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
         selected = select_point(bucket, request.query, request.target, best_effort=options.best_effort)
     hold_snapshot(bucket, selected.key)
     store = StreamStore(bucket, selected.key.rpartition("/")[0])
-    selected = replace(selected, ancestry=_ancestry(store, selected))
+    selected = _with_ancestry(store, selected)
     if options.owner_uid:
         hand_over_prefix(bucket, store.prefix, owner_from(options))
     return with_warning(selected, request.warning)
@@ -85,16 +84,19 @@ def _request(bucket: Storage, options: argparse.Namespace) -> _Request:
     return _Request(query, target and replace(target, excluded=others.excluded), others.warning)
 
 
-def _ancestry(store: StreamStore, selected: SelectedSnapshot) -> Ancestry | None:
+def _with_ancestry(store: StreamStore, selected: SelectedSnapshot) -> SelectedSnapshot:
     manifest = read_manifest(store.bucket, selected.key)
     if manifest is None:
-        return None
+        return selected
     until = selected.replay.time if selected.replay is not None else ""
+    revision = selected.restored_revision
     try:
-        return ancestry_of(store, manifest, until, selected.restored_revision)
+        return replace(selected, ancestry=ancestry_of(store, manifest, until, revision))
     except Failure as failure:
         if failure.reason not in PERMANENT_REASONS:
             raise
         # Credentials that can read only the named snapshot are enough to restore it.
         log.warning("Cannot read the lineage", extra={"error": failure.message})
-        return None
+        parent = ancestry_of(store, manifest, until, revision, parent_only=True)
+        warning = f"Cannot read the lineage ({failure.reason}), so earlier restores and promotions are not recorded"
+        return with_warning(replace(selected, ancestry=parent), warning)

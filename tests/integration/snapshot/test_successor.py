@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
 from common.snapshot.arguments import format_args
 from common.snapshot.failure import Failure
 from common.snapshot.lineage.store import claim_prefix
 from common.snapshot.manifest import Owner
+from common.snapshot.remote import RemoteStorage
 from etcd_operator.jobs.restore import main
 from tests.integration.snapshot.test_bucket_options import client
 
@@ -36,6 +39,20 @@ def test_only_a_namesake_succeeds_the_owner_and_a_running_owner_returns(snapshot
     for uid in ("second", "third"):
         with pytest.raises(Failure, match="PrefixTaken"):
             claim("db", uid)
+
+
+def test_restore_that_cannot_list_the_bucket_records_its_parent_and_warns(snapshots, s3, tmp_path, monkeypatch):
+    def deny(*_, **__):
+        """Stands in for a policy without s3:ListBucket."""
+        raise Failure("AccessDenied", "Listing is denied")
+
+    key = snapshots.take(owner_uid="original")["taken"][0]
+    monkeypatch.setattr(RemoteStorage, "scan", deny)
+    options = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys, "key": key}
+    assert main(["choose", "--path-style", *format_args(options | {"termination-log": tmp_path / "result"})]) == 0
+    chosen = json.loads((tmp_path / "result").read_text())["chosen"]
+    assert [ids for ids, *_ in chosen["ancestry"]["forks"]] == [["original"]]
+    assert chosen["warning"].startswith("Cannot read the lineage (AccessDenied)")
 
 
 @pytest.mark.parametrize("cluster_id", ["a1", ""], ids=["restored in place", "restored as a new cluster"])

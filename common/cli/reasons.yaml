@@ -211,6 +211,8 @@
     ObjectMissing: An object that the run needs is not in the bucket. | Check the key, or choose another snapshot.
     PrefixTaken: The prefix or key holds snapshots of another cluster, or its owner record is unreadable. | Use another
       prefix, or delete the owner record that the message names.
+    WrongCluster: A snapshot Job reached a cluster that has replaced the one that it was created for. | Take another
+      snapshot.
     ChecksumMismatch: The size or checksum of the snapshot differs from the recorded one. | Take a new snapshot, or
       restore another one.
     VolumeTooSmall: The volume has too little free space for the snapshot. | Increase the volume size.

@@ -1,4 +1,4 @@
-"""Plans for expanding PVCs and recreating StatefulSets. Each operator decides when they are safe.
+"""Plans for changing PVCs and recreating StatefulSets. Each operator decides when they are safe.
 
 Expand one PVC first, so that a StorageClass that allows expansion but cannot perform it affects only that PVC.
 Source: Kubernetes, "Expanding Persistent Volumes Claims" and "Delete a StatefulSet".
@@ -6,7 +6,7 @@ Source: Kubernetes, "Expanding Persistent Volumes Claims" and "Delete a Stateful
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from common.control.outcome import format_names, proceed, wait
 from common.control.plan import Call, Delete, Manifest, Plan, Reason
@@ -20,6 +20,14 @@ class GrowClaim(Call, frozen=True):
     claim: str
     uid: str
     size: str
+
+
+class AnnotateClaim(Call, frozen=True):
+    """Record on a PVC which data it holds."""
+
+    claim: str
+    uid: str
+    annotations: Mapping[str, str]
 
 
 def start_expansion(pvc: ObservedPVC, size: str, requeue_after: float) -> Plan:

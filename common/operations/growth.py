@@ -46,6 +46,11 @@ def grow_volumes(usages: Iterable[VolumeUsage]) -> Plan | None:
     return Plan(steps, requeue_after=GROWTH_POLL_SECONDS) if steps else None
 
 
+def grown_volume_bytes(size: int, actual: Iterable[int]) -> int:
+    """Return the size that a backup records: that of the largest volume, or 0 if none has outgrown `size`."""
+    return max((one for one in actual if one > size), default=0)
+
+
 def recovery_volume_bytes(size: int, max_size: int, recorded: int = 0, needed: int = 0) -> int:
     """Return the size of a recovered cluster's volumes, which is at most `max_size`, or `size` without one.
 

@@ -14,7 +14,7 @@ from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET, Resource
-from common.operations.growth import MEBIBYTE
+from common.operations.growth import MEBIBYTE, grown_volume_bytes
 from common.operations.moves import VolumeSpec
 from common.replicated import job_context
 from common.replicated.application import DATA_DIRECTORY, TLS_DIRECTORY, ReplicatedApplication
@@ -299,6 +299,6 @@ def snapshot_job(
 
 def _lineage_options(observed: ClusterObservation) -> dict[str, object]:
     restored = recorded(observed)
-    largest = max((member.pvc.least for member in observed.members if member.pvc), default=0)
-    grown = largest if largest > desired_volume(observed).size else 0
+    sizes = (member.pvc.least for member in observed.members if member.pvc)
+    grown = grown_volume_bytes(desired_volume(observed).size, sizes)
     return lineage_options(observed.resource.metadata.annotations, restored.ancestry if restored else None, grown)

@@ -15,7 +15,7 @@ from common.control.key import Key, owner_key
 from common.control.operator import Operator, Reconciler, Reconcilers, World, owned_state, watch_owned
 from common.control.plan import Call, Tolerated
 from common.control.retained import WHEN_DELETED, WHEN_SCALED, Retained
-from common.control.storage import GrowClaim
+from common.control.storage import AnnotateClaim, GrowClaim
 from common.kube import resource as kinds
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
@@ -34,6 +34,7 @@ from common.snapshot.act import create_restored_cluster
 from common.snapshot.limits import schedule_limits
 from common.snapshot.observation import ON_DEMAND_LABEL
 from common.snapshot.restore import CreateCluster
+from common.workload.pvc_annotations import annotate_pvc
 from common.workload.pvc_expansion import expand_pvc
 
 _VIEWS: Mapping[kinds.Resource, type[Object]] = {
@@ -119,9 +120,8 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
                 annotations[origin.DATA_ID] = call.resource_uid
             metadata = {"resourceVersion": call.resource_version, "annotations": annotations, "ownerReferences": None}
             await _patch_state({"metadata": metadata, "data": dict.fromkeys(call.obsolete_keys)}, key, world, client)
-        case origin.MarkVolume():
-            marks = {"metadata": {"uid": call.uid, "annotations": call.annotations}}
-            world.remember(kinds.PVC, await client.merge_patch(kinds.PVC, key.namespace, call.pvc, marks))
+        case AnnotateClaim():
+            await annotate_pvc(client, world.store(kinds.PVC), key.namespace, call.claim, call.uid, call.annotations)
         case TlsCall():
             resource = _resource(key, world)
             desired = objects.desired_certificates(key)

@@ -5,12 +5,10 @@ The state has the first two. A PVC gets them as annotations once its member is h
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 import msgspec
 from msgspec import Struct
 
-from common.control.plan import Call
+from common.control.storage import AnnotateClaim
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member
@@ -37,14 +35,6 @@ class Origin(Struct, frozen=True, kw_only=True, rename="camel", omit_defaults=Tr
     def encode(self) -> str:
         """Return the value to store."""
         return msgspec.json.encode(self).decode()
-
-
-class MarkVolume(Call, frozen=True):
-    """Annotate a PVC with the data that it holds."""
-
-    pvc: str
-    uid: str
-    annotations: Mapping[str, str]
 
 
 def recorded(observed: ClusterObservation) -> Origin | None:
@@ -75,7 +65,7 @@ def volume_marks(observed: ClusterObservation, origin: Origin | None) -> dict[st
     return marks if origin is None else {**marks, ORIGIN: origin.encode()}
 
 
-def missing_marks(app: ReplicatedApplication, observed: ClusterObservation) -> list[MarkVolume]:
+def missing_marks(app: ReplicatedApplication, observed: ClusterObservation) -> list[AnnotateClaim]:
     """Return the calls for the PVCs of the healthy members that stay."""
     if observed.state.get(BOOTSTRAP) != "" or (observed.spec.snapshots and has_only_new_volumes(observed)):
         return []
@@ -83,7 +73,7 @@ def missing_marks(app: ReplicatedApplication, observed: ClusterObservation) -> l
     size = max(observed.spec.size, 2)  # while a single member moves, the extra one has the only copy
     kept = (m for n, m in enumerate(observed.members) if n < size or app.is_leader(observed, m))
     return [
-        MarkVolume(member.pvc.name, member.pvc.uid, marks)
+        AnnotateClaim(member.pvc.name, member.pvc.uid, marks)
         for member in kept
         if member.pvc and not member.problem and not marks.items() <= member.pvc_annotations.items()
     ]

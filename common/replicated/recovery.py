@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Action, Apply, Condition, Delete, Plan, Step
-from common.control.storage import await_expansion, start_expansion
+from common.control.storage import AnnotateClaim, await_expansion, start_expansion
 from common.kube.quantity import to_bytes
 from common.kube.resource import JOB
 from common.replicated import objects, origin, volumes
@@ -144,7 +144,7 @@ def _finish(app: ReplicatedApplication, observed: ClusterObservation, job: Obser
             return _repeat(observed, job, f"Running Job {job.name} again, because its volume was lost")
         restored = origin.Origin(snapshot=result.taken, ancestry=ancestry, left_out=result.warning)
         values[origin.KEY] = restored.encode()
-        actions.append(origin.MarkVolume(pvc.name, pvc.uid, origin.volume_marks(observed, restored)))
+        actions.append(AnnotateClaim(pvc.name, pvc.uid, origin.volume_marks(observed, restored)))
     return proceed("Restoring", f"Restored {result.taken.key}", *actions, RecordState(values, observed.state_version))
 
 

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
-import msgspec
-
 from common.sdk import PVC, STATEFUL_SET, Key, PersistentVolumeClaim, StatefulSet, World
 from common.sdk import Client as Kubernetes
+from common.workload.pvc_annotations import annotate_pvc
 from es_operator.act.preconditions import PreconditionFailed, read_cluster_state, read_pods_and_pvcs, refresh_cache
 from es_operator.client.cluster import Client
 from es_operator.objects.names import CLUSTER_RECORD_ANNOTATION, DRAINED_ANNOTATION
@@ -18,28 +15,22 @@ from es_operator.rules.storage import terminating_pvc_blocker
 
 async def mark_drained(kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str, *, drained: bool) -> None:
     """Set or remove the mark that allows a PVC to be deleted. It holds the UID, so an imported copy is unmarked."""
-    await _annotate_pvc(kubernetes, key, world, name, uid, {DRAINED_ANNOTATION: uid if drained else None})
+    annotations = {DRAINED_ANNOTATION: uid if drained else None}
+    await annotate_pvc(kubernetes, world.store(PVC), key.namespace, name, uid, annotations)
 
 
 async def write_cluster_record(kubernetes: Kubernetes, key: Key, world: World, call: RecordOnClaims) -> None:
     """Write the cluster's UUID, version and image on PVCs."""
+    annotations = {CLUSTER_RECORD_ANNOTATION: call.record}
     for name, uid in call.claims:
-        await _annotate_pvc(kubernetes, key, world, name, uid, {CLUSTER_RECORD_ANNOTATION: call.record})
+        await annotate_pvc(kubernetes, world.store(PVC), key.namespace, name, uid, annotations)
 
 
 async def write_initial_restore(kubernetes: Kubernetes, key: Key, world: World, call: RecordInitialRestore) -> None:
     """Write the end of the initial restore on PVCs."""
     annotations = encode_initial_restore(call.record, INITIAL_RESTORE_ANNOTATION)
     for name, uid in call.claims:
-        await _annotate_pvc(kubernetes, key, world, name, uid, annotations)
-
-
-async def _annotate_pvc(
-    kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str, annotations: Mapping[str, str | None]
-) -> None:
-    patch = {"metadata": {"uid": uid, "annotations": annotations}}
-    written = await kubernetes.merge_patch(PVC, key.namespace, name, patch)
-    world.store(PVC).put(msgspec.json.decode(written, type=PersistentVolumeClaim))
+        await annotate_pvc(kubernetes, world.store(PVC), key.namespace, name, uid, annotations)
 
 
 async def delete_drained_pvc(

@@ -237,8 +237,6 @@
     Busy: Another operation is using the repository. | Try again when it has finished.
     ElasticsearchUnreachable: The Job cannot reach the cluster. | Check the cluster and network policies.
     ElasticsearchRefused: Elasticsearch rejected a request of the Job. | Read its response in the message.
-    WrongCluster: A snapshot Job reached a cluster that has replaced the one that it was created for. | Take another
-      snapshot.
     SnapshotPartial: Some shards are missing from the snapshot. | Fix the shards that the message lists, and take
       another snapshot.
     IndexExists: An open index has the name or the write alias of one that is to be restored. | Delete it, or set

@@ -22,6 +22,7 @@ from common.snapshot.failure import (
     PERMANENT_REASONS,
     SNAPSHOT_EMPTY,
     STORAGE_FULL,
+    WRONG_CLUSTER,
 )
 from common.snapshot.lineage.model import Branch
 from common.snapshot.lineage.store import record_branch
@@ -58,7 +59,6 @@ from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 
 log = logging.getLogger(__name__)
 OLDEST_WITH_METADATA = Version(7, 3, 0)
-WRONG_CLUSTER = "WrongCluster"
 PERMANENT_FAILURES = PERMANENT_REASONS | {
     WRONG_CLUSTER,
     PLUGIN_MISSING,

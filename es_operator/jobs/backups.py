@@ -6,8 +6,7 @@ the same include all that this generation refers to. Source: Elasticsearch, repo
 
 from __future__ import annotations
 
-import tarfile
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from common.sdk import Failure
@@ -18,6 +17,7 @@ from common.snapshot.list_program import ListRequest
 from common.snapshot.listing import COMPLETE, StoredSnapshot
 from common.snapshot.report import Check
 from common.snapshot.storage import Storage
+from common.snapshot.tar import TarEntry, tar_stream
 from es_operator.jobs.listing import read_snapshots
 from es_operator.jobs.repository_blobs import part_name
 from es_operator.jobs.repository_copy import RepositoryCopy
@@ -26,7 +26,6 @@ from es_operator.jobs.repository_index import RepositoryIndex, merge
 
 MAX_PASSES = 5
 """How often a copy starts, if snapshots are taken or deleted meanwhile. Each pass adds only what is missing."""
-_TAR_BLOCK_BYTES = 512
 
 
 def verify(storage: Storage, request: ListRequest, snapshots: Sequence[StoredSnapshot], whole: bool) -> Iterator[Check]:
@@ -63,27 +62,18 @@ def contents(storage: Storage, snapshot: StoredSnapshot) -> Iterator[bytes]:
     if damaged := next((check for check in files.check() if check.result == "Failed"), None):
         files.require_unchanged()
         raise Failure(CHECKSUM_MISMATCH, f"{damaged.name}: {damaged.message}")
+    yield from tar_stream(_entries(files), lambda _: files.changed())
+
+
+def _entries(files: RepositoryFiles) -> Iterator[TarEntry]:
     for folder in files.folders():
         for name, parts in folder.files.items():
             for part in parts:
                 path = index_folder(folder.index) + part_name(name, part)
-                yield from _tar_member(files, path, part.size, storage.stream(part.key))
+                yield path, part.size, files.storage.stream(part.key)
     index = merge(files.index, RepositoryIndex(), files.index.snapshots, {})
-    yield from _tar_member(files, f"index-{files.generation}", len(index), [index])
+    yield f"index-{files.generation}", len(index), [index]
     files.require_unchanged()
-    yield bytes(2 * _TAR_BLOCK_BYTES)
-
-
-def _tar_member(files: RepositoryFiles, name: str, size: int, chunks: Iterable[bytes]) -> Iterator[bytes]:
-    member = tarfile.TarInfo(name)
-    member.size = size
-    yield member.tobuf(tarfile.GNU_FORMAT)
-    for chunk in chunks:
-        size -= len(chunk)
-        yield chunk
-    if size:
-        raise files.changed()
-    yield bytes(-member.size % _TAR_BLOCK_BYTES)
 
 
 main = partial(

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from common.kube.quantity import QuantityError, to_bytes
-from common.operations.growth import recovery_volume_bytes
+from common.operations.growth import grown_volume_bytes, recovery_volume_bytes
 from common.operations.moves import VolumeSpec
 from common.sdk import Manifest
 from es_operator.objects.metadata import TEMPLATES
@@ -104,9 +104,10 @@ def grown_volumes(observed: Observation) -> dict[str, int]:
     """Return the largest PVC of each node set that has outgrown its spec, in bytes."""
     sizes: dict[str, int] = {}
     for group in observed.layout.groups:
-        largest = max((pvc.requested for pvc in group_pvcs(observed, group)), default=0)
+        requested = (pvc.requested for pvc in group_pvcs(observed, group))
         with suppress(QuantityError):  # a snapshot can be taken of a cluster whose spec is rejected
-            if largest > max(volume_bytes(group), sizes.get(group.node_set.name, 0)):
+            largest = grown_volume_bytes(volume_bytes(group), requested)
+            if largest > sizes.get(group.node_set.name, 0):
                 sizes[group.node_set.name] = largest
     return sizes
 

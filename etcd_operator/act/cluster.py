@@ -6,8 +6,9 @@ from collections.abc import Sequence
 
 from common.certificates.calls import TlsCall
 from common.control.ownership import set_secret_owner
-from common.control.storage import GrowClaim
+from common.control.storage import AnnotateClaim, GrowClaim
 from common.sdk import POD, PVC, Call, Client, Key, PersistentVolumeClaim, Pod, World
+from common.workload.pvc_annotations import annotate_pvc
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
@@ -17,7 +18,6 @@ from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation import calls
 from etcd_operator.observation.calls import TlsSwitchCall
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.history import HISTORY_ANNOTATION
 from etcd_operator.observation.learner_guard import SERVING_LABEL
 from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observe.cluster import observe_live
@@ -46,8 +46,8 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, calls.SetServing):
         await _set_serving(call, key, world, client)
         return
-    if isinstance(call, calls.RecordHistory):
-        await _record_history(call, key, world, client)
+    if isinstance(call, AnnotateClaim):
+        await _annotate_unless_deleted(call, key, world, client)
         return
     observed = await observe_live(key, resource, world, client)
     if isinstance(call, calls.RestoreCall):
@@ -74,13 +74,11 @@ async def _set_serving(call: calls.SetServing, key: Key, world: World, client: C
     world.remember(POD, await client.merge_patch(POD, key.namespace, call.pod, patch))
 
 
-async def _record_history(call: calls.RecordHistory, key: Key, world: World, client: Client) -> None:
-    """Annotate a PVC, unless it was deleted meanwhile."""
+async def _annotate_unless_deleted(call: AnnotateClaim, key: Key, world: World, client: Client) -> None:
     pvc = await client.get_as(PVC, key.namespace, call.claim, PersistentVolumeClaim)
     if pvc is None or pvc.metadata.uid != call.uid or pvc.metadata.deletion_timestamp:
         return
-    patch = {"metadata": {"uid": call.uid, "annotations": {HISTORY_ANNOTATION: call.history}}}
-    world.remember(PVC, await client.merge_patch(PVC, key.namespace, call.claim, patch))
+    await annotate_pvc(client, world.store(PVC), key.namespace, call.claim, call.uid, call.annotations)
 
 
 async def _check_and_act(call: Call, observed: Observation, world: World, client: Client) -> None:

@@ -124,8 +124,6 @@
     NotSupportedYet: The fields that the message lists have no effect. | Remove or revert them.
 - title: etcd snapshot and restore failures
   entries:
-    WrongCluster: A snapshot Job reached a cluster that has replaced the one that it was created for. | Take another
-      snapshot.
     EtcdUnreachable: No member responds to the Job, or the restored member does not serve. | Check the cluster, network
       policies and the logs of the Job.
     NoQuorum: No member that responds has a leader, so a snapshot could miss acknowledged writes. | Restore the quorum

@@ -34,7 +34,7 @@ from common.snapshot.entrypoint import (
     run_snapshot_job,
     snapshot_parser,
 )
-from common.snapshot.failure import PERMANENT_REASONS
+from common.snapshot.failure import PERMANENT_REASONS, WRONG_CLUSTER
 from common.snapshot.lineage.model import Branch
 from common.snapshot.lineage.store import claim_prefix, record_branch
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
@@ -59,7 +59,6 @@ from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
 
 log = logging.getLogger(__name__)
-WRONG_CLUSTER = "WrongCluster"
 CONNECT_TIMEOUT_SECONDS = 30.0  # covers a leader election and a newly created Service
 STATUS_TIMEOUT_SECONDS = 2.0
 HASH_TIMEOUT_SECONDS = 300.0

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.kube.quantity import QuantityError, to_bytes
-from common.operations.growth import recovery_volume_bytes
+from common.operations.growth import grown_volume_bytes, recovery_volume_bytes
 from common.sdk import JsonDict, JsonMapping
 from etcd_operator.api.v1 import pvc_spec
 from etcd_operator.objects import quota
@@ -34,8 +34,9 @@ def max_volume_bytes(observed: Observation) -> int:
 
 def grown_bytes(observed: Observation) -> int:
     """Return the size to which the volumes have grown, or 0 if they have that of the spec."""
-    largest = max((pvc.requested for pvc in observed.claims), default=0)
-    return largest if max_volume_bytes(observed) and largest > spec_bytes(observed) else 0
+    if not max_volume_bytes(observed):
+        return 0
+    return grown_volume_bytes(spec_bytes(observed), (pvc.requested for pvc in observed.claims))
 
 
 def recovery_bytes(observed: Observation) -> int:

@@ -171,14 +171,6 @@ class ConfirmEmpty(RestoreCall, frozen=True):
     volumes: tuple[str, ...]
 
 
-class RecordHistory(Call, frozen=True):
-    """Annotate a PVC with where its data came from."""
-
-    claim: str
-    uid: str
-    history: str
-
-
 class ConfirmVolume(RestoreCall, frozen=True):
     """Confirm that the survivor still has the PVC that it had when it was selected."""
 

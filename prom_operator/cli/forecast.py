@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.retention import retention_losses
 from common.control import accepted_spec
-from common.control.storage import GrowClaim
+from common.control.storage import AnnotateClaim, GrowClaim
 from common.control.verdict import HIBERNATION_REFUSED, MAINTENANCE_PENDING
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import NAMESPACE
@@ -69,7 +69,7 @@ KnownCall = (
     calls.ReadReferences | calls.CreateConfiguration | calls.TellVerdicts | calls.RefreshPods | calls.KeepPods
     | calls.RetainShard | calls.DropKeys | calls.RemoveFinalizer | calls.ConfirmClaims | calls.PauseRollout
     | calls.ResumeRollout | calls.CreateRestore | calls.ScaleShard | calls.MoveCall | CreateClaim | GrowClaim
-    | calls.ConfirmReplicas | calls.RecordRestore | DiscardJob
+    | calls.ConfirmReplicas | AnnotateClaim | DiscardJob
 )  # fmt: skip
 """The effects of these follow from the desired objects and the observation."""
 

@@ -14,12 +14,12 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import Failure
+from common.snapshot.tar import TarEntry, tar_stream
 from common.snapshot.volume_errors import remove
 
 CHUNK_BYTES = 1 << 20
 SYNC_BYTES = 64 << 20
 """Dirty pages count towards the pod's memory limit."""
-_TAR_BLOCK_BYTES = 512  # tar pads every entry to a multiple of this
 BLOCK_NAME = re.compile(r"[0-9A-HJKMNP-TV-Z]{26}")
 """A block's directory is named with a ULID."""
 BLOCK_FILE = re.compile(BLOCK_NAME.pattern + r"/(meta\.json|index|tombstones|chunks/\d{6})")
@@ -102,21 +102,9 @@ def pack(directory: Path) -> Iterator[bytes]:
     return pack_files((path.relative_to(directory).as_posix(), path.stat().st_size, read_file(path)) for path in paths)
 
 
-def pack_files(files: Iterable[tuple[str, int, Iterable[bytes]]]) -> Iterator[bytes]:
-    """Yield a tar archive in chunks, given the name, size and contents of each file."""
-    for name, size, chunks in files:
-        member = tarfile.TarInfo(name)
-        member.size = size
-        member.mode = 0o644
-        yield member.tobuf(tarfile.GNU_FORMAT)
-        left = size
-        for chunk in chunks:
-            left -= len(chunk)
-            yield chunk
-        if left:
-            raise Failure(CHANGED, f"{name} changed while it was being read")
-        yield bytes(-size % _TAR_BLOCK_BYTES)
-    yield bytes(2 * _TAR_BLOCK_BYTES)
+def pack_files(files: Iterable[TarEntry]) -> Iterator[bytes]:
+    """Yield a tar archive of these files in chunks."""
+    return tar_stream(files, lambda name: Failure(CHANGED, f"{name} changed while it was being read"))
 
 
 def unpack(chunks: Iterable[bytes], into: Path, wanted: Callable[[BlockMeta], bool] | None = None) -> None:

@@ -10,6 +10,7 @@ from contextlib import suppress
 
 import msgspec
 
+from common.snapshot.cleanup import abort_uploads
 from common.snapshot.copies.marker import CopyMarker
 from common.snapshot.failure import (
     ACCESS_DENIED,
@@ -162,10 +163,7 @@ class CopyWriter:
 
     def _abort_other_uploads(self, key: str) -> None:
         """Discard the parts of killed runs. A running upload looks the same, so the object must be complete first."""
-        with suppress(Failure):  # not every server lists uploads
-            for found, upload in self.target.unfinished(key, time.time()):
-                if found == key:
-                    self.target.abort(key, upload)
+        abort_uploads(self.target, key, time.time(), lambda found: found == key)
 
 
 def _owner(storage: Storage, key: str) -> OwnerRecord | None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from common.certificates import calls as tls
-from common.control.storage import GrowClaim
+from common.control.storage import AnnotateClaim, GrowClaim
 from etcd_operator.observation import calls
 from etcd_operator.observation.calls import RecordPeerTls, UpdatePeerUrls
 
@@ -17,7 +17,7 @@ InertCall = (
     calls.SetSecretOwner | calls.Compact | calls.Defragment | calls.Disarm | calls.ConfirmNoVolume
     | calls.ConfirmNothingLeft | calls.ConfirmClaimsStay | calls.ConfirmRestore | calls.ConfirmStopped
     | calls.ConfirmLoss | calls.ConfirmVolume | calls.VerifyCopies | calls.SetServing | calls.ConfirmEmpty
-    | calls.RecordHistory
+    | AnnotateClaim
 )  # fmt: skip
 """These change neither pods nor data, and no later rule of a dry run depends on them."""
 KnownCall = (

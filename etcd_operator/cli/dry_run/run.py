@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from common.certificates.calls import TlsCall
 from common.cli.preview.forecast import Forecast, unknown_effect
 from common.control.plan import refused_plan
+from common.control.storage import AnnotateClaim
 from common.sdk import Action, Apply, Call, Delete, Plan, Reason, Refused
 from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
@@ -83,7 +84,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
 
 def _is_postponed(action: Action, observed: Observation) -> bool:
     """Whether `act` refuses a call."""
-    metadata = calls.SetSecretOwner | calls.SetServing | calls.RecordHistory
+    metadata = calls.SetSecretOwner | calls.SetServing | AnnotateClaim
     unchecked = TlsCall | TlsSwitchCall | metadata | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.control.storage import AnnotateClaim
 from common.sdk import Condition, Plan, Step
 from common.snapshot.lineage.messages import IGNORE_PROMOTION, SUPERSEDED
 from common.snapshot.search import PROMOTED
-from etcd_operator.observation.calls import RecordHistory
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.history import DataHistory, encode_history
+from etcd_operator.observation.history import HISTORY_ANNOTATION, DataHistory, encode_history
 from etcd_operator.observation.recovery import MAX_HISTORY, ActiveRestore
 
 
@@ -33,7 +33,7 @@ def record_history(observed: Observation) -> Plan | None:
     steps = []
     for pvc in observed.claims:
         if pvc.history.serial < history.serial and not pvc.terminating:
-            call = RecordHistory(pvc.name, pvc.uid, encode_history(history))
+            call = AnnotateClaim(pvc.name, pvc.uid, {HISTORY_ANNOTATION: encode_history(history)})
             steps.append(Step(call, f"Recording the origin of the data on PVC {pvc.name}", quiet=True))
     return Plan(tuple(steps)) if steps else None
 

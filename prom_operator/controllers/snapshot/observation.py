@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.operations.growth import grown_volume_bytes
 from common.sdk import Call, Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
 from common.snapshot.lineage.model import Ancestry
 from common.snapshot.observation import ObservedDrills, OnDemandObservation
@@ -48,8 +49,7 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     @property
     def grown_bytes(self) -> int:
         """The size of the largest volume among this one and the `others`, or 0 if none has outgrown the spec."""
-        largest = max(source.volume_bytes for source in (self, *self.others))
-        return largest if largest > self.replica.volume_bytes else 0
+        return grown_volume_bytes(self.replica.volume_bytes, (source.volume_bytes for source in (self, *self.others)))
 
     @property
     def mountable(self) -> bool:

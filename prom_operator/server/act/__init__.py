@@ -12,7 +12,7 @@ from msgspec import field
 
 from common.control.events import event_manifest
 from common.control.plan import Tolerated
-from common.control.storage import GrowClaim
+from common.control.storage import AnnotateClaim, GrowClaim
 from common.kube.client import annotate_pod
 from common.kube.errors import Forbidden, Invalid, NotFound
 from common.kube.objects import HIBERNATED_REPLICAS
@@ -31,6 +31,7 @@ from common.sdk import (
     World,
     timestamp,
 )
+from common.workload.pvc_annotations import annotate_pvc
 from common.workload.pvc_expansion import expand_pvc
 from prom_operator.api import v1_restore
 from prom_operator.config.errors import ResourceRef
@@ -56,13 +57,14 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.RefreshPods(pods=pods, told=refresh):
             annotation = {names.CONFIG_ANNOTATION: str(refresh)}
             await asyncio.gather(*(annotate_pod(client, key.namespace, name, uid, annotation) for name, uid in pods))
-        case GrowClaim(claim=pvc, uid=uid, size=size):
-            await expand_pvc(client, world.store(PVC), key.namespace, pvc, uid, size)
+        case GrowClaim() | AnnotateClaim():
+            await _act_on_pvc(call, key, world, client)
         case calls.CreateConfiguration(secret=secret):
             with suppress(Conflict):
                 await client.create(secret)
-        case calls.CreateRestore() | calls.RecordRestore():
-            await _act_on_restore(call, key, world, client)
+        case calls.CreateRestore(manifest=manifest):
+            with suppress(Conflict):
+                await client.create(msgspec.json.decode(manifest), v1_restore.KIND.resource)
         case calls.TellVerdicts(verdicts=states):
             await asyncio.gather(*(write_binding(key, ref, state, client, cache, world.now) for ref, state in states))
         case calls.DropKeys(kind=kind, name=name, uid=uid, keys=keys):
@@ -81,15 +83,11 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             raise TypeError(f"Unknown call: {type(call).__name__}")
 
 
-async def _act_on_restore(
-    call: calls.CreateRestore | calls.RecordRestore, key: Key, world: World, client: Client
-) -> None:
-    match call:
-        case calls.CreateRestore(manifest=manifest):
-            with suppress(Conflict):
-                await client.create(msgspec.json.decode(manifest), v1_restore.KIND.resource)
-        case calls.RecordRestore(claim=pvc, uid=uid, annotations=marks):
-            await _patch(PVC, pvc, {"metadata": {"uid": uid, "annotations": dict(marks)}}, key, world, client)
+async def _act_on_pvc(call: GrowClaim | AnnotateClaim, key: Key, world: World, client: Client) -> None:
+    if isinstance(call, GrowClaim):
+        await expand_pvc(client, world.store(PVC), key.namespace, call.claim, call.uid, call.size)
+    else:
+        await annotate_pvc(client, world.store(PVC), key.namespace, call.claim, call.uid, call.annotations)
 
 
 async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Client) -> None:

@@ -149,14 +149,6 @@ class CreateRestore(Call, frozen=True):
     """Encoded as JSON."""
 
 
-class RecordRestore(Call, frozen=True):
-    """Record on a PVC that its restore has ended, and where the data came from."""
-
-    claim: str
-    uid: str
-    annotations: tuple[tuple[str, str], ...]
-
-
 class CreateMoveClaim(Call, frozen=True):
     """Create the staging PVC or the new PVC of a volume move."""
 

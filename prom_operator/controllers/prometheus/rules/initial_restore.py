@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from common.control.storage import AnnotateClaim
 from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
 from common.snapshot.restore import (
     CREATED_BY_RESTORE,
@@ -21,7 +22,7 @@ from common.snapshot.search_rules import await_search
 from prom_operator.controllers.prometheus.objects.recovery import recovery_manifest
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.prometheus.observation import Observation
-from prom_operator.server.observation.calls import CreateRestore, RecordRestore
+from prom_operator.server.observation.calls import CreateRestore
 from prom_operator.server.observation.restored_volumes import (
     ABANDONED,
     ANCESTRY_ANNOTATION,
@@ -185,5 +186,5 @@ def _record_restore(observed: Observation) -> Iterator[Step]:
         if ancestry and (marks or pvc.name in in_use) and pvc.annotations.get(ANCESTRY_ANNOTATION) != ancestry:
             marks[ANCESTRY_ANNOTATION] = ancestry
         if marks:
-            call = RecordRestore(pvc.name, pvc.uid, tuple(marks.items()))
+            call = AnnotateClaim(pvc.name, pvc.uid, marks)
             yield Step(call, f"Recording the restore on PVC {pvc.name}", quiet=True)

@@ -5,6 +5,7 @@ import json
 import msgspec
 import pytest
 
+from common.control.storage import AnnotateClaim
 from common.operations.api import MAX_SIZE_ANNOTATION
 from common.sdk import timestamp
 from common.snapshot.lineage.model import Inventory, decode_ancestry
@@ -12,7 +13,7 @@ from common.snapshot.lineage.summary import pack
 from common.snapshot.listing import COMPLETE, StoredSnapshot
 from common.snapshot.search import NewestBackup
 from prom_operator.jobs.restore import parser
-from prom_operator.server.observation.calls import CreateRestore, RecordRestore
+from prom_operator.server.observation.calls import CreateRestore
 from prom_operator.server.observation.job_results import RestoredPart, RestoreResult
 from tests.support.prom.deployed import STORAGE, actions, condition
 from tests.support.prom.observations import Cluster, applied, prometheus
@@ -104,7 +105,7 @@ def starts(plan):
 
 
 def marks(plan):
-    return [dict(call.annotations) for call in actions(plan, RecordRestore)]
+    return [dict(call.annotations) for call in actions(plan, AnnotateClaim)]
 
 
 def test_nothing_serves_or_is_scheduled_until_every_volume_is_restored():
@@ -116,7 +117,7 @@ def test_nothing_serves_or_is_scheduled_until_every_volume_is_restored():
     assert (part["time"], part["samplesUntil"]) == (TIME, "1970-01-01T00:01:01Z")
     plan = world.reconcile()
     assert starts(plan)
-    assert isinstance(plan.steps[0].action, RecordRestore)
+    assert isinstance(plan.steps[0].action, AnnotateClaim)
     assert [mark["triad.dev/restore-state"] for mark in marks(plan)] == ["Complete"] * 2
     assert decode_ancestry(marks(plan)[0]["triad.dev/ancestry"]).forks[0].ids == ("lost",)
     assert condition(plan, "EarlierBackupsIgnored").reason == "NotStartedEmpty"

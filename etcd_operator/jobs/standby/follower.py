@@ -58,6 +58,20 @@ def _has_member_data(data: Path) -> bool:
     return data.exists() and not found_empty
 
 
+def _later_writes(store: StreamStore, base: Base, revision: int) -> str:
+    """Describe what the backup has beyond its stream. The schedule keeps taking snapshots while its streamer fails."""
+    try:
+        newest = store.newest_snapshot()
+    except Failure as failure:
+        return f"Cannot check whether a snapshot has later writes than the continuous backup ({failure.reason})"
+    if newest is None or newest.taken < base.manifest.taken or newest.revision <= revision:
+        return ""
+    return (
+        f"The continuous backup ends at revision {revision}, but snapshot {newest.key} of {newest.time} has "
+        f"revision {newest.revision}. To get those writes, restore that snapshot"
+    )
+
+
 class Follower:
     """`run_forever` runs in one thread, and `report` in any."""
 
@@ -71,6 +85,8 @@ class Follower:
         self._listed: object = None
         self._newest: tuple[Base, str] | Failure = Failure(STREAM_MISSING, "")
         """The newest base with its cluster ID, or why there is none."""
+        self._left_out = ""
+        """What a promotion would lack, as of the last fresh report."""
         self._ancestries: dict[str, Ancestry] = {}
         """By timeline."""
         self._failure: Failure | None = None
@@ -83,7 +99,7 @@ class Follower:
         """When the copy last changed."""
         self._intervals = ACTIVE
         self._surveyed = self._polled = self._complete = self._fresh = -float("inf")
-        """When the last survey and the last poll began, the last poll that reached the end, and the last with both."""
+        """When the last survey and the last poll began, the last poll that reached the end, and the last fresh one."""
         self._asked, self._answered = threading.Event(), threading.Condition()
 
     def run_forever(self) -> None:
@@ -100,7 +116,7 @@ class Follower:
         self._progressed = min(self._progressed, self._clock())
         try:
             with translate_volume_errors(self._volume):
-                self._follow(survey=asked or self._clock() - self._surveyed >= self._intervals.survey_seconds)
+                self._follow(asked=asked)
         except Exception as error:
             self._fail(error)
         now = self._clock()
@@ -113,12 +129,13 @@ class Follower:
             self._progressed = now + pause  # a promotion must not count the pause as an outage of the backup
         return pause
 
-    def _follow(self, *, survey: bool) -> None:
+    def _follow(self, *, asked: bool) -> None:
         if _has_member_data(self._volume / DATA_FOLDER):
             remedy = "To start etcd on that data, delete the resource and create it without spec.standby"
             raise Failure("VolumeHasData", f"The volume holds the data of a member. {remedy}")
         began, broken = self._clock(), None
         store = self._store = self._store or StreamStore(open_storage(self._place, PROMPT_SECONDS), self._prefix)
+        survey = asked or began - self._surveyed >= self._intervals.survey_seconds
         if survey:
             self._survey(store)
         try:
@@ -136,10 +153,13 @@ class Follower:
             return
         if broken is not None:
             raise broken
-        self._check_version(self._copy.current()[0].base)
+        generation, head = self._copy.current()
+        self._check_version(generation.base)
+        if asked:
+            self._left_out = _later_writes(store, generation.base, head.revision)
         with self._answered:
             self._failure, self._loading, self._progressed = None, False, self._clock()
-            self._complete, self._fresh = began, began if survey else self._fresh
+            self._complete, self._fresh = began, began if asked else self._fresh
             self._answered.notify_all()
         self._compact(store)
 
@@ -286,6 +306,7 @@ class Follower:
             revision=manifest.revision,
             version=manifest.version,
             replay=replay,
+            warning=self._left_out,
             ancestry=self._ancestries.get(replay.timeline, Ancestry(forks=(Fork((manifest.owner.uid,)),))),
         )
         return replace(report, data=data, floor=generation.floor)

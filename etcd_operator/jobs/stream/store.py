@@ -12,9 +12,10 @@ from typing import TypeVar
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.sdk import Failure, timestamp
-from common.snapshot.catalog import MAX_CONCURRENT_READS
+from common.snapshot.catalog import MAX_CONCURRENT_READS, index_objects
 from common.snapshot.encryption import encrypt, key_suffix
 from common.snapshot.failure import CHECKSUM_MISMATCH, OBJECT_ARCHIVED, OBJECT_LOCKED, OBJECT_MISSING, Ignoring
 from common.snapshot.listing import RecoverableWindow
@@ -153,6 +154,14 @@ class StreamStore:
     def snapshot_sizes(self) -> dict[str, int]:
         """Return the size of each object directly under the prefix."""
         return {stored.key: stored.size for stored in self.bucket.scan(f"{self.prefix}/", recursive=False)}
+
+    def newest_snapshot(self) -> Manifest | None:
+        """Return the newest complete snapshot directly under the prefix, whether or not it is a base."""
+        index = index_objects(list(self.bucket.scan(f"{self.prefix}/", recursive=False)))
+        # Keys start with the time. The time of an upload says nothing about a copy.
+        by_key = tuple(sorted(index.manifests, key=lambda stored: stored.key, reverse=True))
+        found = replace(index, manifests=by_key).read(self.bucket, {})
+        return next((manifest for at, manifest in found if index.is_complete(manifest, at)), None)
 
     def base_records(self, timeline: str) -> list[BaseRecord]:
         """List a timeline's bases by revision, including those whose snapshot was deleted."""

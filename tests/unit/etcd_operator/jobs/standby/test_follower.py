@@ -8,6 +8,7 @@ import pytest
 from aetcd import rpc
 
 from common.snapshot.backends import open_storage
+from common.snapshot.catalog import write_manifest
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.storage import Storage
@@ -159,6 +160,23 @@ def test_request_for_a_fresh_report_also_looks_for_a_new_timeline(idle, monkeypa
         assert not idle.follower.report(fresh=True).fresh
         idle.poll()
         assert idle.is_current
+
+
+@pytest.mark.parametrize(
+    ("taken", "revision", "named"),
+    [("2027-01-02T00:00:00Z", 3, True), ("2027-01-02T00:00:00Z", 2, False), ("2026-12-31T00:00:00Z", 3, False)],
+    ids=["after the streamer has failed", "within the stream", "before a rollback"],
+)
+def test_promotion_is_told_of_a_snapshot_with_writes_that_the_stream_lacks(idle, monkeypatch, taken, revision, named):
+    monkeypatch.setattr(follower, "FRESH_TIMEOUT_SECONDS", 0)
+    idle.backup.write()
+    key = f"{PREFIX}/scheduled.db"
+    manifest = Manifest(key=key, time=taken, size=1, sha256="", owner=Owner(uid="primary"), revision=revision)
+    idle.backup.store.bucket.write(key, b"x")
+    write_manifest(idle.backup.store.bucket, manifest)
+    idle.follower.report(fresh=True)
+    idle.poll()
+    assert (key in idle.follower.report().data.warning) == named
 
 
 def test_poll_before_the_request_does_not_make_a_report_fresh(idle, monkeypatch):

@@ -95,6 +95,7 @@ def parser() -> argparse.ArgumentParser:
     add("--cluster-id", default="", metavar="ID", help="hex ID of the etcd cluster; any other is refused")
     add("--ignore-promotion", default="", metavar="TIME", help="promotion despite which this cluster stays in use")
     add("--quota-bytes", type=int, default=DEFAULT_QUOTA_BYTES, metavar="BYTES", help="backend quota of the members")
+    add("--continuous", action="store_true", help="keep the snapshot from which the continuous backup is replayed")
     return command
 
 
@@ -111,6 +112,7 @@ class SnapshotRequest(UploadRequest, frozen=True, kw_only=True):
     quota_bytes: int = DEFAULT_QUOTA_BYTES
     ignore_promotion: str = ""
     cluster_id: str = ""
+    continuous: bool = False
 
 
 def claim(bucket: Storage, request: SnapshotRequest, owner: Owner) -> None:
@@ -313,7 +315,7 @@ def apply_retention(
     try:
         if not store.timeline_ids():
             return prune()
-        keep = prune_stream_snapshots(store, catalog(), request, owner, now)
+        keep = prune_stream_snapshots(store, catalog(), request, owner, now, continuous=request.continuous)
     except Exception as error:
         _, newest, _ = prune_and_list(catalog, owner, request.schedule, None, None, now)
         return 0, newest, as_warning(error)

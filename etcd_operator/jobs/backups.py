@@ -46,10 +46,11 @@ def verify(storage: Storage, request: ListRequest, snapshots: Sequence[StoredSna
 
 def copy(copier: Copier, snapshots: Sequence[StoredSnapshot]) -> Iterator[Check]:
     """Copy the snapshots, and then each timeline that starts from one of them."""
-    last_bases = {copier.moved(key) for key in _last_base(StreamStore(copier.source, copier.prefix))}
-    last_bases.update(_last_base(StreamStore(copier.target, copier.target_prefix)))
+    source_base = _last_base(StreamStore(copier.source, copier.prefix))
+    last_bases = {*map(copier.moved, source_base), *_last_base(StreamStore(copier.target, copier.target_prefix))}
+    expired = partial(_expired, copier, last_bases, continuous=any(one.key in source_base for one in snapshots))
     transfer = partial(transfer_archive, inspect=VerifiedStream)
-    yield from copier.snapshots(snapshots, transfer, expired=partial(_expired, copier, last_bases))
+    yield from copier.snapshots(snapshots, transfer, expired=expired)
     yield from copy_timelines(copier)
 
 
@@ -60,15 +61,20 @@ def _last_base(store: StreamStore) -> list[str]:
     return []
 
 
-def _expired(copier: Copier, last_bases: set[str], snapshots: Sequence[StoredSnapshot]) -> set[str]:
-    """Add the rules of stream/retention.py for the streamer's own snapshots, and for the newest base."""
+def _expired(
+    copier: Copier, last_bases: set[str], snapshots: Sequence[StoredSnapshot], *, continuous: bool
+) -> set[str]:
+    """Add the rules of stream/retention.py for the streamer's own snapshots, and for the newest base.
+
+    The backup counts as `continuous` as long as the source keeps its newest base.
+    """
     expired = copier.expired(snapshots)
     for one in snapshots:
         schedule = one.schedule.removesuffix(stream_series(""))
         if schedule == one.schedule and one.key not in last_bases:
             continue
         newer = [other for other in snapshots if other.schedule == schedule and other.taken > one.taken]
-        if one.key in last_bases and len(newer) < 2:
+        if one.key in last_bases and (continuous or len(newer) < 2):
             expired.discard(one.key)
         elif one.key in copier.expired([*newer, replace(one, schedule=schedule)]):
             expired.add(one.key)

@@ -8,7 +8,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.resources.fields import PasswordSource
-from common.sdk import Destination, JobSettings, Key, Retention, SnapshotSchedule
+from common.sdk import Destination, JobSettings, Key, Retention
 from common.snapshot.arguments import (
     connection_options,
     default_destination,
@@ -34,6 +34,7 @@ from common.workload import names
 from etcd_operator.api import coreos_v1beta1
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.v1_stream import EtcdSchedule
 from etcd_operator.objects.names import CONTAINER, OPERATOR
 from etcd_operator.objects.quota import ETCD_QUOTA_BYTES, quota_bytes
 from etcd_operator.objects.tls import client_service_host
@@ -86,6 +87,7 @@ class SnapshotOptions(Struct, frozen=True, kw_only=True):
     resource_name: str = ""
     """The name of the EtcdSnapshot, if there is one."""
     retention: Retention = Retention()
+    continuous: bool = False
     longest: float = DEFAULT_TIMEOUT_SECONDS
 
 
@@ -128,6 +130,7 @@ def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[s
         "schedule": options.schedule or None,
         "keep": options.retention.count,
         "max-age": options.retention.oldest,
+        "continuous": options.continuous,
         "longest": round(source.settings.deadline(options.longest)),
         "path-style": options.destination.path_style,
     }
@@ -144,7 +147,7 @@ def snapshot_job(observed: Observation, name: str, destination: Destination | No
     return build_job(name, snapshot_task(observed_source(observed), snapshot_options(observed.key, place)))
 
 
-def snapshot_cron_job(observed: Observation, schedule: SnapshotSchedule) -> Manifest:
+def snapshot_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
     """Return the CronJob for a schedule."""
     options = snapshot_options(observed.key, schedule.destination, schedule)
     name = cron_job_name(observed.key.name, schedule.name)
@@ -158,7 +161,7 @@ def snapshot_cron_job(observed: Observation, schedule: SnapshotSchedule) -> Mani
 
 
 def snapshot_options(
-    key: Key, destination: Destination, schedule: SnapshotSchedule | None = None, resource_name: str = ""
+    key: Key, destination: Destination, schedule: EtcdSchedule | None = None, resource_name: str = ""
 ) -> SnapshotOptions:
     """Return the options for a schedule or an on-demand snapshot."""
     prefix = key_prefix(destination, key.namespace, key.name)
@@ -167,7 +170,12 @@ def snapshot_options(
     # coreos v1beta1 clusters keep the keys that their users expect.
     style: KeyStyle = "2017" if key.kind == coreos_v1beta1.KIND.key else "plain"
     return SnapshotOptions(
-        destination=destination, prefix=prefix, style=style, schedule=schedule.name, retention=schedule.retention
+        destination=destination,
+        prefix=prefix,
+        style=style,
+        schedule=schedule.name,
+        retention=schedule.retention,
+        continuous=schedule.continuous,
     )
 
 

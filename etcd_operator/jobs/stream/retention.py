@@ -23,15 +23,15 @@ def stream_series(schedule: str) -> str:
     return f"{schedule}.stream"
 
 
-def indispensable_base(store: StreamStore, scheduled: Sequence[Manifest]) -> set[str]:
-    """Return the key of the newest base, until two scheduled snapshots have followed it.
+def indispensable_base(store: StreamStore, scheduled: Sequence[Manifest], *, continuous: bool) -> set[str]:
+    """Return the key of the newest base. A newer snapshot replaces it only when the streamer has seen that one.
 
-    A new snapshot becomes a base only when the streamer has seen it. If it misses two, it has been turned off.
+    If the schedule is no longer `continuous`, the base stays until two scheduled snapshots have followed it.
     """
     for timeline in reversed(store.online_timeline_ids()):
         if bases := store.bases(timeline):
             newer = [manifest for manifest in scheduled if manifest.taken > bases[-1].manifest.taken]
-            return {bases[-1].manifest.key} if len(newer) < 2 else set()
+            return {bases[-1].manifest.key} if continuous or len(newer) < 2 else set()
     return set()
 
 
@@ -47,7 +47,7 @@ def expired_stream_snapshots(
 
 
 def prune_stream_snapshots(
-    store: StreamStore, catalog: Catalog, request: BaseSnapshotRequest, owner: Owner, now: float
+    store: StreamStore, catalog: Catalog, request: BaseSnapshotRequest, owner: Owner, now: float, *, continuous: bool
 ) -> set[str]:
     """Delete the streamer's expired snapshots. Return the keys that the schedule's retention must keep too."""
     if request.count is None and request.max_age is None:
@@ -55,7 +55,7 @@ def prune_stream_snapshots(
     good = list(catalog.readable())
     own = list(filter(catalog.taken_by(owner, stream_series(request.schedule), good), good))
     scheduled = list(filter(catalog.taken_by(owner, request.schedule, good), good))
-    keep = indispensable_base(store, scheduled)
+    keep = indispensable_base(store, scheduled, continuous=continuous)
     found = expired_stream_snapshots(own, scheduled, request.count, request.max_age, now)
     catalog.delete([manifest for manifest in found if manifest.key not in keep], now)
     return keep

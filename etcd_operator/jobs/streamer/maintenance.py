@@ -138,9 +138,8 @@ class Maintenance:
                     session.etcd.close(failure)
                 raise
             if contents != self._pruned:  # first, because a merge needs room in the bucket
-                prune_stream_snapshots(
-                    store, Catalog.directly_under(store.bucket, store.prefix), self._request, session.owner, now
-                )
+                catalog = Catalog.directly_under(store.bucket, store.prefix)
+                prune_stream_snapshots(store, catalog, self._request, session.owner, now, continuous=True)
                 prune_segments(store, now)
                 self._pruned = contents
             if merge:

@@ -60,6 +60,15 @@ def test_retention_deletes_the_segments_of_expired_snapshots_for_good(copy, rig)
     assert_recoverable(copy, rig)
 
 
+def test_the_copy_keeps_the_base_while_the_streamer_has_not_seen_the_newer_snapshots(copy, rig):
+    rig.running.stop()
+    for _ in range(2):
+        time.sleep(1)
+        rig.jobs.run("snapshot", endpoint=rig.url, owner_uid="uid-1", owner="default/db", schedule="hourly")
+    copy.run(keep=1)
+    assert_recoverable(copy, rig)
+
+
 def test_the_first_timeline_of_an_emptied_bucket_follows_those_in_the_copy(copy, rig):
     copy.run()
     rig.running.stop()

@@ -64,9 +64,15 @@ class History:
     def segments(self) -> list[tuple[int, int]]:
         return [(s.first - START, s.last - START) for s in self.store.segments(self.id)]
 
-    def prune(self, count: int, later: float = 0) -> str:
+    def prune(self, count: int, later: float = 0, **more) -> str:
         request = SnapshotRequest(
-            endpoints=(), place=BucketConfig(bucket="b"), prefix=PREFIX, owner=OWNER, schedule="hourly", count=count
+            endpoints=(),
+            place=BucketConfig(bucket="b"),
+            prefix=PREFIX,
+            owner=OWNER,
+            schedule="hourly",
+            count=count,
+            **more,
         )
         _, _, warning = apply_retention(self.store.bucket, request, OWNER, time.time() + later)
         return warning
@@ -129,6 +135,16 @@ def test_retention_keeps_what_a_remaining_or_held_snapshot_needs(s3: Store) -> N
     new.snapshot(45)  # the streamer was turned off
     assert new.prune(count=1, later=2 * DAY) == ""
     assert [key for key in s3.files() if "/.stream/" in key] == []
+
+
+def test_continuous_backup_keeps_its_base_however_many_snapshots_the_streamer_has_not_seen(s3: Store) -> None:
+    history = History(s3)
+    history.base(10, "hourly.stream")
+    history.segment(11, 45)
+    for at in (20, 30, 40):
+        history.snapshot(at)
+        assert history.prune(count=1, continuous=True) == ""
+    assert history.windows() == [(10, 45)]
 
 
 def test_locked_segments_get_no_delete_marker(minio: MinIO) -> None:

@@ -48,6 +48,7 @@ def test_the_pod_has_the_access_and_placement_of_a_snapshot_job():
     assert {field for field in theirs if theirs[field] != ours[field]} == {"name", "args", "resources", "env"}
     assert [v for v in ours["env"] if v["name"] != MEMORY_LIMIT_VARIABLE] == theirs["env"]
     assert ours["args"] == ["etcd_operator", "stream", *theirs["args"][2:], "--port=8080"]
+    assert "--continuous" in theirs["args"]
 
 
 @pytest.mark.parametrize(("request_mib", "limit_mib"), [(2, 256), (48, 684), (100, 1308)])

@@ -62,6 +62,7 @@
     SecretMissing: A Secret that the spec refers to does not exist. | Create it in the namespace of the resource.
     StorageShrinks: The requested volume size is smaller than the current one, and these volumes cannot be
       [moved](../volume-moves.md). | Restore the previous size, or follow the message.
+    AnnotateClaim: The step that records on a PVC where its data came from.
     GrowClaim: The step that expands a PVC.
     GrowingVolumes: PVCs are being expanded.
     VolumesCannotGrow: The StorageClass does not allow volume expansion. | Set its `allowVolumeExpansion` if the driver
@@ -256,7 +257,6 @@
       annotation that the message names.
     VolumesLost: The resource has outlived all PVCs that had its data, so no snapshot is taken. | As the message says,
       confirm that the new PVCs have the data, or create the resource again with an optional restore.
-    MarkVolume: The step that annotates a PVC with the ID and the origin of its data.
     StorageClassMissing: The StorageClass of the edit does not exist, so no volume moves. | Create it, or correct
       `spec.storage.storageClassName`.
     UnmanagedPVC: A PVC with the name of a member's PVC lacks the cluster's labels. | Delete it, or label it with the

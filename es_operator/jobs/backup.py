@@ -60,7 +60,6 @@ from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 log = logging.getLogger(__name__)
 OLDEST_WITH_METADATA = Version(7, 3, 0)
 PERMANENT_FAILURES = PERMANENT_REASONS | {
-    WRONG_CLUSTER,
     PLUGIN_MISSING,
     SNAPSHOT_EMPTY,
     SNAPSHOT_PARTIAL,

@@ -213,7 +213,6 @@
     CreateCluster: Creates the cluster from the template of a restore.
     ConfirmNoVolume: Checks with the API server that no member ever had a volume.
     ConfirmEmpty: Checks with the API server that none of the PVCs has data.
-    RecordHistory: Annotates a PVC with where its data came from.
     ConfirmNothingLeft: Checks that no member record, StatefulSet or PVC of an earlier cluster exists.
     ConfirmClaimsStay: Checks that the PVCs of the affected pods are not being deleted.
     ConfirmRestore: Checks that the restore has not started and that no other one is running.

@@ -191,7 +191,6 @@
     ReadReferences: Reads the Secret and ConfigMap keys that the configuration refers to.
     CreateConfiguration: Creates an empty configuration Secret for you to manage.
     CreateRestore: Creates the PrometheusRestore that a new Prometheus starts from.
-    RecordRestore: Records on a PVC that its restore has ended, and where the data came from.
     DiscardJob: Deletes a snapshot Job that has nothing to report, cannot start because its replica is down, or is
       that of a deleted Prometheus.
     TellVerdicts: Reports on monitors and rules whether they were accepted or skipped.

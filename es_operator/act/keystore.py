@@ -95,13 +95,19 @@ def _desired_entries(
         if isinstance(found := client_settings(source, secret.data if secret is not None else {}), str):
             origins[name] = state.KeyOrigin(version=version, complaint=found)
             continue
-        client = keystore.client_name(name, found, stored[SEED_ENTRY]) if found else DEFAULT_CLIENT
+        if not found:
+            client = DEFAULT_CLIENT
+        elif before is not None and keystore.client_credentials(before.client, stored, source.provider) == found:
+            client = before.client
+        else:
+            # A Job's client must survive the recreation of the cluster, which gets a new keystore.
+            client = keystore.client_name(name, found, secret.metadata.uid if secret is not None else "")
         previous = "" if before is None else before.former if before.client == client else before.client
         origins[name] = state.KeyOrigin(version=version, client=client, former=previous)
         desired |= keystore.client_entries(client, found, source.provider)
         if previous:
-            start = f"{source.provider}.client.{previous}."
-            desired |= {entry: value for entry, value in stored.items() if entry.startswith(start)}
+            earlier = keystore.client_credentials(previous, stored, source.provider)
+            desired |= keystore.client_entries(previous, earlier, source.provider)
     return origins, desired
 
 

@@ -87,7 +87,10 @@ async def _verify_with_retries(
             elif time.monotonic() < deadline:
                 await asyncio.sleep(RETRY_SECONDS)
             else:
-                message = "Nodes cannot find the credentials. Check whether the image contains its own keystore."
+                message = (
+                    "Nodes cannot find the credentials. If the cluster or its Secret was recreated meanwhile, try "
+                    "again. Otherwise, check whether the image contains its own keystore."
+                )
                 raise Failure(KEYS_NOT_LOADED, f"{message} {failed.message}") from None
 
 

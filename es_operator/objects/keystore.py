@@ -48,7 +48,7 @@ def keystore_file_name(format_version: int) -> str:
 def client_name(secret: str, credentials: Mapping[str, str], seed: str) -> str:
     """Return a client name that changes with the credentials, so that a node with a stale keystore can be detected.
 
-    The hash is keyed with the seed, so the name reveals nothing about the credentials.
+    The hash is keyed with a seed that only readers of the Secret have, so the name does not reveal the credentials.
     """
     parts = "\0".join(f"{name}={credentials[name]}" for name in sorted(credentials))
     digest = hmac.new(seed.encode(), parts.encode(), hashlib.sha256).hexdigest()[:8]
@@ -58,6 +58,12 @@ def client_name(secret: str, credentials: Mapping[str, str], seed: str) -> str:
 def client_entries(client: str, credentials: Mapping[str, str], provider: str = "s3") -> dict[str, str]:
     """Return the keystore entries of a repository's client."""
     return {f"{provider}.client.{client}.{name}": value for name, value in credentials.items()}
+
+
+def client_credentials(client: str, entries: Mapping[str, str], provider: str) -> dict[str, str]:
+    """Return the credentials that these keystore entries have for a client."""
+    start = f"{provider}.client.{client}."
+    return {name.removeprefix(start): value for name, value in entries.items() if name.startswith(start)}
 
 
 def secure_settings_entries(secrets: Sequence[Secret], seed: str) -> tuple[dict[str, bytes], SecureSettingsState]:

@@ -185,6 +185,26 @@ async def test_previous_credentials_are_kept_for_running_snapshots(monkeypatch: 
         assert "b" not in entries.values(), "only the most recent previous credentials are kept"
 
 
+async def test_recreated_keystore_has_the_client_that_a_running_job_names(monkeypatch):
+    async with stage(monkeypatch) as env:
+        await env.give(access_key="a", secret_key="b")
+        _, before = await env.keep()
+        await env.api.remove("secrets", "ns", "c-es-keystore")
+        _, after = await env.keep()
+        assert after.client == before.client
+
+
+async def test_client_keeps_its_name_while_the_credentials_are_the_same(monkeypatch):
+    """This also holds for a name that a release has derived from the keystore's seed."""
+    async with stage(monkeypatch) as env:
+        await env.give(access_key="a", secret_key="b")
+        before, _ = await env.keep()
+        await env.api.remove("secrets", "ns", "s3")
+        await env.give(access_key="a", secret_key="b")
+        after, _ = await env.keep()
+        assert after == before
+
+
 async def test_a_secret_with_only_a_ca_selects_the_nodes_identity(monkeypatch: pytest.MonkeyPatch) -> None:
     async with stage(monkeypatch) as env:
         await env.give(**{"ca.crt": "PEM"})

@@ -199,6 +199,11 @@ class BackupSearch(Struct, frozen=True, kw_only=True, dict=True):
         return self.decision.action is Action.START_EMPTY
 
     @property
+    def dismissed(self) -> bool:
+        """Whether the user does not need the backups that the cluster lacks."""
+        return self.meta.annotations.get(DISMISS_ANNOTATION) == "true"
+
+    @property
     def concluded(self) -> bool:
         """Whether the status already says how the cluster started."""
         unfinished = (SEARCHING, SEARCH_FAILED, SELECTED, DIVERGED, PROMOTED)

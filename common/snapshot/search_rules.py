@@ -86,7 +86,7 @@ def _condition(search: BackupSearch, application: Application, *, awaited: bool,
     reported = search.reported
     if reported is None and not (search.locations and (search.recent or search.jobs)):
         return None
-    dismissed = search.meta.annotations.get(DISMISS_ANNOTATION) == "true"
+    dismissed = search.dismissed
     if reported is not None and reported.status == "True" and not dismissed:
         was_used = reported.reason == SELECTED and (has_data or search.followed)
         if was_used or reported.reason == LEFT_OUT:
@@ -126,7 +126,7 @@ def _selection(search: BackupSearch) -> Condition:
         message = f"The cluster starts from the backup of {first.newest.time} in {_url(search, first)}"
     if omitted := max((job.result.omitted_until for job in search.jobs.values() if job.result), default=""):
         message += f". Backups up to {omitted} were not considered"
-    if not decision.left_out or search.meta.annotations.get(DISMISS_ANNOTATION) == "true":
+    if not decision.left_out or search.dismissed:
         return Condition(CONDITION, "False", SELECTED, message)
     return Condition(CONDITION, "True", SELECTED, f"{message}. {_left_out(search, decision.left_out)}")
 

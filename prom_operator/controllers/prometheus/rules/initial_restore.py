@@ -75,7 +75,8 @@ def reported_search(observed: Observation) -> BackupSearch:
     restore = observed.initial_restore
     if _lacks_data(observed) or (restore.pvcs_in(ABANDONED) and not restore.pvcs_in(COMPLETE)):
         return replace(search, inherits_data=False)
-    if unknown := sorted(pvc.name for pvc in restore.pvcs if _desired_state(observed, pvc) == UNKNOWN):
+    unknown = sorted(pvc.name for pvc in restore.pvcs if _desired_state(observed, pvc) == UNKNOWN)
+    if unknown and not search.dismissed:
         message = (
             f"Cannot tell whether the restore to PVC {format_names(unknown)} has finished. If the history is missing, "
             f"`triad restore` restores it. Otherwise, set the annotation {DISMISS_ANNOTATION}=true."

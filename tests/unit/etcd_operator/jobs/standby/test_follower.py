@@ -167,7 +167,7 @@ def test_request_for_a_fresh_report_also_looks_for_a_new_timeline(idle, monkeypa
     [("2027-01-02T00:00:00Z", 3, True), ("2027-01-02T00:00:00Z", 2, False), ("2026-12-31T00:00:00Z", 3, False)],
     ids=["after the streamer has failed", "within the stream", "before a rollback"],
 )
-def test_promotion_is_told_of_a_snapshot_with_writes_that_the_stream_lacks(idle, monkeypatch, taken, revision, named):
+def test_fresh_report_names_a_snapshot_with_writes_that_the_stream_lacks(idle, monkeypatch, taken, revision, named):
     monkeypatch.setattr(follower, "FRESH_TIMEOUT_SECONDS", 0)
     idle.backup.write()
     key = f"{PREFIX}/scheduled.db"

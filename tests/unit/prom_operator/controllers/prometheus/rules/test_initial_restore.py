@@ -188,6 +188,9 @@ def test_retained_volumes_of_a_restore_without_a_recorded_end_start_with_a_warni
     assert condition(world.reconcile(), "EarlierBackupsIgnored") == reported
     world.annotate({"triad.dev/ignore-earlier-backups": "true"})
     assert condition(world.reconcile(), "EarlierBackupsIgnored").status == "False"
+    world.server["spec"]["paused"] = True
+    world.put(world.server)
+    assert condition(world.reconcile(), "EarlierBackupsIgnored").status == "False"
 
 
 def test_server_that_already_runs_on_such_volumes_gets_no_warning():

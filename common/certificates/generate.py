@@ -17,7 +17,7 @@ CA_LIFETIME_SECONDS = 10 * 365 * 86400.0
 
 def generate_ca(name: str, now: float, lifetime: float = CA_LIFETIME_SECONDS) -> KeyPair:
     """Generate a self-signed CA that can issue only leaf certificates. `now` is a Unix timestamp."""
-    return _generate(name, now, now + lifetime)
+    return _generate(Subject(common_name=name), now, now + lifetime)
 
 
 def issue_certificate(ca: KeyPair, subject: Subject, now: float, lifetime: float) -> KeyPair:
@@ -33,11 +33,15 @@ def issue_certificate(ca: KeyPair, subject: Subject, now: float, lifetime: float
     issuer_key_id = issuer.extensions.get_extension_for_class(x509.SubjectKeyIdentifier).value
     extensions.append(x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(issuer_key_id))
     until = min(now + lifetime, issuer.not_valid_after_utc.timestamp())
-    return _generate(subject.common_name, now, until, ca, extensions)
+    return _generate(subject, now, until, ca, extensions)
 
 
 def _generate(
-    common_name: str, now: float, until: float, ca: KeyPair | None = None, extensions: Iterable[x509.ExtensionType] = ()
+    identity: Subject,
+    now: float,
+    until: float,
+    ca: KeyPair | None = None,
+    extensions: Iterable[x509.ExtensionType] = (),
 ) -> KeyPair:
     """Generate a leaf certificate that `ca` signs, or without one a self-signed CA."""
     from cryptography import x509
@@ -47,7 +51,8 @@ def _generate(
 
     # Every TLS library supports P-256, and generating such a key is about 1,000 times faster than with RSA.
     key, is_ca = ec.generate_private_key(ec.SECP256R1()), ca is None
-    subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, common_name)])
+    attributes = {x509.NameOID.ORGANIZATION_NAME: identity.organization, x509.NameOID.COMMON_NAME: identity.common_name}
+    subject = x509.Name([x509.NameAttribute(oid, value) for oid, value in attributes.items() if value])
     usage = x509.KeyUsage(
         digital_signature=True, key_cert_sign=is_ca, crl_sign=is_ca, content_commitment=False,
         key_encipherment=False, data_encipherment=False, key_agreement=False, encipher_only=False, decipher_only=False,

@@ -14,6 +14,7 @@ from common.certificates.calls import Certify, DropAuthority, MakeAuthority, Rot
 from common.certificates.generate import generate_ca, issue_certificate
 from common.certificates.parse import merge_bundles, parse_certificate, parse_chain
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.certificates.signers import PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY
 from common.certificates.spec import DesiredCertificates, KeyPair
 from common.control.key import Key
 from common.control.operator import World
@@ -26,9 +27,6 @@ from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
 from common.workload.manifests import encode_data
-
-PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY = "former.crt", "former.key"
-"""Keys that the CA Secret has only during a rotation."""
 
 SecretBuilder = Callable[[str, Mapping[str, str], Mapping[str, str]], JsonDict]
 """Builds a Secret manifest with the operator's labels and owner from a name, annotations and data."""

@@ -14,6 +14,8 @@ NOT_BEFORE, NOT_AFTER = f"{PREFIX}not-before", f"{PREFIX}not-after"
 KEY_ID, TRUSTED_KEY_IDS, TRUST_REVISION = f"{PREFIX}key-id", f"{PREFIX}trusted-key-ids", f"{PREFIX}trust-revision"
 ISSUER, FINGERPRINT, SUBJECT = f"{PREFIX}issuer-key-id", f"{PREFIX}fingerprint", f"{PREFIX}subject"
 ROTATION = f"{PREFIX}rotation"
+ISSUING_KEY_ID = f"{PREFIX}issuing-key-id"
+"""The newest CA that every pod is known to trust."""
 LEAF_ANNOTATIONS = frozenset({NOT_BEFORE, NOT_AFTER, ISSUER, FINGERPRINT, SUBJECT})
 """Annotations that describe the certificate itself and are kept when only the CA bundle changes."""
 ROTATE_CA = f"{PREFIX}rotate-authority"

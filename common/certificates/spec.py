@@ -28,15 +28,20 @@ class Subject(Struct, frozen=True, kw_only=True):
     """The identity and usages of a certificate."""
 
     common_name: str
+    """May be empty if there is an organization."""
     names: tuple[str, ...] = ()
     """Subject alternative names: IP addresses and DNS names, which may start with `*.`."""
     server: bool = False
     client: bool = False
+    organization: str = ""
 
     @property
     def digest(self) -> str:
         """A hash that shows whether a certificate was issued for this subject, without reading its Secret's data."""
-        return hashlib.sha256(msgspec.json.encode(self)).hexdigest()[:16]
+        fields = msgspec.structs.asdict(self)
+        if not self.organization:
+            del fields["organization"]  # stored digests do not cover it
+        return hashlib.sha256(msgspec.json.encode(fields)).hexdigest()[:16]
 
 
 def renewal_time(not_before: float, not_after: float) -> float:

@@ -1,0 +1,1 @@
+"""Real clients that connect by following docs/connect.md."""

@@ -52,6 +52,9 @@ _CLUSTER_METRIC_HELP = {
     "cluster_hibernated": "1 while a cluster is hibernated. It then has no other metrics.",
     "volume_usage_ratio": "Usage of the fullest data volume, as a share of the size that it can grow to.",
     "earlier_backups_ignored": "1 if a new cluster lacks data that an earlier one left in backups or on ECK's PVCs.",
+    "certificate_expiry_timestamp_seconds": "Unix time at which the certificate that most needs renewal expires.",
+    "certificate_warning_timestamp_seconds": "Unix time from which the renewal of that certificate is overdue.",
+    "client_restart_deadline_timestamp_seconds": "Unix time by which clients must have loaded the new CA.",
 }
 _AGE_OF = {
     "snapshot_age_seconds": "snapshot_last_success_timestamp_seconds",

@@ -36,6 +36,18 @@ spec:
           dyn(object).spec.?source.?destination.?volume.hasValue() ? 'spec.source.destination.volume' : '',
           dyn(object).spec.?destination.?endpoint.hasValue() && !dyn(object).spec.?destination.?bucket.hasValue() ? 'spec.destination.endpoint' : '',
           dyn(object).spec.?source.?destination.?endpoint.hasValue() && !dyn(object).spec.?source.?destination.?bucket.hasValue() ? 'spec.source.destination.endpoint' : '',
+          (dyn(object).spec.?recovery.?sources.orValue(null) == null ? [] : dyn(object).spec.recovery.sources)
+            .exists(item, has(item.destination.serviceAccountName))
+            ? 'spec.recovery.sources[].destination.serviceAccountName' : '',
+          (dyn(object).spec.?recovery.?sources.orValue(null) == null ? [] : dyn(object).spec.recovery.sources)
+            .exists(item, has(item.destination.webIdentity))
+            ? 'spec.recovery.sources[].destination.webIdentity' : '',
+          (dyn(object).spec.?recovery.?sources.orValue(null) == null ? [] : dyn(object).spec.recovery.sources)
+            .exists(item, has(item.destination.volume))
+            ? 'spec.recovery.sources[].destination.volume' : '',
+          (dyn(object).spec.?recovery.?sources.orValue(null) == null ? [] : dyn(object).spec.recovery.sources)
+            .exists(item, has(item.destination.endpoint) && !has(item.destination.bucket))
+            ? 'spec.recovery.sources[].destination.endpoint' : '',
         ].filter(field, field != '')
   validations:
     # Whoever creates Jobs runs any pod too. An operator copies these fields from a schedule to the restore of a new cluster.
@@ -48,6 +60,31 @@ spec:
         variables.fields.map(field, string(field)).join(', ') +
         ': a Job could use any ServiceAccount or PVC of this namespace for you. Remove the field, or ask for permission to
         create pods here.'
+    # A template decides everything about the pods and Jobs of a new cluster.
+    - expression: |-
+        request.resource.resource != 'elasticsearchrestores' || variables.spec == null ||
+        authorizer.group('data.triad.dev').resource('elasticsearchclusters').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.template: the operator would create a cluster for you. Have an editor of this namespace run the restore,
+        or ask for permission to create elasticsearchclusters.data.triad.dev here.
+    - expression: |-
+        request.resource.resource != 'etcdrestores' || variables.spec == null ||
+        authorizer.group('data.triad.dev').resource('etcdclusters').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.template: the operator would create a cluster for you. Have an editor of this namespace run the restore,
+        or ask for permission to create etcdclusters.data.triad.dev here.
+    - expression: |-
+        request.resource.resource != 'prometheusrestores' || variables.spec == null ||
+        authorizer.group('monitoring.coreos.com').resource('prometheuses').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.template: the operator would create a cluster for you. Have an editor of this namespace run the restore,
+        or ask for permission to create prometheuses.monitoring.coreos.com here.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -101,7 +138,7 @@ spec:
       - apiGroups: [data.triad.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [etcdclusters]
+        resources: [etcdclusters, etcdrestores]
   matchConditions:
     - name: spec-changed
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
@@ -119,12 +156,13 @@ spec:
         variables.endpoints == null ||
         variables.endpoints == variables.oldSpec.?importFrom.?endpoints.orValue(null) ||
         authorizer.group('').resource('secrets').check('get').allowed() ||
-        authorizer.requestResource.check('import-clusters').allowed()
+        authorizer.group('data.triad.dev').resource('etcdclusters').namespace(request.namespace)
+        .name(dyn(object).metadata.name).check('import-clusters').allowed()
       reason: Forbidden
-      message: >-
-        spec.importFrom.endpoints: the operator would connect to these addresses for you, and change the members of
-        the cluster there. Restore a snapshot instead, or ask for a RoleBinding to ClusterRole
-        triad.import-clusters.
+      messageExpression: >-
+        variables.path + 'importFrom.endpoints: the operator would connect to these addresses for you, and change the
+        members of the cluster there. Restore a snapshot instead, or ask for a RoleBinding to ClusterRole
+        triad.import-clusters.'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

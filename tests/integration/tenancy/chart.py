@@ -1,4 +1,4 @@
-"""Renders the chart's user roles and policies. Run as a module, it regenerates deploy/user-roles."""
+"""Renders the chart's roles and policies. Run as a module, it regenerates deploy/user-roles and EXAMPLE_POLICY."""
 
 import re
 import subprocess
@@ -11,6 +11,7 @@ from deploy.local.tools import tool
 ROOT = Path(__file__).parents[3]
 ROLES, POLICIES = "user-roles.yaml", "admission-policies.yaml"
 PLAIN = {POLICIES: ROOT / "deploy/user-roles" / POLICIES, ROLES: ROOT / "deploy/user-roles/roles" / ROLES}
+EXAMPLE_POLICY = ROOT / "deploy/examples/postgres/admission-policy.yaml"
 HEADER = "# Generated from the Helm chart by `python -m tests.integration.tenancy.chart`. Do not edit.\n"
 HELM_ONLY = re.compile(r"^ *(# Source|helm\.sh/chart|app\.kubernetes\.io/(instance|managed-by|version)):.*\n", re.M)
 
@@ -30,11 +31,20 @@ def objects(text):
     return [document for document in yaml.load_all(text, yaml.CSafeLoader) if document]
 
 
-def plain(template):
-    text = HELM_ONLY.sub("", render(template)).replace("triad.operators.triad.", "triad.")
+def plain(template, values=()):
+    text = HELM_ONLY.sub("", render(template, values=values)).replace("triad.operators.triad.", "triad.")
     return HEADER + re.sub(r"\n+", "\n", text)
+
+
+def example_policy():
+    """The policy job-identity of etcd, for the kinds of the example."""
+    documents = plain(POLICIES, ["elasticsearch.enabled=false", "prometheus.enabled=false"]).split("---\n")
+    text = "---\n".join(document for document in documents if "name: triad.job-identity" in document)
+    text = text.replace("triad.job-identity", "postgres-example.job-identity")
+    return HEADER + text.replace("data.triad.dev", "example.triad.dev").replace("etcd", "postgres")
 
 
 if __name__ == "__main__":
     for name, file in PLAIN.items():
         file.write_text(plain(name))
+    EXAMPLE_POLICY.write_text(example_policy())

@@ -83,6 +83,7 @@ def _guarded():
     yield "certificates", "EtcdCluster", "tls.issuerRef", ISSUER
     yield "certificates", "EtcdRestore", "template.tls.issuerRef", {"template": ISSUER}
     yield "import-clusters", "EtcdCluster", "importFrom.endpoints", IMPORT
+    yield "import-clusters", "EtcdRestore", "template.importFrom.endpoints", {"template": IMPORT}
     yield "storage-classes", LEGACY_ELASTICSEARCH, "storage.storage-class-provisioner", ZONE_CLASSES
     for kind, prefixes in SELECTS.items():
         for prefix in prefixes:

@@ -5,7 +5,16 @@ import subprocess
 import pytest
 
 from deploy.local.tools import tool
-from tests.integration.tenancy.chart import PLAIN, POLICIES, ROLES, objects, plain, render
+from tests.integration.tenancy.chart import (
+    EXAMPLE_POLICY,
+    PLAIN,
+    POLICIES,
+    ROLES,
+    example_policy,
+    objects,
+    plain,
+    render,
+)
 
 
 def by_name(text):
@@ -16,6 +25,10 @@ def by_name(text):
 def test_kustomization_matches_the_chart(template):
     built = subprocess.check_output([tool("kubectl"), "kustomize", PLAIN[template].parent], text=True)
     assert by_name(built) == by_name(plain(template)), "Run `python -m tests.integration.tenancy.chart`"
+
+
+def test_policy_of_the_example_matches_the_chart():
+    assert EXAMPLE_POLICY.read_text() == example_policy(), "Run `python -m tests.integration.tenancy.chart`"
 
 
 def test_roles_are_refused_without_the_policy_api():

@@ -40,12 +40,11 @@ Discovery with the author's own ServiceAccount or credentials, or with none:
     httpSDConfigs dnsSDConfigs digitalOceanSDConfigs kumaSDConfigs eurekaSDConfigs linodeSDConfigs hetznerSDConfigs
     puppetDBSDConfigs ovhcloudSDConfigs scalewaySDConfigs ionosSDConfigs
 Guarded through a parent or child field:
-  EtcdRestore PrometheusRestore: template
   ScrapeConfig: >
     fileSDConfigs[].files consulSDConfigs[].namespace nomadSDConfigs[].namespace
     kubernetesSDConfigs kubernetesSDConfigs[].namespaces.ownNamespace
-The spec of a kind that needs no guard:
-  ElasticsearchRestore: template
+Needs the permission to create its kind, which edit has:
+  EtcdRestore ElasticsearchRestore PrometheusRestore: template
 A credential in a kind that view cannot read:
   ElasticsearchCluster.enterprises.upmc.com: >
     snapshot.authentication.password snapshot.repo-authentication.access-key snapshot.repo-authentication.secret-key

@@ -23,6 +23,13 @@
           {{- $to := print "dyn(object).spec.?" (replace "." ".?" .) }}
           {{ $to }}.?endpoint.hasValue() && !{{ $to }}.?bucket.hasValue() ? 'spec.{{ . }}.endpoint' : '',
           {{- end }}
+          {{- if .Values.prometheus.enabled }}
+          {{- range list "serviceAccountName" "webIdentity" "volume" "endpoint" }}
+          {{ include "triad.tenancy.items" (list "dyn(object).spec" "recovery.sources") }}
+            .exists(item, has(item.destination.{{ . }}){{ if eq . "endpoint" }} && !has(item.destination.bucket){{ end }})
+            ? 'spec.recovery.sources[].destination.{{ . }}' : '',
+          {{- end }}
+          {{- end }}
         ].filter(field, field != '')
   validations:
     # Whoever creates Jobs runs any pod too. An operator copies these fields from a schedule to the restore of a new cluster.
@@ -35,6 +42,19 @@
         variables.fields.map(field, string(field)).join(', ') +
         ': a Job could use any ServiceAccount or PVC of this namespace for you. Remove the field, or ask for permission to
         create pods here.'
+    # A template decides everything about the pods and Jobs of a new cluster.
+    {{- range $application, $_ := include "triad.operators" . | fromYaml }}
+    {{- $group := eq $application "prometheus" | ternary "monitoring.coreos.com" "data.triad.dev" }}
+    {{- $clusters := eq $application "prometheus" | ternary "prometheuses" (print $application "clusters") }}
+    - expression: |-
+        request.resource.resource != '{{ $application }}restores' || variables.spec == null ||
+        authorizer.group('{{ $group }}').resource('{{ $clusters }}').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.template: the operator would create a cluster for you. Have an editor of this namespace run the restore,
+        or ask for permission to create {{ $clusters }}.{{ $group }} here.
+    {{- end }}
 {{- end }}
 
 {{- if .Values.etcd.enabled }}
@@ -57,7 +77,7 @@
         tls.mode Own, or ask for permission to create certificates.cert-manager.io in this namespace.'
 ---
 {{ include "triad.tenancy.policy" (dict "root" . "name" "import-clusters" "resources" (dict
-  "data.triad.dev" "etcdclusters")) }}
+  "data.triad.dev" "etcdclusters, etcdrestores")) }}
     - name: endpoints
       expression: variables.spec.?importFrom.?endpoints.orValue(null)
   validations:
@@ -65,12 +85,13 @@
         variables.endpoints == null ||
         variables.endpoints == variables.oldSpec.?importFrom.?endpoints.orValue(null) ||
         authorizer.group('').resource('secrets').check('get').allowed() ||
-        authorizer.requestResource.check('import-clusters').allowed()
+        authorizer.group('data.triad.dev').resource('etcdclusters').namespace(request.namespace)
+        .name(dyn(object).metadata.name).check('import-clusters').allowed()
       reason: Forbidden
-      message: >-
-        spec.importFrom.endpoints: the operator would connect to these addresses for you, and change the members of
-        the cluster there. Restore a snapshot instead, or ask for a RoleBinding to ClusterRole
-        {{ $prefix }}.import-clusters.
+      messageExpression: >-
+        variables.path + 'importFrom.endpoints: the operator would connect to these addresses for you, and change the
+        members of the cluster there. Restore a snapshot instead, or ask for a RoleBinding to ClusterRole
+        {{ $prefix }}.import-clusters.'
 {{- end }}
 
 {{- if .Values.elasticsearch.enabled }}

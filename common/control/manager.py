@@ -10,9 +10,10 @@ import os
 import socket
 import time
 from collections.abc import Coroutine, Sequence
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from dataclasses import replace
 from functools import partial
+from itertools import product
 from signal import SIGINT, SIGTERM
 
 from common.control import metrics
@@ -44,6 +45,7 @@ log = logging.getLogger(__name__)
 
 BACKOFF_RESET_SECONDS = 60.0  # kopf's restart backoff is reset once it has run this long
 DISCOVERY_SECONDS = 2.0  # between checks for a CRD that was deleted
+OPTIONAL_KIND_SECONDS = 10.0  # between lists of an optional kind that cannot be watched
 DEBOUNCE_SECONDS = 0.1  # one reconcile handles the events of owned objects that arrive within this time
 SHUTDOWN_TIMEOUT_SECONDS = 10.0  # for Operator.on_shutdown; the pod's grace period is 30
 
@@ -70,7 +72,8 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         world.settings = settings
         world.assigns_uids = await platform_assigns_uids(client)
         crds = build_crds((*operator.kinds, *operator.dependents))
-        await register(client, publish(crds, os.environ, assigned_uids=world.assigns_uids), operator.name)
+        optional = [kind.resource.qualified_name for kind in operator.kinds if kind.optional]
+        await register(client, publish(crds, os.environ, assigned_uids=world.assigns_uids), operator.name, optional)
         recorder = EventRecorder(client, operator.name)
         stack.push_async_callback(recorder.close)
         failures = FailureLog(world, recorder)
@@ -186,14 +189,15 @@ class _Manager:
         backoff = Backoff(INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS)
         while not self._stop.is_set():
             started_at = time.monotonic()
-            served = [kind for kind in self._operator.kinds if kind not in self._unserved]
+            unreadable = self._unreadable_kinds()
+            served = [kind for kind in self._operator.kinds if kind not in (*self._unserved, *unreadable)]
             self.watched.changed.clear()
             if not (namespaces := self.watched.accessible):  # kopf would take that to mean all
                 for signal in (SIGINT, SIGTERM):
                     asyncio.get_running_loop().add_signal_handler(signal, self._stop.set)
                 await _first_of(self.watched.changed.wait(), self._stop.wait())
                 continue
-            restart = self._until_scope_changes if self._unserved or None not in namespaces else None
+            restart = self._until_scope_changes if self._unserved or unreadable or None not in namespaces else None
             try:
                 with self._operator.instrumentation.request("watch", *(kind.resource for kind in served)):
                     await run_kopf(self._source, served, namespaces, access, self._stop, self._shut_down, restart)
@@ -209,12 +213,30 @@ class _Manager:
     async def _catch_up(self, backoff: Backoff) -> None:
         await backoff.next()
         await self._source.resync_or_log(self._client, self._namespaces)
-        self._unserved = await self._without_crd(self._operator.kinds)
+        self._unserved = await self._without_crd([kind for kind in self._operator.kinds if not kind.optional])
         for kind in self._unserved:
             log.error("The CRD was deleted. Recreate it, or restart the operator.", extra={"kind": kind.key})
 
     async def _until_scope_changes(self) -> None:
-        await _first_of(self.watched.changed.wait(), *([self._until_crd_returns()] if self._unserved else []))
+        changes: list[Coroutine[object, None, object]] = [self.watched.changed.wait()]
+        if self._unserved:
+            changes.append(self._until_crd_returns())
+        if unreadable := self._unreadable_kinds():
+            changes.append(self._until_readable(unreadable))
+        await _first_of(*changes)
+
+    def _unreadable_kinds(self) -> list[Kind]:
+        """Return the optional kinds that kopf cannot watch in every namespace."""
+        namespaces = set(self.watched.accessible)
+        return [kind for kind in self._operator.kinds if self._world.custom[kind.key].forbidden & namespaces]
+
+    async def _until_readable(self, kinds: Sequence[Kind]) -> None:
+        """Poll optional kinds. This also serves them in the namespaces where they can be read."""
+        while self._unreadable_kinds() == kinds:
+            await asyncio.sleep(OPTIONAL_KIND_SECONDS)
+            for kind, namespace in product(kinds, self.watched.accessible):
+                with suppress(ApiError, OSError, TimeoutError):
+                    await self._source.resync_optional(self._client, kind, namespace)
 
     async def _until_crd_returns(self) -> None:
         while await self._without_crd(self._unserved) == self._unserved:  # noqa: ASYNC110 - no watch on CRDs

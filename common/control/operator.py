@@ -70,6 +70,8 @@ class World:
         """Rejected edits, which the status reports only after the reconcile."""
         self.inaccessible: set[str] = set()
         """The watched namespaces that RBAC hides. Their caches are stale or incomplete."""
+        self.namespaces: frozenset[str] | None = None
+        """The namespaces that the caches cover; None for all."""
         self.ignores_windows = False
         """True while `triad plan` predicts what happens once a maintenance window opens."""
         self._clock = clock
@@ -91,6 +93,12 @@ class World:
     def reading(self, key: Key, resource: CustomResource) -> CustomResource:
         """Return the resource, or for a legacy cluster whose corrections are deferred, what 0.1.0 made of it."""
         return legacy.in_effect(resource, lambda: self.owned(key, STATEFUL_SET))
+
+    def knows(self, kind: Kind, namespace: str) -> bool:
+        """Whether the cache has all resources of a kind in a namespace, so that a missing one does not exist."""
+        is_watched = self.namespaces is None or namespace in self.namespaces
+        is_readable = kind.key in self.custom and not self.custom[kind.key].forbids(namespace)
+        return is_watched and is_readable and namespace not in self.inaccessible
 
     def store(self, resource: Resource) -> Store[Any]:
         """Return the cache of a watched resource. Raises KeyError if it is not watched."""

@@ -36,6 +36,8 @@ def with_readiness(resource: CustomResource, plan: Plan, status: JsonDict, now: 
     by_type = {c.get("type"): c for c in others}
     if (rejection := _find(by_type, "Accepted", "False")) is not None:
         derived = _not_ready(rejection, RECONCILING if rejection["reason"] in _TRANSIENT_REJECTIONS else STALLED)
+    elif rules.follows:
+        derived = _following(rules, by_type)
     elif resource.kind.one_shot is None:
         derived = _of_cluster(resource, rules, by_type, plan.unready_pods)
     else:
@@ -93,6 +95,16 @@ def _of_cluster(
     if cause is None:
         return [Condition(READY, "True", "Settled", "The cluster matches its spec")]
     return _not_ready(cause, RECONCILING) if applying else _not_ready(cause)
+
+
+def _following(rules: Readiness, conditions: _Conditions) -> list[Condition]:
+    if (stalled := _stalled(rules, conditions)) is not None:
+        return _not_ready(stalled, STALLED)
+    if FAILED in conditions:
+        return _not_ready(conditions[FAILED], RECONCILING)
+    if (done := _find(conditions, rules.follows, "True")) is not None:
+        return [Condition(READY, "True", done["reason"], done["message"])]
+    return _not_ready(conditions.get(rules.follows, {"reason": "Pending", "message": ""}), RECONCILING)
 
 
 def _fault(rules: Readiness, conditions: _Conditions) -> Mapping[str, str] | None:

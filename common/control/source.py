@@ -75,7 +75,7 @@ class ResourceSource:
             try:
                 for kind in self._kinds:
                     try:
-                        await self._resync_kind(client, kind, namespace)
+                        await (self.resync_optional if kind.optional else self._resync_kind)(client, kind, namespace)
                     except NotFound as missing:  # its CRD was deleted; resync the other kinds anyway
                         unserved = missing
                 self.denied.discard(namespace or "")
@@ -86,6 +86,19 @@ class ResourceSource:
                 self.on_denied(namespace, error)
         if unserved is not None:
             raise unserved
+
+    async def resync_optional(self, client: Client, kind: Kind, namespace: str | None) -> None:
+        """Resync a kind that the operator can run without, and record whether it can be read."""
+        forbidden = self._world.custom[kind.key].forbidden
+        try:
+            await self._resync_kind(client, kind, namespace)
+        except (Forbidden, NotFound) as error:
+            if namespace not in forbidden:
+                message = "Skipping a kind that cannot be read. Apply the RBAC and the CRDs of this release."
+                log.warning(message, extra={"kind": kind.key, "error": str(error)})
+            forbidden.add(namespace)
+        else:
+            forbidden.discard(namespace)
 
     async def _resync_kind(self, client: Client, kind: Kind, namespace: str | None) -> None:
         store = self._world.custom[kind.key]
@@ -254,4 +267,5 @@ def create_informers(
     operator: Operator, client: Client, world: World, namespaces: Sequence[str | None]
 ) -> list[Informer[HasMeta]]:
     """Return an informer for each watch. They fill the caches once they are started."""
+    world.namespaces = None if None in namespaces else frozenset(filter(None, namespaces))
     return [Informer(client, watch, namespaces, store=world.store(watch.resource)) for watch in operator.watches]

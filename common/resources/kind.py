@@ -79,6 +79,8 @@ class Readiness:
     """The application's own condition types that report what blocks the spec."""
     scheduled: Callable[[JsonMapping], bool] = lambda status: False
     """For snapshots: whether a status is that of a schedule that is in effect."""
+    follows: str = ""
+    """For a kind without Available and Progressing: the type of the condition that makes it Ready."""
 
 
 @dataclass(frozen=True)
@@ -178,6 +180,8 @@ class Kind(Generic[SpecT]):
     """Whether a resource manages something inside the cluster of another, and has no pods of its own."""
     operations: Literal["spec", "annotations"] | None = None
     """Where maintenance windows, hibernation and rebalancing are set, if the kind has them."""
+    optional: bool = False
+    """Whether the operator also runs without this kind, since the RBAC and the CRDs of earlier releases lack it."""
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import os
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 
 import msgspec
@@ -57,13 +57,13 @@ class LiveCrd(RawObject, kw_only=True):
         return served is not None and served.status == "True"
 
 
-async def register(client: Client, crds: Sequence[Crd], field_manager: str) -> None:
-    """Install or update the CRDs, and wait until they are established."""
+async def register(client: Client, crds: Sequence[Crd], field_manager: str, optional: Collection[str] = ()) -> None:
+    """Install or update the CRDs, and wait until they are established. Those named in `optional` may be missing."""
     install = os.environ.get(INSTALL_VARIABLE) or "true"
     if install not in ("true", "false"):
         raise RegistrationError(f"{INSTALL_VARIABLE} is {install!r}. Set it to true or false")
     if install == "false":
-        await _check_installed(client, crds)
+        await _check_installed(client, [crd for crd in crds if crd["metadata"]["name"] not in optional])
         return
     pending: set[str] = set()
     try:

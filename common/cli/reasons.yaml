@@ -7,6 +7,7 @@
     Stalled: Set to `True` when a resource cannot become `Ready` without manual action. Flux and Helm report it as failed.
     Accepted: Whether the spec is valid, and the API server admits its objects and pods. While the spec is invalid, an
       existing cluster is still reconciled with the last accepted spec, if there is one.
+    Synced: Whether every item of an ElasticsearchConfig matches the cluster, or a user can log in with its Secret.
     ReconcileFailed: Set to `True` while a step fails or a pod cannot be created. The message has the object, the error
       and the remedy. See [Quotas and admission policies](../policies.md).
     RecordsIncomplete: Set to `True` while the operator may not write an annotation or another record that the
@@ -238,6 +239,25 @@
       message names the pods, the error and the remedy.
     SecretTaken: A Secret that the operator needs to manage already exists and belongs to something else. | Delete or
       rename that Secret.
+- title: Users
+  text: These belong to [EtcdUser and ElasticsearchUser](../users.md).
+  entries:
+    LoginVerified: The operator has logged in with the user's Secret.
+    Provisioning: The Secret is being written, or the cluster has not applied the user yet. | If it lasts, check the
+      status of the cluster.
+    NamespaceNotAllowed: The cluster is in another namespace, and does not admit users from this one. | Ask its owner to
+      add the namespace to `spec.auth.allowedNamespaces`.
+    PermissionsNotAllowed: The user asks for more than the cluster allows for its namespace. | Narrow the field that the
+      message names, or ask the cluster's owner to allow it.
+    TooManyUsers: The cluster has as many user resources as it takes, in all or from this namespace. | Delete one.
+    ClusterNotFound: The user's cluster does not exist, or never had a valid spec. | Create it, or recreate the user with
+      the right `clusterName` and `clusterNamespace`.
+    ClusterUnreadable: The namespace of the user's cluster cannot be read. | Let one installation of the operator watch
+      both namespaces.
+    ClusterStopped: The user's cluster is paused, hibernated or a standby, so the user cannot be applied or checked.
+    UsersUnreadable: The operator cannot read the user resources of an allowed namespace, so their accounts stay as they
+      are. | Let it watch that namespace, or remove the namespace from `spec.auth.allowedNamespaces`.
+    WriteBinding: The step that writes a user's Secret.
 - title: Replicated applications
   text: These are the reasons of an operator that is [written with the SDK](../sdk/README.md).
   entries:

@@ -27,6 +27,7 @@ rules:
       - elasticsearchsnapshots.data.triad.dev
       - elasticsearchrestores.data.triad.dev
       - elasticsearchconfigs.data.triad.dev
+      - elasticsearchusers.data.triad.dev
     verbs: [get, patch]
   # Watch the custom resources. patch writes the annotations that survive an export and import.
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
@@ -36,10 +37,10 @@ rules:
     resources: [elasticsearchclusters/status]
     verbs: [patch]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs]
+    resources: [elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs, elasticsearchusers]
     verbs: [get, list, watch, patch]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchsnapshots/status, elasticsearchrestores/status, elasticsearchconfigs/status]
+    resources: [elasticsearchsnapshots/status, elasticsearchrestores/status, elasticsearchconfigs/status, elasticsearchusers/status]
     verbs: [patch]
   # A takeover checks that ECK no longer manages the cluster.
   - apiGroups: [elasticsearch.k8s.elastic.co]
@@ -55,7 +56,7 @@ rules:
     resources: [elasticsearchclusters/finalizers]
     verbs: [update]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchsnapshots/finalizers, elasticsearchrestores/finalizers]
+    resources: [elasticsearchsnapshots/finalizers, elasticsearchrestores/finalizers, elasticsearchusers/finalizers]
     verbs: [update]
   # Manage owned objects. The StatefulSet of a removed node set is deleted once it is empty.
   - apiGroups: [apps]

@@ -29,16 +29,17 @@ rules:
       - etcdbackups.etcd.database.coreos.com
       - etcdrestores.data.triad.dev
       - etcdrestores.etcd.database.coreos.com
+      - etcdusers.data.triad.dev
     verbs: [get, patch]
   # Watch the custom resources. patch writes the annotations that survive an export and import.
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
-    resources: [etcdclusters, etcdsnapshots, etcdbackups, etcdrestores]
+    resources: [etcdclusters, etcdsnapshots, etcdbackups, etcdrestores, etcdusers]
     verbs: [get, list, watch, patch]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters]
     verbs: [get, list, watch, patch]
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
-    resources: [etcdclusters/status, etcdsnapshots/status, etcdbackups/status, etcdrestores/status]
+    resources: [etcdclusters/status, etcdsnapshots/status, etcdbackups/status, etcdrestores/status, etcdusers/status]
     verbs: [patch]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters/status]
@@ -50,7 +51,7 @@ rules:
   # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
   # To adopt an object, such as after a Velero restore, that plugin also requires delete on its kind.
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
-    resources: [etcdclusters/finalizers, etcdsnapshots/finalizers, etcdbackups/finalizers, etcdrestores/finalizers]
+    resources: [etcdclusters/finalizers, etcdsnapshots/finalizers, etcdbackups/finalizers, etcdrestores/finalizers, etcdusers/finalizers]
     verbs: [update]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters/finalizers]

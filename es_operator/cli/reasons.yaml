@@ -27,7 +27,6 @@
     KibanaAvailable: Whether every Kibana pod is ready.
     ExporterAvailable: Whether the exporter's pod is ready.
     TakenOver: Whether a takeover is final. It is present while `spec.takeover` is set.
-    Synced: Whether every item of an ElasticsearchConfig matches the cluster.
 - title: Elasticsearch rejected specs
   text: These are reasons of `Accepted=False`.
   entries:

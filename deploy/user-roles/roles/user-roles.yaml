@@ -10,7 +10,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [data.triad.dev]
-    resources: [etcdclusters, etcdsnapshots, etcdrestores]
+    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdusers]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters/scale]
@@ -22,7 +22,7 @@ rules:
     resources: [clusters]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs]
+    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs, elasticsearchusers]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   # Not in view: its spec contains S3 keys and a password.
   - apiGroups: [enterprises.upmc.com]
@@ -55,7 +55,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [data.triad.dev]
-    resources: [etcdclusters, etcdsnapshots, etcdrestores]
+    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdusers]
     verbs: [get, list, watch]
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters/scale]
@@ -67,7 +67,7 @@ rules:
     resources: [clusters]
     verbs: [get, list, watch]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs]
+    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs, elasticsearchusers]
     verbs: [get, list, watch]
   - apiGroups: [data.triad.dev]
     resources: [prometheussnapshots, prometheusrestores]

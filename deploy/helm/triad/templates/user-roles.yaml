@@ -17,7 +17,7 @@ kind: ClusterRole
 rules:
   {{- if $.Values.etcd.enabled }}
   - apiGroups: [data.triad.dev]
-    resources: [etcdclusters, etcdsnapshots, etcdrestores]
+    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdusers]
     verbs: [{{ $verbs }}]
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters/scale]
@@ -31,7 +31,7 @@ rules:
   {{- end }}
   {{- if $.Values.elasticsearch.enabled }}
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs]
+    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs, elasticsearchusers]
     verbs: [{{ $verbs }}]
   {{- if eq $role "edit" }}
   # Not in view: its spec contains S3 keys and a password.

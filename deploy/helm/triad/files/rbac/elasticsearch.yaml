@@ -5,6 +5,7 @@ crds:
   - elasticsearchsnapshots.data.triad.dev
   - elasticsearchrestores.data.triad.dev
   - elasticsearchconfigs.data.triad.dev
+  - elasticsearchusers.data.triad.dev
 clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
@@ -26,10 +27,10 @@ namespaced:
     resources: [elasticsearchclusters/status]
     verbs: [patch]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs]
+    resources: [elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs, elasticsearchusers]
     verbs: [get, list, watch, patch]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchsnapshots/status, elasticsearchrestores/status, elasticsearchconfigs/status]
+    resources: [elasticsearchsnapshots/status, elasticsearchrestores/status, elasticsearchconfigs/status, elasticsearchusers/status]
     verbs: [patch]
   - apiGroups: [elasticsearch.k8s.elastic.co]
     resources: [elasticsearches]
@@ -41,7 +42,7 @@ namespaced:
     resources: [elasticsearchclusters/finalizers]
     verbs: [update]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchsnapshots/finalizers, elasticsearchrestores/finalizers]
+    resources: [elasticsearchsnapshots/finalizers, elasticsearchrestores/finalizers, elasticsearchusers/finalizers]
     verbs: [update]
   - apiGroups: [apps]
     resources: [statefulsets]

@@ -7,6 +7,7 @@ crds:
   - etcdbackups.etcd.database.coreos.com
   - etcdrestores.data.triad.dev
   - etcdrestores.etcd.database.coreos.com
+  - etcdusers.data.triad.dev
 clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
@@ -19,13 +20,13 @@ clusterScoped:
     verbs: [list]
 namespaced:
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
-    resources: [etcdclusters, etcdsnapshots, etcdbackups, etcdrestores]
+    resources: [etcdclusters, etcdsnapshots, etcdbackups, etcdrestores, etcdusers]
     verbs: [get, list, watch, patch]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters]
     verbs: [get, list, watch, patch]
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
-    resources: [etcdclusters/status, etcdsnapshots/status, etcdbackups/status, etcdrestores/status]
+    resources: [etcdclusters/status, etcdsnapshots/status, etcdbackups/status, etcdrestores/status, etcdusers/status]
     verbs: [patch]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters/status]
@@ -34,7 +35,7 @@ namespaced:
     resources: [etcdclusters]
     verbs: [create]
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
-    resources: [etcdclusters/finalizers, etcdsnapshots/finalizers, etcdbackups/finalizers, etcdrestores/finalizers]
+    resources: [etcdclusters/finalizers, etcdsnapshots/finalizers, etcdbackups/finalizers, etcdrestores/finalizers, etcdusers/finalizers]
     verbs: [update]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters/finalizers]

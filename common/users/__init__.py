@@ -1,0 +1,5 @@
+"""Users as resources.
+
+The reconciler of a user resource writes its Secret. The reconciler of the cluster creates and deletes the accounts, so
+deleting a resource revokes access without a finalizer.
+"""

@@ -271,6 +271,7 @@ class _Manager:
             self._failed = True
             self._stop.set()
 
+        metrics.IS_LEADER.labels(self._operator.name).set(0)
         await election.run(started, lost)
 
     def _on_task_done(self, task: asyncio.Task[None]) -> None:

@@ -131,6 +131,8 @@ nav:
           - Ignored fields: prometheus/ignored-fields.md
       - Failure modes: prometheus/failure-modes.md
   - Operate:
+      - Connect an application: connect.md
+      - Manage application users: users.md
       - Troubleshoot: troubleshooting.md
       - Monitor and respond to alerts: monitoring.md
       - Keep data safe: data-safety.md

@@ -13,6 +13,7 @@ from common.certificates.generate import issue_certificate
 from common.certificates.parse import InvalidCertificate, check_key_pair, parse_certificate
 from common.certificates.secret_keys import CERTIFICATE, KEY
 from common.certificates.signers import client_signer
+from common.kube.compare import with_applied_hash
 from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
 from common.kube.resource import SECRET
@@ -73,7 +74,7 @@ class Binding:
         fields = {"type": f"servicebinding.io/{self.type}", "data": encode_data(data)}
         manifest = owned_object(operator, self.user, SECRET, self.name, fields)
         manifest["metadata"]["annotations"] = self._annotations(data)
-        return manifest
+        return with_applied_hash(manifest)
 
     def _data(self) -> dict[str, bytes]:
         """Return the desired entries, with the current values of those that the operator generates."""

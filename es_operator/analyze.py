@@ -12,7 +12,7 @@ from common.operations.hibernation import hibernation_blocker, with_stop_blocker
 from common.operations.settings import with_operations
 from common.sdk import Apply, Gate, OperationType, Plan, Refused, Step, apply_all, with_gate
 from common.snapshot.copies.rules import with_copy_status
-from common.snapshot.rules import snapshot_events, snapshot_metrics
+from common.snapshot.rules import snapshot_events
 from common.snapshot.search import IGNORED_METRIC
 from common.snapshot.search_rules import with_search
 from es_operator.objects.companions import companion_objects, delete_unused_objects, network_policies
@@ -263,7 +263,7 @@ def _with_status(observed: Observation, gate: Gate, plan: Plan) -> Plan:
         requeue_after=plan.requeue_after,
         provisional=plan.provisional,
         events=snapshot_events(observed.snapshots, backup.describe_snapshot),
-        metrics={**snapshot_metrics(observed.snapshots), **storage.volume_metrics(observed), **ignored_data},
+        metrics={**status.backup_metrics(observed), **storage.volume_metrics(observed), **ignored_data},
         annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
     )
     reported = with_copy_status(reported, observed.snapshots)

@@ -22,6 +22,7 @@ from common.control.planner import compute_plan
 from common.control.pod_creation import PodCreation
 from common.control.preexisting import Releaser
 from common.control.queue import WorkQueue
+from common.control.resource_metrics import RESOURCE_METRICS
 from common.control.retention.act import Protector, with_outdated_pods
 from common.control.status_writer import StatusWriter
 from common.kube.apply import Applier
@@ -78,6 +79,10 @@ class Controller:
 
     async def run(self) -> None:
         """Reconcile keys until cancelled. This also cancels running reconciles, which is safe at every step."""
+        with RESOURCE_METRICS.exporting(self._operator, self._world):
+            await self._process_queue()
+
+    async def _process_queue(self) -> None:
         slots = asyncio.Semaphore(MAX_CONCURRENT_RECONCILES)
         async with asyncio.TaskGroup() as reconciles:
             while True:
@@ -173,8 +178,7 @@ class Controller:
             # During a deletion with --cascade=orphan, restoring the owner reference would get the object collected.
             await self._confirm(resource)
         self._set_blocked(key, with_failures(plan, self._failures.reported(key)))
-        if not plan.refused:
-            metrics.CLUSTER_METRICS.update(key, plan.metrics)
+        metrics.CLUSTER_METRICS.report(key, plan)
         self._operator.instrumentation.planned(key, plan)
         record_plan_events(self._recorder, resource, plan)
         try:

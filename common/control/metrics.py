@@ -11,6 +11,7 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, Proc
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
+from common.control.admission import OperationType
 from common.control.key import Key
 from common.control.plan import Plan
 from common.kube.resource import Resource
@@ -49,13 +50,20 @@ _CLUSTER_METRIC_HELP = {
     "copy_last_success_timestamp_seconds": "Unix time of the last successful run of the least recent scheduled copy.",
     "copy_age_seconds": "Seconds since the last successful run of the least recent scheduled copy.",
     "copy_failing": "1 while a scheduled copy is invalid or its last run has failed, and otherwise 0.",
-    "cluster_hibernated": "1 while a cluster is hibernated. It then has no other metrics.",
+    "cluster_hibernated": "1 while a cluster is hibernated. Of its other metrics, only the conditions remain.",
+    "cluster_starting": "1 from the creation or the resume of a cluster until it serves.",
     "volume_usage_ratio": "Usage of the fullest data volume, as a share of the size that it can grow to.",
     "earlier_backups_ignored": "1 if a new cluster lacks data that an earlier one left in backups or on ECK's PVCs.",
     "certificate_expiry_timestamp_seconds": "Unix time at which the certificate that most needs renewal expires.",
     "certificate_warning_timestamp_seconds": "Unix time from which the renewal of that certificate is overdue.",
     "client_restart_deadline_timestamp_seconds": "Unix time by which clients must have loaded the new CA.",
 }
+SCHEDULE_METRIC_HELP = {
+    "schedule_failing": "1 while the `task` (snapshot, copy or drill) of a schedule cannot run or has failed.",
+    "schedule_last_success_timestamp_seconds": "Unix time of the last success of a task, or 0 if there was none.",
+    "schedule_deadline_timestamp_seconds": "Unix time at which a task is overdue, according to its cron expression.",
+}
+"""Their entries in `Plan.metrics` are named `<gauge>/<task>/<schedule>`."""
 _AGE_OF = {
     "snapshot_age_seconds": "snapshot_last_success_timestamp_seconds",
     "copy_age_seconds": "copy_last_success_timestamp_seconds",
@@ -81,6 +89,14 @@ class ClusterMetrics(Collector):
         else:
             self._known.pop(key, None)
 
+    def report(self, key: Key, plan: Plan) -> None:
+        """Export the gauges of a plan. A refusal keeps the previous values of those that it has not observed."""
+        if plan.refused:
+            self.update(key, {**self._known.get(key, {}), **plan.metrics})
+            return
+        starting = any(one.type in (OperationType.CREATE, OperationType.RESUME) for one in plan.operations)
+        self.update(key, {**plan.metrics, "cluster_starting": 1.0} if starting else plan.metrics)
+
     def collect(self) -> Iterator[GaugeMetricFamily]:
         """Yield each gauge that has a value for at least one cluster."""
         now = time.time()
@@ -92,6 +108,20 @@ class ClusterMetrics(Collector):
                     family.add_metric(key, now - value if name in _AGE_OF else value)
             if family.samples:
                 yield family
+        yield from self._schedule_gauges()
+
+    def _schedule_gauges(self) -> Iterator[GaugeMetricFamily]:
+        labels = ["kind", "namespace", "name", "task", "schedule"]
+        families = {
+            name: GaugeMetricFamily(f"triad_{name}", help_, labels=labels)
+            for name, help_ in SCHEDULE_METRIC_HELP.items()
+        }
+        for key, metrics in list(self._known.items()):
+            for entry, value in metrics.items():
+                name, *task_and_schedule = entry.split("/", 2)
+                if name in families:
+                    families[name].add_metric((*key, *task_and_schedule), value)
+        return (family for family in families.values() if family.samples)
 
 
 CLUSTER_METRICS = ClusterMetrics()

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import lru_cache
-from itertools import chain
 from sys import intern
 from typing import Any
 
@@ -18,8 +17,8 @@ from msgspec import UNSET, Raw, Struct, UnsetType, field
 from msgspec.structs import force_setattr
 
 from common.kube.json_types import JsonDict
+from common.kube.shared_labels import INTERN_CACHE_SIZE, shared_labels
 
-INTERN_CACHE_SIZE = 4096  # distinct label sets, and distinct owner lists
 ANNOTATION_CACHE_SIZE = 256  # small, because many sets are unique and the others recur quickly
 MAX_SHARED_ANNOTATION_LENGTH = 1024  # of all values; larger sets are rarely equal
 TEXT_CACHE_SIZE = 1024
@@ -27,8 +26,6 @@ MAX_SHARED_TEXT_LENGTH = 512
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """Client-side `kubectl apply` copies the whole object into this annotation, which no operator reads."""
 HIBERNATED_REPLICAS = "triad.dev/hibernated-replicas"
-_POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"
-"""This label is unique to each pod, so a label set that contains it cannot be shared."""
 
 
 class OwnerReference(Struct, rename="camel", frozen=True):
@@ -59,7 +56,7 @@ class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
         force_setattr(self, "namespace", intern(self.namespace))
         force_setattr(self, "creation_timestamp", _shared_text(self.creation_timestamp))
         if self.labels:
-            force_setattr(self, "labels", _shared_labels(self.labels))
+            force_setattr(self, "labels", shared_labels(self.labels))
         if _LAST_APPLIED in self.annotations:
             force_setattr(self, "annotations", {k: v for k, v in self.annotations.items() if k != _LAST_APPLIED})
         if self.annotations and sum(map(len, self.annotations.values())) <= MAX_SHARED_ANNOTATION_LENGTH:
@@ -71,18 +68,6 @@ class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
     def controller(self) -> OwnerReference | None:
         """The owner reference that is marked as the controller, if any."""
         return next((o for o in self.owner_references if o.controller), None)
-
-
-def _shared_labels(labels: dict[str, str]) -> dict[str, str]:
-    if _POD_NAME_LABEL in labels:
-        return {intern(key): intern(value) for key, value in labels.items()}
-    return _labels_of(*map(intern, chain.from_iterable(labels.items())))
-
-
-@lru_cache(INTERN_CACHE_SIZE)
-def _labels_of(*keys_and_values: str) -> dict[str, str]:
-    """The cache keeps its arguments, so they are interned and not paired."""
-    return dict(zip(keys_and_values[::2], keys_and_values[1::2], strict=True))
 
 
 @lru_cache(TEXT_CACHE_SIZE)
@@ -342,11 +327,26 @@ class CronJobStatus(Struct, rename="camel", frozen=True):
 
     last_schedule_time: str | None = None
     active: tuple[JsonDict, ...] = ()
+    last_successful_time: str | None = None
+
+
+class ManagedFieldsEntry(Struct, frozen=True):
+    """When a field manager last changed an object or its subresource."""
+
+    time: str = ""
+    subresource: str = ""
+
+
+class CronJobMeta(ObjectMeta, frozen=True, kw_only=True):
+    """Metadata with the times of changes. Nothing else records when a CronJob was resumed."""
+
+    managed_fields: tuple[ManagedFieldsEntry, ...] = ()
 
 
 class CronJob(RawObject, kw_only=True):
     """A CronJob with its status."""
 
+    metadata: CronJobMeta
     status: CronJobStatus = CronJobStatus()
 
 

@@ -20,6 +20,7 @@ from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.snapshot import rules as snapshots
 from common.snapshot.copies.rules import copy_statuses, with_copy_status
+from common.snapshot.schedule_metrics import schedule_metrics
 
 _NOT_EDITS = (OperationType.SNAPSHOT, OperationType.MAINTENANCE, OperationType.HIBERNATE, OperationType.CA_ROTATION)
 """The members match the spec while these are requested, or another condition says that they do not."""
@@ -91,7 +92,11 @@ def _with_health(app: ReplicatedApplication, observed: ClusterObservation, plan:
         plan,
         conditions=(*plan.conditions, *filter(None, conditions)),
         events=(*plan.events, *snapshots.snapshot_events(observed.snapshots, lambda taken: f"{taken.size} bytes")),
-        metrics={**snapshots.snapshot_metrics(observed.snapshots), **growth.usage_metrics(usages)},
+        metrics={
+            **snapshots.snapshot_metrics(observed.snapshots),
+            **schedule_metrics(observed.snapshots, observed.spec.snapshots, observed.now),
+            **growth.usage_metrics(usages),
+        },
     )
 
 

@@ -1,4 +1,5 @@
 # Resource types
+from common.snapshot.cron_times import CronTimes as CronTimes
 from common.kube.resource import Resource as Resource
 from common.resources.fields import Conditions as Conditions
 from common.resources.fields import Embedded as Embedded

@@ -15,6 +15,7 @@ from common.operations.gate import Gate
 from common.resources.renamed import RenamedFields
 from common.snapshot.api import Destination
 from common.snapshot.backup_volumes import ClaimState
+from common.snapshot.cron_times import CronTimes
 from common.snapshot.observed_copies import ObservedCopies
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult
 
@@ -112,6 +113,7 @@ class ObservedCronJob(Struct, frozen=True):
     schedule: str
     left_suspended: bool = False
     """Whether it is suspended while its cluster is paused, so that the operator does not resume it."""
+    times: CronTimes = CronTimes()
 
 
 class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True, metaclass=RenamedFields):

@@ -22,6 +22,7 @@ from common.operations.gate import Gate
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import StorageLocation
 from common.snapshot.backup_volumes import ClaimState
+from common.snapshot.cron_times import cron_times
 from common.snapshot.jobs import on_demand_job_name
 from common.snapshot.observation import (
     ON_DEMAND_LABEL,
@@ -181,6 +182,7 @@ def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[Observe
             c.metadata.uid,
             c.metadata.labels.get(SCHEDULE_LABEL, ""),
             left_suspended=paused and bool(decode_spec(c, JsonDict).get("suspend")),
+            times=cron_times(c),
         )
         for c in world.owned(key, CRON_JOB)
         if c.metadata.labels.get(names.APPLICATION) == application

@@ -9,6 +9,7 @@ from msgspec import Struct
 from common.control.key import Key
 from common.kube.json_types import JsonMapping
 from common.snapshot.api import CopySchedule, CopyStatus, Destination
+from common.snapshot.cron_times import CronTimes
 from common.snapshot.job_settings import JobSettings
 
 
@@ -49,6 +50,7 @@ class CopyCronJob(Struct, frozen=True, kw_only=True):
     uid: str
     schedule: str
     suspended: bool = False
+    times: CronTimes = CronTimes()
 
 
 class CopyRun(Struct, frozen=True, kw_only=True):

@@ -57,9 +57,7 @@ def snapshot_condition(
     problems = [
         problem
         for index, s in enumerate(schedules)
-        if (
-            problem := schedule_finding(snapshots, s, path.format(index), sharers(s)) or _run_finding(snapshots, s, now)
-        )
+        if (problem := schedule_finding(snapshots, s, path.format(index), sharers(s)) or run_finding(snapshots, s, now))
     ]
     if problems:
         return failing(SNAPSHOTS_CONDITION, problems)
@@ -132,7 +130,8 @@ def destination_problems(
         yield unusable.code, unusable.message, "volume.claimName"
 
 
-def _run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float) -> SpecFinding | None:
+def run_finding(snapshots: ObservedSnapshots[T], schedule: SnapshotSchedule, now: float) -> SpecFinding | None:
+    """Return why the Jobs of a schedule do not start, or why the last one failed."""
     if schedule.suspend:
         return None
     if any(cron_job.left_suspended for cron_job in snapshots.schedules if cron_job.schedule == schedule.name):

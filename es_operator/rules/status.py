@@ -16,6 +16,7 @@ from common.snapshot.rules import (
     snapshot_metrics,
     snapshot_status,
 )
+from common.snapshot.schedule_metrics import drill_metrics, schedule_metrics
 from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation
 from es_operator.observation.initial_restore import is_closed
@@ -117,9 +118,18 @@ def with_health(observed: Observation, refused: Plan) -> Plan:
         status=status,
         conditions=(*refused.conditions, *filter(None, conditions)),
         events=snapshot_events(observed.snapshots, describe_snapshot),
-        metrics=snapshot_metrics(observed.snapshots),
+        metrics=backup_metrics(observed),
         operations=_despite_refusal(base_gate(observed)).statuses(),
     )
+
+
+def backup_metrics(observed: Observation) -> dict[str, float]:
+    """Return the gauges of the snapshots and the drills."""
+    return {
+        **snapshot_metrics(observed.snapshots),
+        **schedule_metrics(observed.snapshots, observed.hub.snapshots, observed.now),
+        **drill_metrics(observed.drills.cron_jobs, observed.hub.snapshots),
+    }
 
 
 def _unmanaged_schedules(observed: Observation, refusal: Reason) -> Condition | None:

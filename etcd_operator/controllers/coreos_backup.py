@@ -20,6 +20,7 @@ from common.sdk import (
     Reason,
     Refused,
     Retention,
+    SnapshotSchedule,
     Step,
     World,
     admitted_steps,
@@ -28,8 +29,9 @@ from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_de
 from common.snapshot.observation import OnDemandObservation
 from common.snapshot.observe import observe_snapshot_jobs
 from common.snapshot.on_demand import missing_secret_message, name_too_long, waiting_plan
-from common.snapshot.operations import run_operation, waiting_reason
+from common.snapshot.operations import CLUSTER_HIBERNATED, run_operation, waiting_reason
 from common.snapshot.rules import retention_warning
+from common.snapshot.schedule_metrics import schedule_metrics
 from common.workload.assigned_uids import uses_assigned_uids, without_fixed_ids
 from common.workload.manifests import owner_reference
 from etcd_operator.api.coreos_v1beta2_backup import (
@@ -80,6 +82,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdBacku
         key=key,
         meta=resource.metadata,
         spec=spec,
+        now=world.now,
         status=_without_rejection(resource.status),
         snapshots=observe_snapshot_jobs(key, resource, world, [s for s in secrets if s], SNAPSHOT_FORMAT),
         pod_template=cluster.pod_template if cluster is not None else without_fixed_ids({}) if assigned else {},
@@ -112,11 +115,10 @@ def analyze(observed: EtcdBackupObservation) -> Plan:
     )
     operation = run_operation(OperationType.SNAPSHOT, observed.meta)
     waiting = None if observed.cluster is None else waiting_reason(observed.gate, operation, observed.cluster.name)
+    period = f"@every {policy.interval}s"
     if policy.interval:
         name = cron_job_name(observed.key.name, SCHEDULE_NAME)
-        manifest = build_cron_job(
-            name, snapshot_task(source, options), f"@every {policy.interval}s", suspend=waiting is not None
-        )
+        manifest = build_cron_job(name, snapshot_task(source, options), period, suspend=waiting is not None)
         steps: tuple[Step, ...] = (Step(Apply(manifest), f"Scheduling a backup every {policy.interval} s"),)
     elif _one_time_job(observed) is None and not is_backup_finished(observed.status):
         manifest = build_job(on_demand_job_name(observed.meta, JOB_PREFIX), snapshot_task(source, options))
@@ -126,6 +128,10 @@ def analyze(observed: EtcdBackupObservation) -> Plan:
     else:
         return _with_status(observed, stale, periodic=False)
     plan = _with_status(observed, stale + steps, periodic=bool(policy.interval))
+    is_hibernated = waiting is not None and waiting.code == CLUSTER_HIBERNATED
+    if policy.interval and not is_hibernated:
+        schedule = SnapshotSchedule(name=SCHEDULE_NAME, schedule=period, destination=options.destination)
+        plan = replace(plan, metrics=schedule_metrics(observed.snapshots, [schedule], observed.now))
     return plan if waiting is None else _with_wait(plan, waiting)
 
 

@@ -12,6 +12,7 @@ from common.operations.settings import with_operations
 from common.sdk import Condition, Gate, Plan, Reason, with_gate
 from common.snapshot.copies.rules import with_copy_status
 from common.snapshot.rules import snapshot_events, snapshot_metrics
+from common.snapshot.schedule_metrics import drill_metrics, schedule_metrics
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.volume_move import desired_move
@@ -40,6 +41,8 @@ def with_report(
     plan = with_promotion_status(observed, plan)
     if observed.is_standby:
         plan = with_standby_status(observed, plan, stopped=stopped, halted=halted is not None)
+    else:
+        plan = _with_schedule_metrics(observed, plan)
     plan = with_hibernation_status(observed, plan, gate, stopped=stopped)
     if halted is not None:
         plan = _without_progress(plan, halted)
@@ -58,6 +61,12 @@ def _with_cluster_status(observed: Observation, plan: Plan) -> Plan:
         events=plan.events + snapshot_events(observed.snapshots, describe_snapshot),
         metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **space_metrics(observed), **usage},
     )
+
+
+def _with_schedule_metrics(observed: Observation, plan: Plan) -> Plan:
+    snapshots = schedule_metrics(observed.snapshots, observed.spec.snapshots, observed.now)
+    drills = drill_metrics(observed.restores.drills.cron_jobs, observed.spec.snapshots)
+    return replace(plan, metrics={**plan.metrics, **snapshots, **drills})
 
 
 def _without_progress(plan: Plan, why: Reason) -> Plan:

@@ -8,6 +8,7 @@ from importlib import import_module
 
 from prometheus_client import ProcessCollector
 
+from common.control.metrics import SCHEDULE_METRIC_HELP
 from tests.reference.markdown import codes, escape, table
 from tests.reference.operators import OPERATORS, ROOT
 
@@ -28,10 +29,12 @@ class _EveryValue(dict[str, float]):
 def registered(package: str) -> Iterator[tuple[str, str, str, str]]:
     """The name, type, labels and help of one operator's metrics. The registry is global, so use a new process."""
     import_module(STREAMER if package == STREAMER else f"{package}.operator")
+    import_module("common.control.controller")
     registry = import_module(STREAMER if package == STREAMER else "common.control.metrics").REGISTRY
+    values = _EveryValue({f"{name}/task/schedule": 0.0 for name in SCHEDULE_METRIC_HELP})
     for collector in registry._collector_to_names:
         if update := getattr(collector, "update", None) or getattr(collector, "show", None):
-            update(("kind", "namespace", "name"), _EveryValue(any=0.0))  # it omits families without samples
+            update(("kind", "namespace", "name"), values)  # it omits families without samples
         for family in () if isinstance(collector, ProcessCollector) else collector.collect():
             labels = getattr(family, "_labelnames", None) or getattr(collector, "_labelnames", ())
             name = family.name + ("_total" if family.type == "counter" else "")

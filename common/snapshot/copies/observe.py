@@ -18,6 +18,7 @@ from common.snapshot.api import CopyStatus, SnapshotSchedule
 from common.snapshot.arguments import key_prefix
 from common.snapshot.copies.names import COPY_APPLICATION, COPY_LABEL
 from common.snapshot.copies.objects import DESTINATION_ANNOTATION
+from common.snapshot.cron_times import cron_times
 from common.snapshot.observation import ObservedSnapshots, T
 from common.snapshot.observe import JOB_NAME, RESULT_LOST, find_missing_secrets, job_start_error, termination_result
 from common.snapshot.observed_copies import CopyCronJob, CopyPod, CopyRun, DesiredCopy, ObservedCopies
@@ -89,7 +90,11 @@ def _cron_jobs(key: Key, world: World) -> Iterator[CopyCronJob]:
         if _is_copy(meta):
             suspended = bool(decode_spec(found, JsonDict).get("suspend"))
             yield CopyCronJob(
-                name=meta.name, uid=meta.uid, schedule=meta.labels.get(COPY_LABEL, ""), suspended=suspended
+                name=meta.name,
+                uid=meta.uid,
+                schedule=meta.labels.get(COPY_LABEL, ""),
+                suspended=suspended,
+                times=cron_times(found),
             )
 
 

@@ -18,6 +18,7 @@ from common.snapshot.observation import ObservedSnapshots, T
 from common.snapshot.observed_copies import CopyRun, DesiredCopy, ObservedCopies
 from common.snapshot.report import CHECKS_SKIPPED
 from common.snapshot.rules import INVALID_SCHEDULE, STUCK_SECONDS, destination_problems
+from common.snapshot.schedule_metrics import ScheduledTask
 from common.workload.schedule import is_never_due, schedule_error
 
 INVALID_COPY = "InvalidCopy"
@@ -62,7 +63,7 @@ def with_copy_status(plan: Plan, snapshots: ObservedSnapshots[T], *, idle: bool 
     if not problems and not active:
         return plan
     condition = failing(COPIES_CONDITION, problems) if problems else _progress(copies, active)
-    metrics = {} if idle else _metrics(active, failed=bool(problems))
+    metrics = {} if idle else _metrics(active, failed=bool(problems)) | _schedule_metrics(snapshots)
     return replace(plan, conditions=(*plan.conditions, condition), metrics={**plan.metrics, **metrics})
 
 
@@ -166,4 +167,22 @@ def _metrics(active: Sequence[CopyStatus], *, failed: bool) -> dict[str, float]:
     metrics = {"copy_failing": float(failed)}
     if successes := [epoch(status.last_success_time) for status in active if status.last_success_time]:
         metrics["copy_last_success_timestamp_seconds"] = min(successes)
+    return metrics
+
+
+def _schedule_metrics(snapshots: ObservedSnapshots[T]) -> dict[str, float]:
+    copies = snapshots.copies
+    metrics: dict[str, float] = {}
+    for copy in copies.desired:
+        if copy.spec.suspend:
+            continue
+        metrics |= ScheduledTask(
+            task="copy",
+            name=copy.name,
+            schedule=copy.spec.schedule,
+            time_zone=copy.time_zone,
+            cron_jobs=[cron_job.times for cron_job in copies.cron_jobs if cron_job.schedule == copy.name],
+            failing=any(_findings(snapshots, copy)),
+            succeeded=epoch(_status(copies, copy).last_success_time),
+        ).metrics()
     return metrics

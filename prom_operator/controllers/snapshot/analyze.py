@@ -47,6 +47,7 @@ from common.snapshot.rules import (
     snapshot_metrics,
     snapshot_status,
 )
+from common.snapshot.schedule_metrics import schedule_metrics
 from common.workload.schedule import schedule_error, time_zone_error
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
@@ -194,6 +195,7 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
         code = CLUSTER_HIBERNATED if observed.hibernated else OPERATION_WAITS
         condition = Condition(condition.type, "Unknown", code, f"{waiting}. {condition.message}")
     problem = condition.message if condition is not None and condition.status == "False" else waiting
+    metrics = {**snapshot_metrics(observed.snapshots), **schedule_metrics(observed.snapshots, schedules, observed.now)}
     return Plan(
         steps=tuple(_schedule_steps(observed)),
         conditions=(_possible(), *([condition] if condition is not None else [])),
@@ -204,7 +206,7 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
             **snapshot_status(observed.snapshots),
         },
         events=_events(observed),
-        metrics={} if observed.hibernated else snapshot_metrics(observed.snapshots),
+        metrics={} if observed.hibernated else metrics,
         requeue_after=POLL_SECONDS if waiting and not observed.hibernated else RETRY_SECONDS,
     )
 
@@ -250,6 +252,7 @@ def _schedule(observed: SnapshotObservation, source: SnapshotSource) -> Snapshot
     return SnapshotSchedule(
         name=shard_name(source.replica.shard),
         schedule=observed.spec.schedule or "",
+        time_zone=observed.spec.time_zone,
         suspend=observed.spec.suspend,
         destination=observed.spec.destination,
         retention=observed.spec.retention,

@@ -8,7 +8,8 @@ from tests.support.purity import must_be_pure, read_modules, violations
 
 MODULES = read_modules(Path(__file__).parents[3])
 ALLOWED = {
-    ("common.kube.objects", "sys"),  # interns strings
+    ("common.kube.objects", "sys"),  # these two intern strings
+    ("common.kube.shared_labels", "sys"),
     ("common.workload.templates", "importlib.resources"),  # loads the templates that ship with the code
     ("common.replicated.application", "pathlib"),  # only as a type
     ("prom_operator.config.strict.decode", "importlib.resources"),  # and the lists of fields

@@ -10,6 +10,7 @@ from common.sdk import Apply, Delete, Plan, Step
 from common.snapshot.api import ScheduleWithDrill
 from common.snapshot.observation import ObservedDrills
 from common.snapshot.rules import drill_condition, drill_status
+from common.snapshot.schedule_metrics import drill_metrics
 from common.workload.schedule import schedule_error
 from prom_operator.api.v1_snapshot import shard_name
 from prom_operator.controllers.snapshot.objects.drills import drill_cron_job
@@ -57,10 +58,14 @@ def with_drill_status(plan: Plan, observed: SnapshotObservation) -> Plan:
     assert condition is not None  # noqa: S101 - the schedule has a drill
     findings = tuple(replace(finding, field="spec.drill") for finding in condition.findings)
     results = [{**drills.last, "shard": shard} for shard, drills in by_shard.items() if drills.last]
+    cron_jobs = [cron_job for drills in by_shard.values() for cron_job in drills.cron_jobs]
+    schedules = [replace(schedule, name=shard_name(shard)) for shard in shards]
+    metrics = {} if observed.hibernated else drill_metrics(cron_jobs, schedules)
     return replace(
         plan,
         conditions=(*plan.conditions, replace(condition, findings=findings)),
         status={**plan.status, **drill_status(worst), "shardDrills": results},
+        metrics={**plan.metrics, **metrics},
     )
 
 

@@ -97,6 +97,7 @@ nav:
       - Secure:
           - Configure TLS: elasticsearch/tls.md
           - Manage users and access: elasticsearch/authentication.md
+          - Give applications users: elasticsearch/users.md
       - Back up and recover:
           - Back up: elasticsearch/backup.md
           - Restore: elasticsearch/restore.md

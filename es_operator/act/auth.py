@@ -14,10 +14,16 @@ import secrets
 from collections.abc import Mapping
 from functools import partial
 
+import msgspec
+from msgspec.structs import replace
+
 from common.control.ownership import set_secret_owner, write_object
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import SECRET, Client, Conflict, CustomResource, JsonDict, Key, Secret, World
-from common.workload.manifests import encode_data
+from common.users.accounts import observe_accounts
+from common.users.accounts import read_password as read_account_password
+from common.workload.manifests import encode_data, json_digest
+from es_operator.act.users import unconfirmed_deletions
 from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects import security_config
 from es_operator.objects.auth import USERS_FILE, desired_realm, parse_users_file, realm_files, security_plugin_files
@@ -25,18 +31,23 @@ from es_operator.objects.kibana import KEY_SETTINGS
 from es_operator.objects.names import OPERATOR, layout_of
 from es_operator.objects.secrets import OPAQUE_SECRET_TYPE, outlives_cluster, secret_manifest
 from es_operator.objects.security_config import REQUIRED_DOCUMENTS, ROLES, USERS, password_hashes
+from es_operator.objects.users import with_accounts
 from es_operator.observation.auth import LoadedUsers, LoadUsers
 from es_operator.observation.calls import SetSecretOwners, WriteUsers
 from es_operator.observation.layout import Layout
+from es_operator.observation.users import ACCOUNTS_ANNOTATION, LEDGER_KEY, Ledger, RealmAccount
 from es_operator.observe.auth import USERS_ANNOTATION, read_password, realm_digest
 from es_operator.observe.cache import secrets_with_wrong_owner
+from es_operator.observe.users import parse_ledger
+from es_operator.rules.user_accounts import fitting_accounts, next_ledger, requested_accounts
+from es_operator.rules.user_policy import POLICY
 
 PBKDF2_ROUNDS = 10_000  # Elasticsearch's default
 PBKDF2_ROUNDS_LONG_PASSWORD = 1_000  # Elasticsearch's minimum; enough for a long random password
 GENERATED_PASSWORD_LENGTH = 32
 PASSWORD_BYTES = GENERATED_PASSWORD_LENGTH * 3 // 4  # base64 encodes three bytes as four characters
 SALT_BYTES = 32
-BCRYPT_COST = 10  # 60 ms for each user whenever one of them changes
+BCRYPT_COST = 10  # 60 ms for each password
 BCRYPT_MAX_BYTES = 72  # the algorithm ignores the rest
 
 
@@ -58,14 +69,48 @@ class FileRealmWriter:
         await asyncio.gather(*map(self._generate_password, new_users))
         found = await asyncio.gather(*(self._read(user.password.name) for user in self._realm.users.values()))
         by_user = {user: secret for user, secret in zip(self._realm.users, found, strict=True) if secret is not None}
-        passwords = {user: read_password(secret, self._realm.users[user]) for user, secret in by_user.items()}
-        hashes = await self._previous_hashes(call.secret)
+        states = {user: secret_version(secret.metadata) for user, secret in by_user.items()}
+        versions = {user: f"{state}/{self._realm.users[user].password.key}" for user, state in states.items()}
+        before = await self._read_realm(call.secret)
+        ledger = parse_ledger(before)
+        hashes = self._hashes(before)
+        accounts, passwords = await self._accounts(ledger)
+        for user, secret in by_user.items():
+            if user not in hashes or ledger.hashed.get(user) != versions[user]:
+                passwords[user] = read_password(secret, self._realm.users[user])
         hash_one = bcrypt_password if self._opensearch else hash_password
         hashes |= await asyncio.to_thread(lambda: {user: hash_one(value) for user, value in passwords.items() if value})
-        states = {user: secret_version(secret.metadata) for user, secret in by_user.items()}
-        files = (security_plugin_files if self._opensearch else realm_files)(self._realm, hashes)
-        manifest = self._secret(call.secret, {USERS_ANNOTATION: realm_digest(self._realm, states)}, files)
-        await write_object(manifest, OPERATOR, self._world, self._client)
+        accounts = {name: account for name, account in accounts.items() if name in hashes}
+        ledger = replace(next_ledger(ledger, accounts, self._world.now), hashed=versions)
+        await self._write_realm(call.secret, realm_digest(self._realm, states), hashes, ledger)
+
+    async def _accounts(self, ledger: Ledger) -> tuple[dict[str, RealmAccount], dict[str, bytes]]:
+        """Return the accounts of the user resources, and those of their passwords that have changed."""
+        observed = await observe_accounts(POLICY, self._resource, self._world)
+        admitted = []
+        passwords = {}
+        for account in observed.admitted:
+            previous = ledger.accounts.get(account.username)
+            changed = previous is None or previous.password_version != account.password_version
+            password = await read_account_password(account, self._world) if changed else ""
+            passwords[account.username] = password.encode()
+            admitted.append(account if password else replace(account, password_version=""))
+        requested = requested_accounts(replace(observed, admitted=tuple(admitted)), ledger)
+        deleted = ledger.accounts.keys() - requested.keys()
+        for name in await unconfirmed_deletions(self._resource, deleted, self._world, self._client):
+            requested[name] = ledger.accounts[name]
+        accounts = fitting_accounts(self._realm, requested, ledger, opensearch=self._opensearch)
+        return accounts, {name: password for name, password in passwords.items() if name in accounts}
+
+    async def _write_realm(self, name: str, digest: str, hashes: Mapping[str, str], ledger: Ledger) -> None:
+        realm = with_accounts(self._realm, ledger.accounts, opensearch=self._opensearch)
+        render = security_plugin_files if self._opensearch else realm_files
+        files = render(realm, {user: text for user, text in hashes.items() if user in realm.users})
+        annotations = {USERS_ANNOTATION: digest}
+        if ledger.accounts or ledger.revoked:
+            files[LEDGER_KEY] = msgspec.json.encode(ledger, order="sorted")
+            annotations[ACCOUNTS_ANNOTATION] = json_digest(ledger.accounts)
+        await write_object(self._secret(name, annotations, files), OPERATOR, self._world, self._client)
 
     async def _generate_password(self, user: str) -> None:
         source = self._realm.users[user].password
@@ -84,13 +129,14 @@ class FileRealmWriter:
         if self._world.secrets is not None:
             self._world.secrets.keep(response)
 
-    async def _previous_hashes(self, name: str) -> dict[str, str]:
-        """Return the existing hashes. A user whose password Secret was deleted keeps the previous password."""
+    async def _read_realm(self, name: str) -> Secret | None:
         known = self._world.store(SECRET).get(self._key.namespace, name)
-        before = await read_secret(self._client, self._key.namespace, name) if known is not None else None
-        data = before.data if before is not None else {}
-        hashes = password_hashes(data) if self._opensearch else parse_users_file(data.get(USERS_FILE, b""))
-        return {user: text for user, text in hashes.items() if user in self._realm.users}
+        return await read_secret(self._client, self._key.namespace, name) if known is not None else None
+
+    def _hashes(self, realm: Secret | None) -> dict[str, str]:
+        """Return the existing hashes. A user whose password Secret was deleted keeps the previous password."""
+        data = realm.data if realm is not None else {}
+        return password_hashes(data) if self._opensearch else parse_users_file(data.get(USERS_FILE, b""))
 
     async def _read(self, name: str) -> Secret | None:
         """Read a Secret at its cached version or later. A concurrent change is handled by the next reconcile."""
@@ -135,7 +181,7 @@ async def load_users(index: SecurityIndexClient, client: Client, namespace: str,
     secret = await read_secret(client, namespace, call.secret)
     if secret is None or not security_config.password_hashes(secret.data):
         raise Conflict(409, "Changed", f"Secret {call.secret} holds no users")
-    digest = secret.metadata.annotations.get(USERS_ANNOTATION, "")
+    digest = "".join(secret.metadata.annotations.get(name, "") for name in (USERS_ANNOTATION, ACCOUNTS_ANNOTATION))
     await write_security_index(index, secret.data, digest)
 
 

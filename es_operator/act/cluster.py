@@ -28,6 +28,7 @@ from es_operator.act.scaling import abandon_initial_masters, reset_retention_pol
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record, write_initial_restore
 from es_operator.act.takeover import adopt_client_objects, adopt_nodes
 from es_operator.act.tls import certificate_issuer, copy_certificate
+from es_operator.act.users import invalidate_credentials
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
 from es_operator.api.v1_restore import KIND as RESTORE
 from es_operator.client.cluster import Client, connect
@@ -36,6 +37,7 @@ from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
 from es_operator.observation import calls, settings
 from es_operator.observation.auth import LoadUsers
 from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes
+from es_operator.observation.users import InvalidateCredentials
 from es_operator.observe.cluster import current_credentials, observe, observe_security
 from es_operator.rules.tls import can_remove_previous_ca
 
@@ -107,6 +109,8 @@ async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kuber
                 await drop_surplus_copies(client, kubernetes, key, world, call)
             case LoadUsers():
                 await load_users(SecurityIndexClient(client), kubernetes, key.namespace, call)
+            case InvalidateCredentials():
+                await invalidate_credentials(client, kubernetes, key, world, call)
             case calls.RegisterShutdown():
                 await register_shutdown(client, call)
             case calls.DeleteShutdown(node_id=node_id):

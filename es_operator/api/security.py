@@ -8,14 +8,11 @@ from msgspec import Meta, Struct, field
 from msgspec.structs import force_setattr
 
 from common.resources.fields import EmbeddedList, ObjectName, PasswordSource, Period, Text, go_duration, keyed
-from common.sdk import doc, matching
+from common.sdk import doc
+from common.users.api import AllowedNamespace
+from es_operator.api.user_permissions import ClusterPrivileges, IndexGrants, Permissions, RoleNames
+from es_operator.api.user_permissions import UserName as UserName
 
-UserName = Annotated[
-    str,
-    matching("[A-Za-z0-9_](?:[-A-Za-z0-9_.@ ]*[-A-Za-z0-9_.@])?", "a name such as log_reader"),
-    Meta(max_length=128),
-]
-"""The files of the file realm cannot hold a name with a colon, comma or newline."""
 Names = Annotated[list[Text], Meta(max_length=128)]
 
 
@@ -88,6 +85,19 @@ class ElasticsearchUser(Struct, rename="camel", frozen=True, kw_only=True):
     ] = []
 
 
+class NamespacePermissions(AllowedNamespace, rename="camel", frozen=True, kw_only=True):
+    """A namespace, and the most that an ElasticsearchUser in it may ask for."""
+
+    cluster: ClusterPrivileges = field(default_factory=list)
+    indices: IndexGrants = field(default_factory=list)
+    roles: RoleNames = field(default_factory=list)
+
+    @property
+    def permissions(self) -> Permissions:
+        """What the namespace is allowed."""
+        return Permissions(self.cluster, self.indices, self.roles)
+
+
 class Auth(Struct, rename="camel", frozen=True, kw_only=True):
     """Users and roles. They are stored in the file realm of Elasticsearch, or the security index of OpenSearch."""
 
@@ -99,6 +109,12 @@ class Auth(Struct, rename="camel", frozen=True, kw_only=True):
     ] = []
     roles: Annotated[
         list[ElasticsearchRole], doc("Roles that the operator manages."), keyed("name"), Meta(max_length=128)
+    ] = []
+    allowed_namespaces: Annotated[
+        list[NamespacePermissions],
+        doc("Namespaces whose ElasticsearchUser resources are admitted. Defaults to only the cluster's own."),
+        keyed("name"),
+        Meta(max_length=128),
     ] = []
 
 

@@ -199,6 +199,20 @@
     SourceRejectsPassword: The source rejects the password of `elastic`. | Check `spec.auth.elasticPasswordSecret`.
     SourceUnreachable: No master of the source responds. | Check `spec.tls` and the NetworkPolicies.
     SourceUnhealthy: The source is red, or one of its nodes is not ready. | Repair it first.
+- title: Elasticsearch users
+  text: These are reasons of an [ElasticsearchUser](../elasticsearch/users.md), and of its cluster's `UsersAsAsked`.
+  entries:
+    RoleNotFound: A role in the user's `spec.roles` does not exist. | Correct the name, or create the role.
+    ServiceNotInCertificate: The certificate in `spec.tls.httpSecret` names no Service of the cluster, so the user gets
+      no Secret. | Add the name in the message to the certificate.
+    NamespaceNotInPolicy: The cluster's NetworkPolicy may keep the user's namespace out. | Select the namespace by its
+      name in `spec.networkPolicy.http`.
+    RealmFull: The Secret with all users and roles has no room for a user's permissions. | Delete users, or let them
+      share roles of `spec.auth.roles`.
+    RevocationPending: A user that was deleted or restricted still has its previous access. | Resume the cluster, or
+      correct its spec.
+    ApiKeysUnchecked: The API keys cannot be listed, so a revoked user may still have one. | Check the health of the
+      `.security` index.
 - title: Elasticsearch configuration
   text: These are reasons of an ElasticsearchConfig and of its items.
   entries:
@@ -284,6 +298,7 @@
     RecordOnClaims: Copies the cluster record to the PVCs, which outlive its ConfigMap.
     WriteUsers: Writes users, roles and password hashes to the Secret of the file realm.
     LoadUsers: Writes users and roles to the security index of OpenSearch, and has the nodes load them.
+    InvalidateCredentials: Invalidates the API keys and tokens of users that were deleted or lost a permission.
     CopyCertificate: Copies a certificate that you supplied to the Secret that the pods mount.
     TellPods: Updates pods so that the kubelet refreshes their certificates and users at once.
     SetSecretOwners: Adds or removes the owner references of Secrets.

@@ -57,7 +57,7 @@ def desired_realm(layout: Layout, auth: Auth | None) -> FileRealm:
     if layout.secrets.admin:
         roles = {role.name: security_config.role_entry(role) for role in desired}
         return FileRealm(users=users, roles={**roles, OPERATOR_USER: security_config.OPERATOR_ROLE})
-    roles = {role.name: _role_definition(role) for role in desired}
+    roles = {role.name: role_definition(role) for role in desired}
     return FileRealm(users=users, roles={**roles, OPERATOR_USER: OPERATOR_ROLE})
 
 
@@ -69,7 +69,7 @@ def companion_users(layout: Layout) -> dict[str, RealmUser]:
     return {n: RealmUser(roles=(r,), password=PasswordSource(name=secret), made=True) for n, r, secret in users}
 
 
-def _role_definition(role: ElasticsearchRole) -> dict[str, object]:
+def role_definition(role: ElasticsearchRole) -> dict[str, object]:
     """Convert a role to the format of roles.yml."""
     indices = [
         {"names": i.names, "privileges": i.privileges, "allow_restricted_indices": i.allow_restricted_indices}

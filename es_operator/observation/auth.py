@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from msgspec import Struct
 
 from common.sdk import Call
+from es_operator.observation.users import UserResources
 
 ELASTIC_USER = "elastic"
 OPERATOR_USER = "triad-operator"
@@ -63,6 +64,12 @@ class AuthObservation(Struct, frozen=True, kw_only=True):
     exporter: str = ""
     index: SecurityIndex | None = None
     """None unless the cluster runs OpenSearch with TLS and has a master."""
+    resources: UserResources = UserResources()
+
+    @property
+    def files_digest(self) -> str:
+        """The digest of everything in the realm files, including the accounts of user resources."""
+        return self.current_digest + self.resources.digest
 
 
 NO_AUTH = AuthObservation()

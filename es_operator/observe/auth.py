@@ -8,9 +8,8 @@ from msgspec.structs import replace
 
 from common.certificates.parse import InvalidCertificate
 from common.kube.secrets import secret_version
-from common.sdk import SECRET, Key, Secret, World
+from common.sdk import SECRET, CustomResource, Key, Secret, World
 from common.workload.manifests import json_digest
-from es_operator.api.security import Auth
 from es_operator.client.cluster import Client, RequestFailed, Unreachable
 from es_operator.client.credentials import PASSWORD_KEY, Credentials, parse_admin_credentials, parse_credentials
 from es_operator.client.security_index import SecurityIndexClient
@@ -21,14 +20,16 @@ from es_operator.observation.auth import DASHBOARDS_USER, ELASTIC_USER, EXPORTER
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
 from es_operator.observation.state import TlsConfig
+from es_operator.observe.users import observe_user_resources
 
 USERS_ANNOTATION = "triad.dev/users"
 """On the realm Secret, a digest of the users, roles and password versions that it was built from."""
 
 
-async def observe_auth(key: Key, layout: Layout, auth: Auth | None, world: World) -> AuthObservation:
+async def observe_auth(key: Key, resource: CustomResource, layout: Layout, world: World) -> AuthObservation:
     """Observe the users of a cluster with authentication enabled."""
-    realm, store = desired_realm(layout, auth), world.store(SECRET)
+    realm = desired_realm(layout, resource.hub.auth)
+    store = world.store(SECRET)
     files = store.get(key.namespace, layout.secrets.users)
     current_digest = "" if files is None else files.metadata.annotations.get(USERS_ANNOTATION, "")
     states: dict[str, str] = {}
@@ -52,6 +53,7 @@ async def observe_auth(key: Key, layout: Layout, auth: Auth | None, world: World
         current_digest=current_digest,
         kibana=states.get(DASHBOARDS_USER if layout.secrets.admin else KIBANA_USER, ""),
         exporter=states.get(EXPORTER_USER, ""),
+        resources=await observe_user_resources(resource, layout, world),
     )
 
 

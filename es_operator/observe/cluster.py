@@ -31,6 +31,7 @@ from es_operator.observe.metrics import HEALTH_METRICS
 from es_operator.observe.repositories import with_repositories
 from es_operator.observe.takeover import with_eck_pvcs, with_source, with_source_nodes
 from es_operator.observe.tls import observe_ca_rotation, observe_tls, with_handshake_errors
+from es_operator.observe.users import with_issued_credentials
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
 from es_operator.rules.tls_mode import effective_tls_config
@@ -76,6 +77,7 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
             if cluster is not None and cluster.formed:
                 cluster = await _with_cloud_plugins(client, cluster, observed)
                 observed = await with_source_nodes(client, await with_security_index(client, observed))
+                observed = await with_issued_credentials(client, observed)
             if observed.cluster_uuid:
                 ready = {pod.name: _address(observed, pod, world) for pod in observed.pods if pod.ready}
                 full = await observe_full_disks(client, cluster or ClusterState(uuid=""), ready, known)
@@ -155,7 +157,7 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
     tls = await observe_tls(key, resource, layout, hub.tls, current, world)
     addresses = {p.name: _address(observed, p, world) for p in observed.pods if not p.leaving}
     tls = await observe_ca_rotation(tls, layout, key.namespace, addresses, world)
-    return replace(observed, tls=tls, auth=await observe_auth(key, layout, hub.auth, world))
+    return replace(observed, tls=tls, auth=await observe_auth(key, resource, layout, world))
 
 
 async def with_volume_expansion(observed: Observation, world: World) -> Observation:

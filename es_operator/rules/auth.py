@@ -19,7 +19,8 @@ INDEX_CREATION_SECONDS = 60.0  # starting nodes create a missing security index 
 def user_steps(observed: Observation) -> tuple[Step, ...]:
     """Write users, roles and passwords if they changed. A deleted password is regenerated, which rotates it."""
     auth = observed.auth
-    if not observed.tls.config.secured or (not auth.missing_passwords and auth.desired_digest == auth.current_digest):
+    current = auth.desired_digest == auth.current_digest and auth.resources.desired == auth.resources.ledger.accounts
+    if not observed.tls.config.secured or (current and not auth.missing_passwords):
         return ()
     missing = format_names(auth.missing_passwords)
     why = f"Generating a password for {missing}" if auth.missing_passwords else "Updating users, roles or passwords"
@@ -64,7 +65,7 @@ def load_users(observed: Observation) -> Plan | None:
     loaded = index.loaded
     if (
         loaded is not None
-        and (loaded.digest, loaded.versions) == (auth.current_digest, index.versions)
+        and (loaded.digest, loaded.versions) == (auth.files_digest, index.versions)
         and all(node.node_id in loaded.nodes for node in observed.cluster.nodes)
     ):
         return None
@@ -92,4 +93,4 @@ def await_password(observed: Observation) -> Plan | None:
 def _mounted_files_digest(observed: Observation) -> str:
     """Return a digest of all mounted files that can change while the nodes run."""
     leaves = sorted((part, leaf.fingerprint, leaf.trust) for part, leaf in observed.tls.leaves.items())
-    return hashlib.sha256(repr((leaves, observed.auth.current_digest)).encode()).hexdigest()[:16]
+    return hashlib.sha256(repr((leaves, observed.auth.files_digest)).encode()).hexdigest()[:16]

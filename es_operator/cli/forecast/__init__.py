@@ -11,7 +11,7 @@ from common.cli.preview.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
 from common.sdk import Reason, Refused, Window
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
-from es_operator.api import v1_config, v1_restore
+from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.cli.forecast.calls import KnownCall as KnownCall
 from es_operator.cli.forecast.config import predict_config
 from es_operator.cli.forecast.projection import Projection
@@ -19,6 +19,7 @@ from es_operator.cli.forecast.restore import closed_indices, predict_restore
 from es_operator.cli.forecast.start import Start, observe_edit
 from es_operator.cli.forecast.takeover import commit_messages, predict_takeover
 from es_operator.cli.forecast.templates import changed_access, desired_templates
+from es_operator.cli.forecast.users import predict_user
 from es_operator.observe.cache import find_cluster
 from es_operator.observe.cluster import observe
 from es_operator.observe.config import observe as observe_config
@@ -28,6 +29,8 @@ from es_operator.rules.restore import await_backup_search
 async def forecast(edit: Edit) -> Forecast:
     """Return the effects of an edit. Nothing is written to Kubernetes or to Elasticsearch."""
     resource = edit.after.resource(edit.key)
+    if resource is not None and resource.kind.key == v1_user.KIND.key:
+        return predict_user(edit.before.resource(edit.key), resource)
     if resource is not None and resource.kind.key == v1_config.KIND.key:
         return predict_config(await observe_config(edit.key, resource, edit.after))
     if resource is not None and resource.kind.one_shot is None and resource.hub.takeover is not None:

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from common.certificates import calls as tls
 from common.control.storage import GrowClaim
+from common.users.observation import WriteBinding
 from es_operator.observation import calls
 from es_operator.observation.auth import LoadUsers
 from es_operator.observation.config import SyncItems
 from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes
+from es_operator.observation.users import InvalidateCredentials
 
 DisruptiveCall = (
     calls.RestartNode | calls.ReplaceBrokenPod | calls.ReplaceShutOutNode | calls.ResumeBootstrap
@@ -28,7 +30,7 @@ InertCall = (
     calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
     | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
-    | calls.RecordInitialRestore
+    | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding
     | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.DropAuthority | tls.Trust
 )  # fmt: skip
 """These change nothing in the model."""

@@ -28,6 +28,7 @@ SPECS = {
     "Cluster.etcd.coreos.com": {"size": 3},
     "ElasticsearchCluster": SEARCH,
     "ElasticsearchConfig": {"clusterName": "c"},
+    "ElasticsearchUser": {"clusterName": "c"},
     "ElasticsearchSnapshot": {"clusterName": "db", "destination": S3},
     "ElasticsearchRestore": {"clusterName": "db", "source": SOURCE, "template": SEARCH},
     LEGACY_ELASTICSEARCH: {"data-node-replicas": 1},

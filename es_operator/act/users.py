@@ -1,0 +1,44 @@
+"""The live checks for the accounts of user resources, and the invalidation of their API keys and tokens."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from itertools import groupby
+
+from common.kube.errors import Forbidden
+from common.sdk import SECRET, Conflict, CustomResource, Key, World
+from common.sdk import Client as Kubernetes
+from common.users.accounts import confirm_revocation
+from es_operator.act.preconditions import require_resource
+from es_operator.client.cluster import Client
+from es_operator.client.users import invalidate
+from es_operator.objects.names import layout_of
+from es_operator.observation.users import INVALIDATED_ANNOTATION, InvalidateCredentials
+from es_operator.rules.user_policy import POLICY
+
+
+async def unconfirmed_deletions(
+    cluster: CustomResource, usernames: Collection[str], world: World, kubernetes: Kubernetes
+) -> list[str]:
+    """Return the accounts that must stay for now. One namespace holds up neither the others nor the cluster."""
+    unconfirmed = []
+    for _, in_namespace in groupby(sorted(usernames), key=lambda name: name.partition(".")[0]):
+        names = list(in_namespace)
+        try:
+            await confirm_revocation(POLICY, cluster, names, world, kubernetes)
+        except (Conflict, Forbidden):
+            unconfirmed += names
+    return unconfirmed
+
+
+async def invalidate_credentials(
+    client: Client, kubernetes: Kubernetes, key: Key, world: World, call: InvalidateCredentials
+) -> None:
+    """Invalidate API keys and tokens. Raises Conflict if one of their owners may just have been created."""
+    cluster = require_resource(key, world)
+    await confirm_revocation(POLICY, cluster, call.key_owners, world, kubernetes)
+    await invalidate(client, call.key_owners, call.token_owners)
+    if call.mark:
+        name = layout_of(key, cluster, cluster.hub).secrets.users
+        patch = {"metadata": {"annotations": {INVALIDATED_ANNOTATION: call.mark}}}
+        world.remember(SECRET, await kubernetes.merge_patch(SECRET, key.namespace, name, patch))

@@ -1,0 +1,55 @@
+"""The entries of an ElasticsearchUser in the realm files, and their size."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+import msgspec
+from msgspec.structs import replace
+
+from common.resources.fields import PasswordSource
+from common.workload.manifests import json_digest
+from es_operator.api.security import ElasticsearchRole, IndexPrivileges
+from es_operator.api.user_permissions import Permissions
+from es_operator.objects.auth import FileRealm, RealmUser, realm_files, role_definition, security_plugin_files
+from es_operator.objects.security_config import role_entry
+from es_operator.observation.users import RealmAccount
+
+_LONGEST_HASH = "x" * 110
+
+
+def revision_role(realm: FileRealm, permissions: Permissions) -> str:
+    """Return the name of a role that grants nothing, and shows which permissions a node has loaded for a user.
+
+    The role with the privileges keeps its name, or requests would fail until a node has reloaded both files.
+    """
+    definitions = [realm.roles.get(name) for name in permissions.roles]
+    return f"_triad-revision-{json_digest((permissions, definitions))}"
+
+
+def with_accounts(realm: FileRealm, accounts: Mapping[str, RealmAccount], *, opensearch: bool) -> FileRealm:
+    """Add a user and its two roles for each account. Its password is not in the cluster's namespace."""
+    users = dict(realm.users)
+    roles = dict(realm.roles)
+    for name, account in accounts.items():
+        permissions = account.permissions
+        revision = revision_role(realm, permissions)
+        indices = msgspec.convert(msgspec.to_builtins(permissions.indices), list[IndexPrivileges])
+        own = ElasticsearchRole(name=name, cluster=permissions.cluster, indices=indices)
+        roles[name] = role_entry(own) if opensearch else role_definition(own)
+        # Elasticsearch lists a user's index patterns only for roles that it has loaded. No index can have this name.
+        roles[revision] = {} if opensearch else {"indices": [{"names": [revision], "privileges": ["monitor"]}]}
+        users[name] = RealmUser(roles=(name, revision, *permissions.roles), password=PasswordSource(name=""))
+    return replace(realm, users=users, roles=roles)
+
+
+def realm_bytes(realm: FileRealm, *, opensearch: bool) -> int:
+    """Return an upper bound for the size of the realm files."""
+    render = security_plugin_files if opensearch else realm_files
+    return sum(map(len, render(realm, dict.fromkeys(realm.users, _LONGEST_HASH)).values()))
+
+
+def account_bytes(name: str, account: RealmAccount, *, opensearch: bool) -> int:
+    """Return an upper bound for what an account adds to the realm Secret, including its entries in the ledger."""
+    alone = with_accounts(FileRealm(users={}, roles={}), {name: account}, opensearch=opensearch)
+    return realm_bytes(alone, opensearch=opensearch) + len(msgspec.json.encode((name, account, name)))

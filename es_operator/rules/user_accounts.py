@@ -1,0 +1,73 @@
+"""Decides which accounts go into the realm Secret, and keeps the record of revocations."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+
+from msgspec.structs import replace
+
+from common.users.observation import Accounts
+from es_operator.api.v1_user import ElasticsearchUserSpec
+from es_operator.objects.auth import FileRealm
+from es_operator.objects.users import account_bytes, realm_bytes
+from es_operator.observation.users import Ledger, RealmAccount
+from es_operator.rules.user_policy import first_excess
+
+MAX_REALM_BYTES = 900 * 1024  # a Secret holds 1 MiB, which leaves room for the rest of the ledger
+MAX_DELETED_ACCOUNTS = 100
+
+
+def requested_accounts(accounts: Accounts[ElasticsearchUserSpec], ledger: Ledger) -> dict[str, RealmAccount]:
+    """Return the accounts that have a password, oldest first. What cannot be read stays as it is."""
+    requested = {name: account for name, account in ledger.accounts.items() if accounts.is_unknown(name)}
+    for account in accounts.admitted:
+        previous = ledger.accounts.get(account.username)
+        if version := account.password_version or (previous.password_version if previous else ""):
+            requested[account.username] = RealmAccount(account.spec.permissions, version)
+    return requested
+
+
+def fitting_accounts(
+    realm: FileRealm, requested: Mapping[str, RealmAccount], ledger: Ledger, *, opensearch: bool
+) -> dict[str, RealmAccount]:
+    """Return the accounts that fit into the realm Secret. No new or growing one displaces an existing one."""
+    size = partial(account_bytes, opensearch=opensearch)
+    existing = {}
+    for name, account in requested.items():
+        if (previous := ledger.accounts.get(name)) is None:
+            continue
+        if account == previous or size(name, account) <= size(name, previous):
+            existing[name] = account
+        elif not first_excess(previous.permissions, account.permissions):
+            existing[name] = replace(account, permissions=previous.permissions)
+
+    room = MAX_REALM_BYTES - realm_bytes(realm, opensearch=opensearch)
+    fitting: dict[str, RealmAccount] = {}
+    for name, account in (*existing.items(), *requested.items()):
+        if fitting.get(name) == account:
+            continue
+        growth = size(name, account) - (size(name, fitting[name]) if name in fitting else 0)
+        if growth <= room:
+            fitting[name] = account
+            room -= growth
+    return fitting
+
+
+def losing_access(ledger: Ledger, desired: Mapping[str, RealmAccount]) -> list[str]:
+    """Return the existing accounts that are to be deleted, or to lose a permission."""
+    changed = ((name, account) for name, account in ledger.accounts.items() if desired.get(name) != account)
+    return sorted(
+        name
+        for name, account in changed
+        if name not in desired or first_excess(account.permissions, desired[name].permissions)
+    )
+
+
+def next_ledger(ledger: Ledger, accounts: Mapping[str, RealmAccount], now: float) -> Ledger:
+    """Return the ledger once the realm has these accounts."""
+    revoked = ledger.revoked | dict.fromkeys(losing_access(ledger, accounts), now)
+    deleted = sorted((time, name) for name, time in revoked.items() if name not in accounts)
+    for _, name in deleted[:-MAX_DELETED_ACCOUNTS]:
+        del revoked[name]
+    return replace(ledger, accounts=dict(accounts), revoked=revoked)

@@ -44,6 +44,8 @@ class Rejection(msgspec.Struct, frozen=True):
     """Set if the API server rejected its objects, because analysis cannot reproduce that result."""
     until: float = 0.0
     """When to repeat the dry run, in seconds since the epoch."""
+    service: str = ""
+    """The existing Service that cannot be changed, if that is the cause."""
 
     @classmethod
     def of(cls, resource: CustomResource, reason: Reason | None = None, until: float = 0.0) -> Rejection:

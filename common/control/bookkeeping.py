@@ -10,17 +10,19 @@ import msgspec
 from common.control import accepted_spec, inventory, one_shot
 from common.control.condition import epoch, timestamp
 from common.control.key import Key
+from common.control.metadata.manifests import Labeler
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Delete, Plan, Reason, Step
 from common.control.pvc_protection import missing_annotations
 from common.control.remedies import remedy_for
+from common.control.service_edits import rejected_service
 from common.control.status import merge_patch
 from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, RawObject
-from common.kube.resource import CONFIG_MAP, PVC, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, PVC, SERVICE, STATEFUL_SET
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from common.workload.names import MANAGED_BY
@@ -62,9 +64,11 @@ class Bookkeeper:
         self._on_denied = on_denied
 
     async def rejects(self, key: Key, resource: CustomResource, plan: Plan, steps: Sequence[Step]) -> bool:
-        """Dry-run the StatefulSets of an edit. If the API server rejects one, the next plan uses the previous spec."""
+        """Dry-run the StatefulSets and Services of an edit. If one fails, the next plan uses the previous spec."""
         if not _replaces_accepted_spec(resource, plan):
             return False
+        if await self._rejects_service(key, resource, steps):
+            return True
         try:
             await dry_run_stateful_sets(self._client, steps, self._operator.name)
         except Forbidden:
@@ -77,6 +81,16 @@ class Bookkeeper:
             self._world.rejections[key] = accepted_spec.Rejection.of(resource, reason, until)
             return True
         return False
+
+    async def _rejects_service(self, key: Key, resource: CustomResource, steps: Sequence[Step]) -> bool:
+        if (rejected := await rejected_service(self._client, steps, self._operator.name)) is None:
+            return False
+        name, reason = rejected
+        rejection = accepted_spec.Rejection.of(resource, reason, self._world.now + REJECTION_TTL_SECONDS)
+        if any(found.metadata.name == name for found in self._world.owned(key, SERVICE)):
+            rejection = msgspec.structs.replace(rejection, service=name)
+        self._world.rejections[key] = rejection
+        return True
 
     async def before_steps(self, resource: CustomResource, plan: Plan) -> CustomResource:
         """Record what is about to take effect, so that no later fallback undoes it and no copy repeats it."""
@@ -159,7 +173,7 @@ class Bookkeeper:
         try:
             found = await self._client.get_as(CONFIG_MAP, namespace, name, Object)
             if found is None:
-                response = await self._client.create(manifest)
+                response = await self._client.create(Labeler(resource, self._world).manifest(manifest))
             elif found.metadata.labels.get(MANAGED_BY) == self._operator.name:
                 data = {**dict.fromkeys(expired), identity: completed}
                 patch = {"metadata": {"uid": found.metadata.uid}, "data": data}

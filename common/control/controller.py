@@ -16,6 +16,7 @@ from common.control.executor import Executor, needed_steps, step_batches
 from common.control.failure_log import RECONCILE, RECORD, STEP, FailureLog, Subject, subject_of
 from common.control.failures import failure_of, tolerated, with_failures
 from common.control.key import Key
+from common.control.metadata.existing import Relabeler
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Manifest, Plan, Step
 from common.control.planner import compute_plan
@@ -68,6 +69,7 @@ class Controller:
             operator, world, client, applier, on_result=self._on_result, before_delete=self._protector.before_delete
         )
         self._bookkeeper = Bookkeeper(operator, world, client, self.queue.add, self._on_record_denied)
+        self._relabeler = Relabeler(operator, world, client, self._on_record_denied)
         self._status = StatusWriter(operator, world, client, recorder, self._bookkeeper, self._failures)
         self._pod_creation = PodCreation(world, client, self._failures)
         self._releaser = Releaser(operator.name, world, client, recorder)
@@ -152,6 +154,7 @@ class Controller:
         self._pod_creation.forget(key)
         self._releaser.forget(key)
         self._protector.forget(key)
+        self._relabeler.forget(key)
         self._set_blocked(key, Plan())
         metrics.CLUSTER_METRICS.update(key, {})
         self._operator.instrumentation.planned(key, None)
@@ -169,6 +172,7 @@ class Controller:
         self._failures.retain(key, RECORD)
         self._failures.retain(key, STEP, map(subject_of, steps))
         resource = await self._bookkeeper.before_steps(resource, plan)
+        await self._relabeler.relabel(key, resource, plan)
         await self._bookkeeper.protect(key)
         if recreated := self._objects_to_recreate(resource, steps):
             await self._confirm(resource)

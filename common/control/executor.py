@@ -9,6 +9,7 @@ from itertools import groupby
 from common.control import preexisting
 from common.control.key import Key
 from common.control.live_checks import LiveChecks
+from common.control.metadata.manifests import Labeler
 from common.control.operator import Operator, World
 from common.control.plan import Action, Apply, Call, Delete, Manifest, Step, Tolerated
 from common.kube.apply import Applier, dry_run_create
@@ -155,8 +156,15 @@ class Executor:
                     await self._before_delete(key, delete)
                 return await execute_delete(self._client, delete, self._operator.name)
             case Call() as call:
-                await self._operator.act(call, key, self._world, self._client)
+                await self._operator.act(call, key, self._world, self._client_for(key))
                 return True
+
+    def _client_for(self, key: Key) -> Client:
+        """Return a client that adds the resource's labels and annotations to the objects that a call writes."""
+        if (resource := self._world.resource(key)) is None:
+            return self._client
+        labeler = Labeler(resource, self._world)
+        return self._client.rewriting(labeler.manifest) if labeler.entries else self._client
 
 
 def _is_optional(action: Action, error: NameTaken | Invalid) -> bool:

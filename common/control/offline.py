@@ -22,6 +22,7 @@ from common.manifests.read import read_manifests
 from common.resources.decode import Malformed, decode, format_validation_error
 from common.resources.kind import CustomResource, Kind
 from common.workload import assigned_uids
+from common.workload.monitor_labels import configured_monitor_labels
 from common.workload.registry import Registry
 
 _DEFAULT_CREATION_TIME = "2024-01-01T00:00:00Z"  # fixed, so that objects without one are equally old
@@ -55,6 +56,7 @@ def build_world(
     world.reads_file_secrets = True
     try:
         world.registry = Registry.from_environment(os.environ)
+        world.monitor_labels = configured_monitor_labels(os.environ)
         world.assigns_uids = bool(assigned_uids.configured_value(os.environ))
     except ValueError as error:
         raise Refused("EnvironmentInvalid", str(error)) from None

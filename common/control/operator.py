@@ -58,6 +58,8 @@ class World:
         """Reads single objects that are not worth a watch; None when offline."""
         self.registry = Registry()
         """The registry mirror and pull secrets that the operator is configured with."""
+        self.monitor_labels: dict[str, str] = {}
+        """The labels that the operator is configured to put on generated monitors."""
         self.assigns_uids = False
         """Whether the platform assigns user IDs, so that new workloads must not request any."""
         self.settings: Any = None

@@ -9,12 +9,14 @@ import msgspec
 
 from common.control import accepted_spec, implausible, inventory, legacy, one_shot
 from common.control.key import Key
+from common.control.metadata.manifests import Labeler, with_annotation_problem
 from common.control.operation_status import with_operation_status
 from common.control.operator import Operator, World
 from common.control.plan import (
     Action,
     Apply,
     Delete,
+    Manifest,
     Plan,
     Reason,
     Refused,
@@ -22,7 +24,7 @@ from common.control.plan import (
     with_rejection,
 )
 from common.control.retention.observe import observe_retained, with_protection
-from common.kube.resource import STATEFUL_SET
+from common.kube.resource import SERVICE, STATEFUL_SET
 from common.resources.kind import CustomResource, InvalidResource
 from common.workload.claim_templates import with_live_claim_templates
 from common.workload.manifests import to_unstructured
@@ -64,7 +66,7 @@ async def _plan_with_fallback(
             await pending.pop()()
 
     rejection = world.rejections.pop(key, None)
-    if rejection is not None and rejection.reason is not None and rejection.holds(resource, world.now):
+    if rejection is not None and rejection.reason is not None and _still_applies(rejection, resource, world):
         plan = refused_plan(rejection.reason, rejection.until - world.now)
     else:
         rejection = accepted_spec.Rejection.of(resource)
@@ -78,7 +80,16 @@ async def _plan_with_fallback(
         # Prefer the fallback's status, which describes the running cluster.
         return with_rejection(plan.reasons[0], continued, plan.requeue_after) if continued.status else plan
     note = "The cluster is still reconciled with the last accepted spec."
+    if resource.kind.auxiliary:
+        note = "The last accepted spec stays in effect."
     return with_rejection(plan.reasons[0], continued, plan.requeue_after, note=note)
+
+
+def _still_applies(rejection: accepted_spec.Rejection, resource: CustomResource, world: World) -> bool:
+    """A Service that the user deletes to change an immutable field must not come back with the previous spec."""
+    if rejection.service and world.store(SERVICE).get(resource.metadata.namespace, rejection.service) is None:
+        return False
+    return rejection.holds(resource, world.now)
 
 
 async def _observe_and_analyze(
@@ -92,7 +103,8 @@ async def _observe_and_analyze(
         observed = await operator.observe(key, resource, world)
         await acquire_slot()
         plan = _with_registry(with_plain_status(operator.analyze(observed)), world.registry)
-        plan = implausible.with_mistakes(plan, resource)
+        plan = _with_manifests(plan, Labeler(resource, world).manifest)
+        plan = with_annotation_problem(implausible.with_mistakes(plan, resource), resource)
         return legacy.complete(_with_claim_templates(plan, world), resource)
     except Refused as refused:
         return legacy.complete(refused_plan(refused.reason, refused.requeue_after), resource)
@@ -116,15 +128,19 @@ def _with_registry(plan: Plan, registry: Registry) -> Plan:
     """
     if not (registry.mirror or registry.pull_secrets):
         return plan
-    steps = tuple(msgspec.structs.replace(step, action=_rewrite_images(step.action, registry)) for step in plan.steps)
+    return _with_manifests(plan, registry.manifest)
+
+
+def _with_manifests(plan: Plan, rewrite: Callable[[Manifest], Manifest]) -> Plan:
+    steps = tuple(msgspec.structs.replace(step, action=_rewritten(step.action, rewrite)) for step in plan.steps)
     return msgspec.structs.replace(plan, steps=steps)
 
 
-def _rewrite_images(action: Action, registry: Registry) -> Action:
+def _rewritten(action: Action, rewrite: Callable[[Manifest], Manifest]) -> Action:
     if isinstance(action, Apply):
-        return msgspec.structs.replace(action, object=registry.manifest(action.object))
+        return msgspec.structs.replace(action, object=rewrite(action.object))
     if isinstance(action, Delete) and action.successor is not None:
-        return msgspec.structs.replace(action, successor=registry.manifest(action.successor))
+        return msgspec.structs.replace(action, successor=rewrite(action.successor))
     return action
 
 

@@ -31,6 +31,12 @@ _REMEDIES = {
         "If an admission policy changes volumeClaimTemplates, limit it to CREATE requests, or delete the StatefulSet "
         "with --cascade=orphan so that the operator recreates it."
     ),
+    "may not change once set": (
+        "Restore the previous service.loadBalancerClass or service.ipFamilies, or delete the Service so that the "
+        "operator recreates it, with new addresses."
+    ),
+    "not configured on this cluster": "Remove this family from service.ipFamilies.",
+    "not configured for dual-stack": "Set service.ipFamilyPolicy to PreferDualStack or SingleStack.",
     "Invalid value": "Correct the field of the spec that results in this value.",
 }
 

@@ -32,6 +32,7 @@ from common.kube.store import HasMeta, parse_resource_version
 from common.kube.transport import open_session
 from common.resources.decode import Malformed, decode
 from common.resources.kind import Kind
+from common.workload.monitor_labels import configured_monitor_labels
 from common.workload.registry import Registry
 
 log = logging.getLogger(__name__)
@@ -258,6 +259,7 @@ def live_world(operator: Operator, client: Client) -> World:
     world.secrets, world.lookup = SecretCache(client), Lookup(client)
     try:
         world.registry = Registry.from_environment(os.environ)
+        world.monitor_labels = configured_monitor_labels(os.environ)
     except ValueError as error:
         raise ConfigError(str(error)) from None
     return world

@@ -6,6 +6,7 @@ were renewed. For other failures, the next reconcile is the retry.
 
 from __future__ import annotations
 
+import copy
 import random
 import re
 import time
@@ -53,6 +54,13 @@ class Client:
     def __init__(self, access: ClientConfig, on_request: Callable[[str, str], None] | None = None) -> None:
         self.access = access
         self._transport = Transport(access, on_request)
+        self._rewrite: Callable[[Manifest], Manifest] = lambda manifest: manifest
+
+    def rewriting(self, rewrite: Callable[[Manifest], Manifest]) -> Self:
+        """Return a client on the same connections that rewrites each manifest before it is created or applied."""
+        client = copy.copy(self)
+        client._rewrite = rewrite
+        return client
 
     async def __aenter__(self) -> Self:
         await self._transport.open()
@@ -168,7 +176,7 @@ class Client:
         """Create the object. Raises Conflict if it already exists."""
         resource = resource or resource_of(manifest)
         namespace = manifest["metadata"].get("namespace")
-        return await self._transport.request("POST", resource, namespace, body=manifest)
+        return await self._transport.request("POST", resource, namespace, body=self._rewrite(manifest))
 
     async def apply(
         self, manifest: Manifest, field_manager: str, force: bool = True, resource: Resource | None = None,
@@ -176,6 +184,7 @@ class Client:
     ) -> bytes:  # fmt: skip
         """Create or update the object by server-side apply. With `dry_run`, return the result without storing it."""
         resource = resource or resource_of(manifest)
+        manifest = self._rewrite(manifest)
         metadata = manifest["metadata"]
         query = {"fieldManager": field_manager, "force": "true" if force else "false"}
         if dry_run:

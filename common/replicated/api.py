@@ -20,6 +20,8 @@ from common.snapshot import api as snapshot
 from common.snapshot.api import Destination, SnapshotSchedule
 from common.snapshot.job_settings import JOB_RESOURCES, JobSettings
 from common.snapshot.kinds import KEY, PHASE, BaseRunStatus, SnapshotDestination, run_kind
+from common.workload.client_service import ClientService
+from common.workload.common_metadata import CommonMetadata
 
 MAX_SIZE = 9
 _STALLED = frozenset(
@@ -82,6 +84,8 @@ class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
         RestoreSource | None, doc("Snapshot to create the cluster from. Ignored if the cluster has PVCs.")
     ] = None
     jobs: JobSettings = JobSettings()
+    service: ClientService = ClientService()
+    common_metadata: CommonMetadata | None = None
     maintenance_windows: MaintenanceWindows = []
     hibernated: Hibernated = False
     paused: Annotated[bool, doc("Stop changing the cluster. The status is still updated.")] = False

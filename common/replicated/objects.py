@@ -27,6 +27,8 @@ from common.snapshot.job_pods import with_container_user
 from common.snapshot.jobs import JobTemplate, SecretMount
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import manifests, names
+from common.workload.client_service import ClientService, with_service_settings
+from common.workload.common_metadata import entries_of, with_pod_metadata
 from common.workload.pod_template import merge_pod_template
 from common.workload.templates import Templates
 
@@ -104,8 +106,9 @@ def supporting_objects(app: ReplicatedApplication, observed: ClusterObservation)
     only = {"statefulset.kubernetes.io/pod-name": pod} if pod else {}
     headless = {"clusterIP": "None", "publishNotReadyAddresses": True, "selector": members, "ports": ports}
     client = owned(app, owner, SERVICE, "", spec={"selector": members | only, "ports": ports})
+    settings: object = observed.spec.service  # an application may have a field of its own with this name
     return [
-        client,
+        with_service_settings(client, settings) if isinstance(settings, ClientService) else client,
         owned(app, owner, SERVICE, "-members", spec=headless),
         manifests.disruption_budget(client["metadata"], members, 1),
     ]
@@ -173,7 +176,8 @@ def pod_annotations(app: ReplicatedApplication, observed: ClusterObservation) ->
     leaf = observed.certificates.leaves.get("member")
     certificate = {TRUST: leaf.trust, EXPIRES: f"{leaf.not_after:.0f}"} if leaf else {}
     inputs = (_container(app, observed), observed.spec.pod_template, certificate, leaf and leaf.fingerprint)
-    return {DIGEST: manifests.json_digest(inputs), **certificate}
+    entries = entries_of(observed.spec)
+    return {DIGEST: manifests.json_digest((*inputs, entries) if entries else inputs), **certificate}
 
 
 def claim_template(app: ReplicatedApplication, observed: ClusterObservation, name: str = "data") -> JsonDict:
@@ -206,7 +210,7 @@ def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, repli
         tls_volume=certificate_volume("tls", desired_certificates(key).secrets["member"]),
     )
     template = merge_pod_template(spec["template"], {"spec": {"containers": [_container(app, observed)]}})
-    spec["template"] = merge_pod_template(template, observed.spec.pod_template)
+    spec["template"] = with_pod_metadata(merge_pod_template(template, observed.spec.pod_template), observed.spec)
     manifest = owned(app, observed.resource, STATEFUL_SET, "", spec=spec)
     volume = template_volume(observed) or desired_volume(observed)  # the claim template is immutable
     manifest["metadata"]["annotations"] = {DIGEST: annotations[DIGEST], **_volume_annotations(volume)}

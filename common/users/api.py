@@ -10,6 +10,7 @@ from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, ObjectName, ObservedGeneration, doc
 from common.resources.kind import AGE, Column, Kind, Readiness, ValidationRule
+from common.workload.common_metadata import CommonMetadata
 
 ROTATE_CREDENTIALS = "triad.dev/rotate-credentials"
 """Annotation on a user resource. Each new value replaces its credentials, and revokes the previous ones."""
@@ -31,6 +32,10 @@ class UserSpec(Struct, rename="camel", frozen=True, kw_only=True):
     secret_name: Annotated[
         ObjectName | None,
         doc("Name of the Secret to create. Defaults to <name>-etcd or <name>-elasticsearch. Immutable."),
+    ] = None
+    common_metadata: Annotated[
+        CommonMetadata | None,
+        doc("Labels and annotations of the Secret, in addition to those of a cluster in the same namespace."),
     ] = None
 
 

@@ -2,22 +2,18 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
 from common.resources.fields import Image, Text
-from common.sdk import Embedded, Resources, doc
+from common.sdk import Embedded, Resources, ServiceSettings, doc
 
 PodCount = Annotated[int, Meta(ge=0, le=1000)]
 
 
-class HttpService(Struct, rename="camel", kw_only=True):
+class HttpService(ServiceSettings, frozen=True, kw_only=True):
     """The Service that clients connect to."""
-
-    type: Annotated[Literal["ClusterIP", "NodePort", "LoadBalancer"], doc("Defaults to ClusterIP.")] = "ClusterIP"
-    node_port: Annotated[int, doc("Node port. With 0, the default, Kubernetes assigns one."), Meta(ge=0, le=65535)] = 0
-    annotations: Annotated[dict[str, str], doc("Annotations of the Service.")] = {}
 
 
 class DisruptionBudget(Struct, rename="camel", frozen=True, kw_only=True):

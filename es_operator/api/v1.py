@@ -12,6 +12,7 @@ from common.resources.fields import CertificatesExpire, Image, ObjectName, Text,
 from common.resources.kind import AGE
 from common.sdk import (
     Column,
+    CommonMetadata,
     Conditions,
     CustomResource,
     Embedded,
@@ -163,6 +164,7 @@ class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
         bool, doc("Memory-map index files. Requires vm.max_map_count of 262144 (1048576 from 8.16) on every host.")
     ] = False
     service: HttpService = field(default_factory=HttpService)
+    common_metadata: CommonMetadata | None = None
     service_account_name: Annotated[ObjectName | None, doc("ServiceAccount of the pods.")] = None
     tls: TLS = field(default_factory=TLS)
     auth: Annotated[Auth | None, doc("Users and roles in addition to the elastic user. Requires TLS.")] = None
@@ -263,7 +265,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=17,
+    revision=18,
     operations="spec",
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",

@@ -77,6 +77,6 @@ KIND = run_kind(
         MESSAGE,
     ),
     doc="A one-time restore of Elasticsearch indices from a snapshot.",
-    revision=10,
+    revision=11,
     short_names=("esrestore",),
 )

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from common.sdk import Delete, JsonDict, Manifest, Step
 from common.workload.assigned_uids import has_assigned_uids, without_fixed_ids
+from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, pod_security
 from common.workload.names import INSTANCE, MANAGED_BY, selector
 from common.workload.pod_template import merge_pod_template
@@ -29,6 +30,15 @@ _KIBANA_HOSTS_SINCE = Version(6, 6, 0)  # older Kibana versions accept only one 
 
 def companion_objects(observed: Observation) -> Iterator[Manifest]:
     """Yield the Deployment, Service and configuration of each companion."""
+    for manifest in _customized_objects(observed):
+        if manifest["kind"] == "Deployment":
+            template = with_pod_metadata(manifest["spec"]["template"], observed.hub)
+            yield {**manifest, "spec": {**manifest["spec"], "template": template}}
+        else:
+            yield manifest
+
+
+def _customized_objects(observed: Observation) -> Iterator[Manifest]:
     for companion in observed.layout.companions:
         if companion.kind == "exporter" and observed.hub.exporter is not None:
             official = replace(companion, image=companion.image or exporter.IMAGE)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.sdk import JsonDict, JsonMapping, Manifest, Resources
+from common.workload.client_service import with_service_settings
 from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.auxiliary import Kibana
@@ -74,10 +75,8 @@ def customized(observed: Observation, spec: Kibana, deployment: JsonDict, servic
     # Two versions must not run at once: the newer one migrates the saved objects.
     deployment["spec"] |= {"replicas": spec.replicas, "strategy": {"type": "Recreate"}, "template": template}
     port = {"name": "http", "port": 5601, "targetPort": "http"}
-    if spec.service.node_port:
-        port["nodePort"] = spec.service.node_port
-    service["metadata"] = _annotated(service["metadata"], spec.service.annotations)
-    service["spec"] |= {"type": spec.service.type, "ports": [port]}
+    service["spec"] |= {"type": "ClusterIP", "ports": [port]}
+    service = with_service_settings(service, spec.service)
     config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {CONFIG_FILE: settings}}
     return [*([config_map] if settings else []), deployment, service]
 
@@ -88,12 +87,14 @@ def _with_defaults(
     """Return the pod template and the Deployment's annotations. An older one gets today's variables at a rollout."""
     existing, version = observed.companion(name), kibana_version(observed, name)
     recorded, annotations = existing.annotations if existing else {}, {VERSION_ANNOTATION: str(version)}
-    if existing is not None and DEFAULTS_ANNOTATION not in recorded:
+    if existing is not None and DEFAULTS_ANNOTATION not in recorded and not spec.service.requests_ipv6:
         old = merge_pod_template(generated, spec.pod_template)
         if recorded.get(TEMPLATE_HASH_ANNOTATION, "") in ("", json_digest(old)):
             return old, {**annotations, TEMPLATE_HASH_ANNOTATION: json_digest(old)}
     families = ("::" if ":" in pod.ip else "0.0.0.0" for pod in observed.pods if pod.ip)  # noqa: S104 - inside the pod
     host = next(families, recorded.get(HOST_ANNOTATION, "0.0.0.0"))  # noqa: S104
+    if spec.service.requests_ipv6:
+        host = "::"  # unlike Go and Java, Node.js accepts only IPv4 on 0.0.0.0
     variables = [*_connection_variables(observed, spec, host), *_key_variables(observed, spec, version)]
     template = merge_pod_template(generated, {"spec": {"containers": [{"name": "kibana", "env": variables}]}})
     annotations |= {DEFAULTS_ANNOTATION: "2", HOST_ANNOTATION: host}

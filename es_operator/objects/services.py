@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.certificates.spec import dns_names, matches_hostname
 from common.sdk import JsonDict, Manifest
+from common.workload.client_service import with_service_settings
 from common.workload.manifests import disruption_budget
 from common.workload.pod_template import as_mappings
 from es_operator.api.takeover import ExtraService
@@ -15,21 +16,20 @@ from es_operator.observation.initial_restore import is_closed
 
 def services(observed: Observation) -> list[Manifest]:
     """Build the HTTP and discovery Services, the data Service of the legacy API, and those in the spec."""
-    layout, service = observed.layout, observed.hub.service
+    layout = observed.layout
     headless = [(metadata(observed, layout.discovery_service), selector(observed, **{MASTER_LABEL: "true"}))]
     if layout.data_service:
         headless.append((metadata(observed, layout.data_service), {**layout.user_labels, "role": "data"}))
-    own = TEMPLATES.render_all(
+    http, *internal = TEMPLATES.render_all(
         "services",
-        http_metadata=metadata(observed, layout.http_service, service.annotations),
+        http_metadata=metadata(observed, layout.http_service),
         http_selector=_http_selector(observed),
         http_port=layout.http_port,
-        type=service.type,
-        node_port=service.node_port,
         headless=headless,
     )
     extra = (s for s in observed.hub.extra_services if s.name not in observed.source.services)
-    return [*own, *(_extra_service(observed, service) for service in extra)]
+    client = with_service_settings(http, observed.hub.service)
+    return [client, *internal, *(_extra_service(observed, service) for service in extra)]
 
 
 def _extra_service(observed: Observation, service: ExtraService) -> Manifest:

@@ -13,6 +13,7 @@ from common.control import retained
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.operations.moves import VolumeSpec
 from common.sdk import JsonDict, Manifest
+from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, json_digest, pod_security
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.distribution import DISTRIBUTIONS
@@ -176,7 +177,7 @@ def pod_template(
     elif observed.tls.config.secured:
         mount_security_files(generated, layout)
     generated = with_repository_access(generated, observed, release, old_defaults=old_defaults)
-    return merge_pod_template(generated, node_set.pod_template)
+    return with_pod_metadata(merge_pod_template(generated, node_set.pod_template), hub)
 
 
 def defers_settings(observed: Observation, group: NodeGroup) -> bool:

@@ -22,7 +22,9 @@ from common.resources.fields import (
 )
 from common.resources.kind import AGE
 from common.sdk import (
+    ClientService,
     Column,
+    CommonMetadata,
     Conditions,
     Destination,
     Embedded,
@@ -176,18 +178,6 @@ class Maintenance(Struct, rename="camel", frozen=True, kw_only=True):
     ] = True
 
 
-class ClientService(Struct, rename="camel", frozen=True, kw_only=True):
-    """The Service that clients connect to."""
-
-    type: Annotated[Literal["ClusterIP", "NodePort", "LoadBalancer"], doc("Defaults to ClusterIP.")] = "ClusterIP"
-    node_port: Annotated[int, doc("Node port. With 0, the default, Kubernetes assigns one."), Meta(ge=0, le=65535)] = 0
-    annotations: Annotated[dict[str, str], doc("Annotations of the Service.")] = {}
-
-    def __post_init__(self) -> None:
-        if self.node_port and self.type == "ClusterIP":
-            raise ValueError("nodePort requires type NodePort or LoadBalancer; set the type, or remove nodePort")
-
-
 class SnapshotTaken(Struct, rename="camel", frozen=True, kw_only=True):
     """A stored snapshot."""
 
@@ -320,6 +310,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     hibernated: Hibernated = False
     rebalancing: Rebalancing = "Report"
     standby: Standby | None = None
+    common_metadata: CommonMetadata | None = None
 
 
 class EtcdMember(Struct, rename="camel", frozen=True):
@@ -375,7 +366,7 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=12,
+    revision=13,
     operations="spec",
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",

@@ -56,5 +56,5 @@ KIND = run_kind(
     EtcdRestoreStatus,
     columns=(PHASE, Column("Revision", ".status.revision", "integer"), KEY, MESSAGE),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
-    revision=9,
+    revision=10,
 )

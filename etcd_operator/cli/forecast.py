@@ -13,6 +13,7 @@ from common.control import accepted_spec
 from common.control.verdict import HIBERNATION_REFUSED
 from common.operations.hibernation import hibernation_blocker
 from common.sdk import POD, CustomResource, Reason, Retention, World
+from common.workload.common_metadata import entries_of
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -251,6 +252,9 @@ def _spec_messages(before: Observation, after: Observation) -> Iterator[str]:
     streamed, streams = ({s.name for s in streaming_schedules(o.spec.snapshots)} for o in (before, after))
     for name in sorted(streams - streamed):
         yield f"A Deployment starts the continuous backup of schedule {name}; this restarts no member."
+    if entries_of(before.spec) != entries_of(after.spec):
+        for name in sorted(streamed & streams):
+            yield f"The pod of the continuous backup of schedule {name} restarts with the new spec.commonMetadata."
     for name in sorted(streamed - streams):
         yield f"The continuous backup of schedule {name} stops, so later writes are only in full snapshots."
     if after.spec.auth != before.spec.auth and after.auth.live is None:

@@ -11,6 +11,8 @@ from common.control.pvc_protection import template_annotations
 from common.kube.quantity import QuantityError, parse
 from common.sdk import JsonDict, Key
 from common.snapshot.job_pods import container_user, with_job_access
+from common.workload.client_service import with_service_settings
+from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, disruption_budget, object_metadata, pod_security
 from common.workload.pod_template import merge_pod_template
 from etcd_operator.api.ports import METRICS_PORT
@@ -117,10 +119,10 @@ class ClusterObjects:
 
     def client_service(self) -> names.Manifest:
         """Return the Service that clients connect to."""
-        service = self._observed.spec.service
-        metadata = self._metadata(f"{self._name}-client", service.annotations or None)
+        metadata = self._metadata(f"{self._name}-client")
         selector = self._selector | learner_guard.serving_selector(self._observed, self._version)
-        return names.TEMPLATES.render("client_service", metadata=metadata, service=service, selector=selector)
+        service = names.TEMPLATES.render("client_service", metadata=metadata, selector=selector)
+        return with_service_settings(service, self._observed.spec.service)
 
     def budget(self) -> names.Manifest:
         """Return a PodDisruptionBudget that preserves quorum. A lone member may move, unless its PVC is terminating."""
@@ -150,11 +152,12 @@ class ClusterObjects:
             **({} if observed.tls.config == TLS_OFF else {TLS_ANNOTATION: encode_tls_config(observed.tls.config)}),
             **self._quota_annotation(),
         }
+        template = with_pod_metadata(self._pod_template(), observed.spec)
         return self._render(
             "stateful_set",
             metadata=self._metadata(self._name, annotations),
             replicas=self._replicas,
-            template=learner_guard.with_guard_metadata(self._pod_template(), self._guard, self._version),
+            template=learner_guard.with_guard_metadata(template, self._guard, self._version),
             claim=None if observed.ephemeral else self._pvc_template(),
             when_deleted=observed.spec.storage.when_deleted,
             claim_annotations=self._pvc_annotations(),

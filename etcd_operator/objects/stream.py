@@ -10,6 +10,7 @@ from common.sdk import JobSettings, Key
 from common.snapshot.jobs import build_job_pod, stream_name
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.workload import names
+from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import object_metadata
 from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.v1_stream import EtcdSchedule
@@ -47,7 +48,7 @@ def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest
     )
     pod, name = build_job_pod(task), stream_name(observed.key.name, schedule.name)
     metadata = object_metadata(task.namespace, name, task.labels, task.owner)
-    template = {**pod, "spec": _long_running(pod["spec"], task.settings)}
+    template = with_pod_metadata({**pod, "spec": _long_running(pod["spec"], task.settings)}, observed.spec)
     return TEMPLATES.render("stream_deployment", metadata=metadata, selector=selector, template=template)
 
 

@@ -24,6 +24,7 @@ from common.control.key import Key
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Reason, Refused, SpecFinding, Step
 from common.control.planner import compute_plan
+from common.control.service_edits import service_rejection
 from common.kube.client import Client
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
@@ -133,6 +134,8 @@ async def _validate_objects(client: Client, plan: Plan, edit: Edit, resource: Cu
             with suppress(NotFound, Conflict):  # the namespace is new, or the object has just changed
                 await check()
         except Invalid as error:
+            if accepted_spec.stored_spec(resource) and (rejection := service_rejection(error)) is not None:
+                raise Refused(rejection.code, rejection.message) from None
             # The operator checks the StatefulSets of an edit first. Anything else is a failed write.
             reason = "InvalidSpec" if kind == STATEFUL_SET.kind and accepted_spec.stored_spec(resource) else INVALID
             raise Refused(reason, f"The API server rejects the resulting {kind}: {error.message}") from None

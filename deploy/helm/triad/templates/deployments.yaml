@@ -84,6 +84,14 @@ spec:
                   fieldPath: metadata.namespace
             - name: TRIAD_IMAGE
               value: {{ include "triad.image" $ | quote }}
+            {{- with $.Values.monitoring.labels }}
+            {{- $pairs := list }}
+            {{- range $label, $value := . }}
+            {{- $pairs = append $pairs (printf "%s=%v" $label $value) }}
+            {{- end }}
+            - name: TRIAD_MONITOR_LABELS
+              value: {{ join "," $pairs | quote }}
+            {{- end }}
             {{- with $.Values.registryMirror }}
             - name: TRIAD_REGISTRY_MIRROR
               value: {{ quote . }}

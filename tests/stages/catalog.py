@@ -111,6 +111,7 @@ RELEASE = (
     _e2e("es-s3", "es", "s3_access restore"),
     _e2e("es-recovery", "es", "recovery"),
     _e2e("es-takeover", "es", "takeover"),
+    _e2e("es-clients", "clients", "elasticsearch"),
     _e2e("es-config", "es", "config options"),
     Stage(
         "es-releases", ".venv/bin/python -m pytest tests/integration/es_releases", ("tests/integration/es_releases",)

@@ -23,6 +23,7 @@ from es_operator.jobs.repository import (
 from es_operator.jobs.restore_request import RestoreRequest
 from es_operator.observation.auth import SECURITY_INDEX
 from es_operator.observation.restore import Inventory, Selection, SourceRepository
+from es_operator.observation.restrictions import BLOCK_SETTINGS
 from es_operator.rules.restore_selection import select
 
 log = logging.getLogger(__name__)
@@ -179,6 +180,13 @@ def _with_remedy(refused: Failure, version: Version) -> Failure:
 
 
 async def reset_allocation_settings(snapshots: SnapshotClient) -> None:
-    """Remove the allocation settings that came with the global state."""
+    """Remove the allocation settings and the blocks that came with the global state.
+
+    A restored block takes effect with the next change of any setting, and would fail the rest of the restore.
+    """
+    restored = (await snapshots.request("GET", "/_cluster/settings?flat_settings=true"))["persistent"]
+    for name in BLOCK_SETTINGS.values():
+        if restored.get(name) == "true":
+            await snapshots.request("PUT", "/_cluster/settings", {"persistent": {name: None}})
     settings = {f"cluster.routing.allocation.{name}": None for name in ALLOCATION_SETTINGS}
     await snapshots.request("PUT", "/_cluster/settings", {"persistent": settings})

@@ -26,6 +26,11 @@ _BY_NODE = re.compile(r"_exception: |Exception\[|^Snapshot \S+ (lacks|ended as)"
 BUCKET_FULL = rf"(?i)^(?!.*(Status Code: (429|503)|Disk quota)).*({FULL.pattern}|Status Code: 507)"
 """The nodes' S3 client may leave out the error code. A node's own full disk has no status code."""
 _REMEDIES = (
+    (
+        r"/cluster (read-only|create-index blocked)",
+        REQUEST_REJECTED,
+        "Lift the block that the cluster's Writable condition names, and try again.",
+    ),
     (r"ContainerNotFound|specified container does not exist", failure.BUCKET_MISSING, "Create the container."),
     (
         r"AuthenticationFailed|Authorization(Failure|PermissionMismatch)",
@@ -122,7 +127,7 @@ _REMEDIES = (
 
 
 def with_remedy(failed: Failure) -> Failure:
-    """Return the failure with a remedy, if it is a known S3 error of a node."""
+    """Return the failure with a remedy, if it is a known error of a node."""
     if failed.reason in _FROM_NODES and _BY_NODE.search(failed.message):
         for pattern, reason, remedy in _REMEDIES:
             if re.search(pattern, failed.message):

@@ -68,6 +68,8 @@ class Target:
                 return 200, {"status": "UP"}
             case "GET", ["_features" | "_migration" | "_plugins", *_]:
                 return NO_HANDLER
+            case "GET", ["_cluster", "settings"]:
+                return 200, {"persistent": {name: value for name, value in self.settings.items() if value is not None}}
             case "PUT", ["_cluster", "settings"]:
                 if not all(name.startswith(self.known_settings) for name in body["persistent"]):
                     return 400, {"error": {"type": "illegal_argument_exception", "reason": "not recognized"}}

@@ -51,6 +51,7 @@ from es_operator.rules import (
 from es_operator.rules.conditions import unmigrated_eck_data
 from es_operator.rules.drain import drain
 from es_operator.rules.operations import cluster_gate
+from es_operator.rules.restrictions import unless_read_only
 
 INDEPENDENT_RULES = (
     initial_restore.record_initial_restore,
@@ -170,6 +171,8 @@ def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
     independent = [plan for rule in INDEPENDENT_RULES if (plan := rule(observed)) is not None]
     independent += filter(None, [takeover.commit(observed, release)])
     rule, outcome = next((rule, plan) for rule in RULES if (plan := rule(observed)) is not None)
+    independent = [unless_read_only(observed, plan) for plan in independent]
+    outcome = unless_read_only(observed, outcome)
     plan = merge_plans([*independent, outcome])
     if release.blocker is not None:
         plan = with_reason(plan, release.blocker, upgrade.UPGRADE_POLL_SECONDS)

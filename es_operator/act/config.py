@@ -11,6 +11,7 @@ from common.sdk import Client as Kubernetes
 from es_operator.act.preconditions import PreconditionFailed, require_resource
 from es_operator.client.config import ConfigClient
 from es_operator.observation.config import LEDGER_ANNOTATION, SETTING, ConfigObservation, Entry, Item, Ledger, Stored
+from es_operator.observation.restrictions import setting_text
 from es_operator.observe.config import config_client, observe
 from es_operator.rules import config as rules
 from es_operator.rules.config_ownership import desired_record
@@ -27,8 +28,10 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
     await _write_ledger(sync.state, world, kubernetes)
     try:
         async with config_client(resource, world) as (client, _):
+            await sync.lift_blocks(client)
             await sync.run(client)
             await sync.write_record(client)
+            await sync.set_blocks(client)
     finally:
         await _write_ledger(sync.state, world, kubernetes)
 
@@ -39,6 +42,9 @@ class _Sync:
     def __init__(self, observed: ConfigObservation) -> None:
         self._observed = observed
         self._writes = rules.items_to_write(observed)
+        self._removed = rules.items_to_remove(observed)
+        blocks = (item for item in self._writes if item.is_read_only_block)
+        self._new_blocks = [item for item in blocks if setting_text(observed.desired[item]) == "true"]
         self.ledger = dict(observed.ledger)
         self._deleted: dict[Item, Stored] = {}
         self._undeleted: dict[Item, object] = {}
@@ -57,13 +63,31 @@ class _Sync:
                 is_new = self._observed.stored[item].body is None
                 self.ledger[item] = replace(entry, origin="created" if is_new else "adopted")
 
+    async def lift_blocks(self, client: ConfigClient) -> None:
+        """Lift read-only blocks, each in its own request. The cluster accepts nothing else until then."""
+        for item in self._writes:
+            if item.is_read_only_block and item not in self._new_blocks:
+                await self._write(client, item, done=False)
+        for item in self._removed:
+            if item.is_read_only_block:
+                await self._remove(client, item, done=False)
+
+    async def set_blocks(self, client: ConfigClient) -> None:
+        """Set read-only blocks in one request, which is the last one that the cluster accepts."""
+        unset = {item.name: True for item in self._new_blocks if self._observed.stored[item].body != "true"}
+        failed = bool(unset and await client.write_settings(unset))
+        for item in self._new_blocks:
+            await self._write(client, item, done=not failed or item.name not in unset)
+
     async def run(self, client: ConfigClient) -> None:
         """Write, and then delete. Settings that are only valid together, such as the watermarks, go in one request."""
-        observed, removed = self._observed, rules.items_to_remove(self._observed)
-        changed = (*self._writes, *(item for item in removed if self._is_reset_with_writes(item)))
+        observed = self._observed
+        writes = [item for item in self._writes if not item.is_read_only_block]
+        removed = [item for item in self._removed if not item.is_read_only_block]
+        changed = (*writes, *(item for item in removed if self._is_reset_with_writes(item)))
         settings = {item.name: observed.desired.get(item) for item in changed if item.type == SETTING}
         together = len(settings) > 1 and not await client.write_settings(settings)
-        for item in self._writes:
+        for item in writes:
             await self._write(client, item, done=together and item.type == SETTING)
         for item in removed:
             await self._remove(client, item, done=together and item.type == SETTING and item in changed)
@@ -72,6 +96,8 @@ class _Sync:
         """Update the ownership record, unless a restore has replaced it during this pass."""
         name = self._observed.key.name
         record = desired_record(self.state)
+        for item in self._new_blocks:  # once they are set, they can no longer be recorded
+            record[item] = replace(record[item], stored=Stored("true").digest)
         is_due = record != self._observed.record and await client.read_record(name) == self._observed.record
         self._record_error = await client.write_record(name, record) if is_due else ""
 

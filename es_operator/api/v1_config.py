@@ -36,7 +36,8 @@ class ItemStatus(Struct, rename="camel", frozen=True, kw_only=True):
 
     field: Annotated[str, doc("The item, such as spec.indexTemplates[logs].")]
     reason: Annotated[
-        str, doc("Applying, NameTaken, ItemInvalid, ItemRejected, DependencyFailed or DeletionBlocked.")
+        str,
+        doc("Applying, NameTaken, ItemInvalid, ItemRejected, SettingOverridden, DependencyFailed or DeletionBlocked."),
     ] = ""
     message: Annotated[str, doc("What is wrong, in the words of the cluster if it rejected the item.")] = ""
 
@@ -59,8 +60,10 @@ KIND = Kind(
     categories=("triad",),
     columns=(Column("Cluster", ".spec.clusterName"), Column("Synced", ".status.synced"), AGE),
     family="config",
-    revision=2,
+    revision=3,
     doc="Settings, templates, pipelines, policies and role mappings inside an Elasticsearch cluster.",
-    readiness=Readiness(stalled=frozenset({"ItemInvalid", "ItemRejected", "NameTaken"}), conditions=("Synced",)),
+    readiness=Readiness(
+        stalled=frozenset({"ItemInvalid", "ItemRejected", "NameTaken", "SettingOverridden"}), conditions=("Synced",)
+    ),
     auxiliary=True,
 )

@@ -23,11 +23,11 @@ from common.kube.address import endpoint, timeout_for
 from es_operator.api.versions import Version
 from es_operator.client.credentials import Credentials
 from es_operator.observation.elasticsearch import CLOSED, NO_CLUSTER_UUID, Health, Node, ShardCopy, VotingConfiguration
+from es_operator.observation.restrictions import BLOCK_SETTINGS, FILTER_GROUPS, setting_text
 from es_operator.observation.settings import (
     ALLOCATION_SETTING,
     AWARENESS_SETTING,
     DISK_THRESHOLD_SETTING,
-    EXCLUDE_SETTING,
     MINIMUM_MASTERS_SETTING,
     Disk,
     Watermark,
@@ -78,6 +78,8 @@ class ClusterMetadata(Struct, frozen=True):
     votes: VotingConfiguration = VotingConfiguration()
     full: tuple[str, ...] = ()
     """Indices that the flood-stage watermark has made read-only."""
+    blocks: tuple[str, ...] = ()
+    """The settings whose cluster-wide blocks are in effect."""
 
 
 class Client:
@@ -119,7 +121,7 @@ class Client:
         votes = "metadata.cluster_coordination"
         fields = f"cluster_uuid,metadata.cluster_uuid,{votes}.voting_config_exclusions,{votes}.last_committed_config"
         path = f"/_cluster/state/metadata,blocks/{_NO_INDEX}?ignore_unavailable=true&allow_no_indices=true"
-        fields += f",blocks.indices.*.{_READ_ONLY_BLOCK_ID}.retryable"
+        fields += f",blocks.indices.*.{_READ_ONLY_BLOCK_ID}.retryable,blocks.global.*.retryable"
         body = await self._get_from_master(f"{path}&filter_path={fields}")
         if body is None:
             return ClusterMetadata()
@@ -129,7 +131,8 @@ class Client:
         uuid = body.get("cluster_uuid") or metadata.get("cluster_uuid", "")
         full = tuple(sorted(body.get("blocks", {}).get("indices", {})))
         voters = frozenset(coordination.get("last_committed_config", ()))
-        return ClusterMetadata(str(uuid), VotingConfiguration(excluded, voters), full)
+        blocks = tuple(name for id_, name in BLOCK_SETTINGS.items() if id_ in body.get("blocks", {}).get("global", ()))
+        return ClusterMetadata(str(uuid), VotingConfiguration(excluded, voters), full, blocks)
 
     async def last_known_uuid(self) -> str:
         """Return the UUID of the cluster that the node last joined, if any. This works without a master."""
@@ -138,12 +141,12 @@ class Client:
         return "" if uuid == NO_CLUSTER_UUID else uuid
 
     async def settings(self) -> dict[str, str]:
-        """Return the dynamic settings that the operator manages. Transient values override persistent ones."""
-        names = (ALLOCATION_SETTING, AWARENESS_SETTING, EXCLUDE_SETTING, MINIMUM_MASTERS_SETTING)
+        """Return the dynamic settings that the rules read. Transient values override persistent ones."""
+        names = (ALLOCATION_SETTING, AWARENESS_SETTING, MINIMUM_MASTERS_SETTING, *FILTER_GROUPS)
         fields = ",".join(f"{kind}.{name}" for kind in ("persistent", "transient") for name in names)
         body = await self.request("GET", f"/_cluster/settings?filter_path={fields}")
         merged = {**flatten_settings(body.get("persistent", {})), **flatten_settings(body.get("transient", {}))}
-        return {name: ",".join(value) if isinstance(value, list) else str(value) for name, value in merged.items()}
+        return {name: setting_text(value) for name, value in merged.items()}
 
     async def copies(self, *, with_reasons: bool = False) -> tuple[ShardCopy, ...]:
         """Return all shard copies, including unassigned ones and optionally the reasons for them."""

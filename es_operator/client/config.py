@@ -32,15 +32,18 @@ class ConfigClient:
 
     async def read(self, items: Collection[Item]) -> dict[Item, Stored]:
         """Return the items as the cluster stores them."""
-        settings = await self._settings() if any(item.type in (SETTING, REMOTE) for item in items) else {}
+        has_settings = any(item.type in (SETTING, REMOTE) for item in items)
+        settings, transient = await self._settings() if has_settings else ({}, {})
         found = {}
         for item in items:
             if item.type == SETTING:
-                found[item] = Stored(settings.get(item.name))
+                overrides = {item.name: transient[item.name]} if item.name in transient else {}
+                found[item] = Stored(settings.get(item.name), transient=overrides)
             elif item.type == REMOTE:
                 prefix = f"cluster.remote.{item.name}."
                 found[item] = Stored(
-                    {k.removeprefix(prefix): v for k, v in settings.items() if k.startswith(prefix)} or None
+                    {k.removeprefix(prefix): v for k, v in settings.items() if k.startswith(prefix)} or None,
+                    transient={k: v for k, v in transient.items() if k.startswith(prefix)},
                 )
             else:
                 found[item] = await self._read(item)
@@ -63,14 +66,16 @@ class ConfigClient:
 
     async def read_record(self, resource: str) -> dict[Item, Recorded]:
         """Return the ownership record of the resource with this name."""
-        return config.decode_record(str((await self._settings()).get(config.record_setting(resource), "")))
+        persistent, _ = await self._settings()
+        return config.decode_record(str(persistent.get(config.record_setting(resource), "")))
 
     async def write_record(self, resource: str, record: Mapping[Item, Recorded]) -> str:
         """Replace the ownership record of the resource with this name."""
         return await self.write_settings({config.record_setting(resource): config.encode_record(record)})
 
-    async def _settings(self) -> dict[str, object]:
-        return dict((await self._client.request("GET", "/_cluster/settings?flat_settings=true"))["persistent"])
+    async def _settings(self) -> tuple[dict[str, object], dict[str, object]]:
+        body = await self._client.request("GET", "/_cluster/settings?flat_settings=true")
+        return body["persistent"], body["transient"]
 
     async def _read(self, item: Item) -> Stored:
         """Leave out what changes without a write, such as the indices that use an ILM policy."""

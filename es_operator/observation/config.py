@@ -13,6 +13,7 @@ from common.sdk import Call, Key, Reason
 from common.workload.manifests import decode_or, decode_or_none, json_digest
 from es_operator.api.v1_config import ElasticsearchConfigSpec
 from es_operator.observation import settings
+from es_operator.observation.restrictions import READ_ONLY_SETTINGS
 
 SETTING, REMOTE, POLICY, PIPELINE, COMPONENT, TEMPLATE, ROLE_MAPPING = TYPES = (
     "clusterSettings", "remoteClusters", "lifecyclePolicies", "ingestPipelines", "componentTemplates",
@@ -36,6 +37,11 @@ class Item(NamedTuple):
 
     def __str__(self) -> str:
         return f"spec.{self.type}[{self.name}]"
+
+    @property
+    def is_read_only_block(self) -> bool:
+        """Whether it is a setting that, while it is true, keeps every other item from being written."""
+        return self.type == SETTING and self.name in READ_ONLY_SETTINGS
 
     @property
     def problem(self) -> str:
@@ -137,6 +143,8 @@ class Stored(Struct, frozen=True):
     """Why it cannot be read."""
     condition: str = ""
     """The query parameters that an update needs."""
+    transient: Mapping[str, object] = {}
+    """The transient values of its settings, by their full names."""
 
     @property
     def digest(self) -> str:

@@ -11,6 +11,7 @@ from msgspec import Struct, field
 
 from es_operator.observation import settings as setting
 from es_operator.observation.node_shutdown import ShutdownRecord
+from es_operator.observation.restrictions import READ_ONLY_SETTINGS
 from es_operator.observation.upgrade import UpgradeObservation
 
 DATA_ROLE_LETTERS = frozenset("dcfhsw")
@@ -175,6 +176,15 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
     """The records of the node shutdown API; None if the cluster does not have it."""
     unbootstrapped: tuple[str, ...] = ()
     """The initial masters that report no cluster UUID; requested only if the first election is overdue."""
+    blocks: tuple[str, ...] = ()
+    """The settings whose cluster-wide blocks are in effect."""
+    node_attributes: dict[str, dict[str, str]] = field(default_factory=dict)
+    """The attributes of each responding node; requested only if there is an allocation filter."""
+
+    @property
+    def read_only(self) -> str:
+        """The setting that makes the whole cluster read-only, if any."""
+        return next((name for name in self.blocks if name in READ_ONLY_SETTINGS), "")
 
     @property
     def formed(self) -> bool:

@@ -11,11 +11,13 @@ from msgspec.structs import replace
 from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import Client, RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials
+from es_operator.client.node_attributes import node_attributes
 from es_operator.client.node_shutdown import shutdown_records
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, FullDisks, ShardCopy
 from es_operator.observe.upgrade import observe_upgrade
 from es_operator.rules.move_records import has_moves
+from es_operator.rules.restrictions import effective_filters
 from es_operator.rules.upgrade_checks import pending_major_upgrade, upgrade_pending
 
 MIN_FREE_BYTES = 1 << 20  # a file system can refuse writes before the last block is used
@@ -36,7 +38,11 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
             settings=await client.settings(),
             votes=state.votes,
             full=state.full,
+            blocks=state.blocks,
         )
+        if effective_filters(replace(observed, cluster=cluster)):
+            with suppress(Unreachable, RequestFailed):  # one hung node must not fail the observation
+                cluster = replace(cluster, node_attributes=await node_attributes(client))
         versions = parse_versions(n.version for n in cluster.nodes)
         if state.full and not all(v.releases_read_only_blocks for v in versions):
             cluster = replace(cluster, has_room_again=await _below_high_watermark(client))

@@ -20,6 +20,8 @@ from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.rules.bootstrap import initial_masters
 from es_operator.rules.disks import disk_condition
 from es_operator.rules.move_progress import move_problems
+from es_operator.rules.restriction_warnings import restrictive_node_settings
+from es_operator.rules.restrictions import writable_condition
 from es_operator.rules.storage import unexpandable_pvc
 from es_operator.rules.storage_classes import unavailable_storage_class
 from es_operator.rules.tls import handshake_failure
@@ -45,6 +47,8 @@ def advisory_conditions(observed: Observation) -> Iterator[Condition]:
         unavailable_zones,
         unavailable_storage_class,
         disk_condition,
+        writable_condition,
+        restrictive_node_settings,
         manual_exclusions,
         unmet_volume_spec,
         unbounded_memory,

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping
 from graphlib import CycleError, TopologicalSorter
 
 from common.control.verdict import MAX_MESSAGE_LENGTH, failing
 from common.sdk import Condition, Plan, Reason, Refused, SpecFinding, Step, format_names
 from common.workload.manifests import json_digest
+from common.workload.pod_template import as_mapping
 from es_operator.observation import config
-from es_operator.observation.config import ConfigObservation, Entry, Item, SyncItems
+from es_operator.observation.config import ConfigObservation, Entry, Item, Stored, SyncItems
+from es_operator.observation.restrictions import BLOCK_SETTINGS, setting_text
 from es_operator.rules.config_overlap import overlap_with
 from es_operator.rules.config_ownership import desired_record, ownership_warnings
+from es_operator.rules.restriction_warnings import restrictive_items
 
 DRIFT_POLL_SECONDS = 60.0  # no watch reports a change inside the cluster
 CLUSTER_POLL_SECONDS = 10.0
@@ -39,6 +43,9 @@ def analyze(observed: ConfigObservation) -> Plan:
         item: found for item in dict.fromkeys((*observed.desired, *pending)) if (found := problem(observed, item))
     }
     fresh = [item for item in pending if item not in problems]
+    for item in observed.desired:
+        if item not in problems and (override := _override(observed, item)) is not None:
+            problems[item] = override
     why = f"Applying {format_names([str(item) for item in fresh or pending]) or 'the ownership record'}"
     has_work = bool(pending) or desired_record(observed) != observed.record
     waiting = observed.unavailable or (Reason(APPLYING, why) if fresh else None)
@@ -74,6 +81,24 @@ def _risks(observed: ConfigObservation) -> Iterator[Condition]:
     if warnings := tuple(ownership_warnings(observed)):
         message = "; ".join(warning.message for warning in warnings)[:MAX_MESSAGE_LENGTH]
         yield Condition("AtRisk", "True", warnings[0].reason, message, warnings)
+    if (restrictive := restrictive_items(observed.desired)) is not None:
+        yield restrictive
+
+
+def _override(observed: ConfigObservation, item: Item) -> Reason | None:
+    """Report transient settings that take precedence. They are someone else's, perhaps an emergency measure."""
+    body = observed.desired[item]
+    if item.name in BLOCK_SETTINGS.values() and setting_text(body) == "true":
+        return None  # a block applies if either of its values is true
+    desired = {item.name: body}
+    if item.type == config.REMOTE:
+        desired = {f"cluster.remote.{item.name}.{name}": value for name, value in as_mapping(body).items()}
+    transient = observed.stored.get(item, Stored()).transient
+    names = [name for name, value in transient.items() if setting_text(value) != setting_text(desired.get(name))]
+    if not names:
+        return None
+    reset = json.dumps({"transient": dict.fromkeys(names)})[: config.MAX_ERROR_LENGTH]
+    return Reason("SettingOverridden", f"a transient setting overrides it. Reset that: PUT _cluster/settings {reset}")
 
 
 def problem(observed: ConfigObservation, item: Item) -> Reason | None:
@@ -90,6 +115,8 @@ def problem(observed: ConfigObservation, item: Item) -> Reason | None:
 
 def possible_replacements(observed: ConfigObservation, removed: Item) -> list[Item]:
     """Return the items of the spec that are not applied yet and may replace this one."""
+    if removed.is_read_only_block:
+        return []  # none could be applied before it is lifted
     related = (item for item in observed.desired if item.type in _REPLACED_BY[removed.type])
     return [item for item in related if not is_synced(observed, item)]
 

@@ -130,7 +130,8 @@ def _preparation_steps(observed: Observation) -> tuple[Step, ...]:
         return ()
     cluster, calls = observed.cluster, list[Call]()
     if cluster is not None and cluster.formed and not observed.operations.hibernation.stopped:
-        calls += [EnableAllocation("primaries"), Flush()] if cluster.allocation == "all" else [Flush()]
+        limits = cluster.allocation == "all" and not cluster.read_only
+        calls += [EnableAllocation("primaries"), Flush()] if limits else [Flush()]
     return tuple(Step(call, "Preparing the nodes to hibernate", alone=True) for call in (*calls, ConfirmStop()))
 
 

@@ -18,7 +18,7 @@ SKIPPABLE = frozenset({
     "UpgradeWaits",
 })  # fmt: skip
 NEVER_SKIPPED = frozenset({
-    "DowngradeRefused", "DrainImpossible", "DrainStuck", "Draining", "IndicesTooOld", "LastMaster",
+    "ClusterReadOnly", "DowngradeRefused", "DrainImpossible", "DrainStuck", "Draining", "IndicesTooOld", "LastMaster",
     "MaintenancePending", "MastersMissing", "NoMaster", "NodesStart", "OneAtATime", "OperationWaits", "PVCTerminating",
     "PodCannotEnd", "RestartUnderWay", "ShutdownStalled", "StatefulSetPending", "WaitingForPodToGo",
 })  # fmt: skip

@@ -26,6 +26,7 @@ from es_operator.rules.remediation import (
     not_joined_reason,
     stuck_terminating_reason,
 )
+from es_operator.rules.restrictions import node_filtered_out, read_only
 from es_operator.rules.storage import terminating_pvc_blocker
 from es_operator.rules.upgrade import DOWNGRADE_REFUSED, target_release
 
@@ -348,9 +349,9 @@ def _missing_former_masters(observed: Observation) -> list[str]:
 
 CLUSTER_PREDICATES: tuple[Callable[[Observation], Reason | None], ...] = (
     window_closed, terminating_pvc_blocker, restart_in_progress, node_missing, health_red, shards_recovering,
-    allocation_disabled, other_operation, pods_not_ready, stateful_set_pending, upgrade_imminent,
+    read_only, allocation_disabled, other_operation, pods_not_ready, stateful_set_pending, upgrade_imminent,
 )  # fmt: skip
 POD_PREDICATES: tuple[Callable[[Observation, Pod], Reason | None], ...] = (
     node_draining, node_registered_for_removal, data_role_not_drained, upgrade_reverted, masters_go_last,
-    last_started_copy, quorum_at_risk,
+    node_filtered_out, last_started_copy, quorum_at_risk,
 )  # fmt: skip

@@ -94,6 +94,7 @@ def without_obstacles(observed: Observation) -> Observation:
         copies=(),
         disks=disks,
         settings={},
+        blocks=(),
         explanation="",
         survey=None,
         shutdowns=None,

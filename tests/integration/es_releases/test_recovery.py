@@ -19,7 +19,9 @@ from es_operator.client.cluster import connect
 from es_operator.client.restore_target import read_inventory
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs import backup, recovery, repository, restore
+from es_operator.jobs.storage_errors import with_remedy
 from tests.integration.es_releases.conftest import HOST, RELEASES
+from tests.support.es.setting_scenarios import READ_ONLY, put
 
 pytestmark = pytest.mark.timeout(1200)
 PREFIX = "search"
@@ -113,6 +115,24 @@ async def test_second_recovery_combines_the_schedules_and_the_predecessor(cluste
         assert await cluster.counts() == {"orders": orders, "customers": 1}
         assert [part.partition(":")[0] for part in result.parts] == ["orders, global state", "customers"]
     assert len(list(cluster.folder.glob("**/index.latest"))) == 2
+
+
+async def test_snapshot_of_a_read_only_cluster_recovers_without_the_block(cluster):
+    await cluster.write("orders", "customers")
+    await cluster.snapshot("nightly")
+    await cluster.write("orders")
+    await put(cluster.client, persistent={READ_ONLY: True})
+    try:
+        await cluster.snapshot("hourly")
+        with pytest.raises(Failure) as rejected:
+            await cluster.restore()
+        assert "Lift the block" in with_remedy(rejected.value).message
+    finally:
+        await put(cluster.client, persistent={READ_ONLY: None})
+    await cluster.lose()
+    await cluster.recover(global_state=True, schedules=tuple(SCHEDULES.items()))
+    await cluster.write("customers")
+    assert await cluster.counts() == {"orders": 2, "customers": 2}
 
 
 async def test_alias_that_was_moved_after_the_nightly_snapshot_has_one_index(cluster):

@@ -18,6 +18,7 @@ COMPONENTS = "/_component_template/"
 TEMPLATES = "/_index_template/"
 ROLE_MAPPINGS = "/_plugins/_security/api/rolesmapping/"
 SETTINGS = re.compile(r"search\.max_buckets|cluster\.metadata(\.[-\w]+)+|cluster\.remote\.[-\w]+\.seeds")
+BLOCKS = ("cluster.blocks.read_only", "cluster.blocks.read_only_allow_delete")
 
 
 def failure(reason, status=400):
@@ -32,6 +33,7 @@ class OpenSearch:
         self.uuid = "one"
         self.stored = {}
         self.settings = {}
+        self.transient = {}
         self.writes = []
         self.loses_responses = False
         self.failing = set()
@@ -53,8 +55,10 @@ class OpenSearch:
         path = unquote(url.path)
         if f"{method} {path}" in self.failing:
             return failure("unavailable", 503)
+        if method != "GET" and self._is_blocked(body if path == "/_cluster/settings" else {}):
+            return failure("blocked by: [FORBIDDEN/6/cluster read-only (api)];", 403)
         if path == "/_cluster/settings":
-            return self._update_settings(body["persistent"] if method == "PUT" else {})
+            return self._update_settings(body or {})
         assert path.startswith((ISM, PIPELINES, COMPONENTS, TEMPLATES, ROLE_MAPPINGS)), path
         name = path.rpartition("/")[2]
         if method == "GET":
@@ -62,11 +66,18 @@ class OpenSearch:
         self.writes.append(f"{method} {name}")
         return self._delete(path, name) if method == "DELETE" else self._put(path, name, parse_qs(url.query), body)
 
-    def _update_settings(self, values):
-        if unknown := [name for name in values if not SETTINGS.fullmatch(name)]:
+    def _is_blocked(self, update):
+        changes = [change for values in update.values() for change in values.items()]
+        lifts = len(changes) == 1 and changes[0] in product(BLOCKS, (None, False, "false"))
+        return not lifts and any("true" in (self.settings.get(name), self.transient.get(name)) for name in BLOCKS)
+
+    def _update_settings(self, update):
+        values = update.get("persistent", {})
+        if unknown := [name for name in values if not SETTINGS.fullmatch(name) and name not in BLOCKS]:
             return failure(f"persistent setting {unknown}, not recognized")
-        self.settings = {name: value for name, value in (self.settings | values).items() if value is not None}
-        return 200, {"persistent": self.settings}
+        self.settings = _stored(self.settings | values)
+        self.transient = _stored(self.transient | update.get("transient", {}))
+        return 200, {"persistent": self.settings, "transient": self.transient}
 
     def _get(self, path, name):
         if (found := self.stored.get(path)) is None:
@@ -105,6 +116,11 @@ class OpenSearch:
         if any(_conflict(body, other) for other_path, other in self.stored.items() if other_path != path):
             return "has index patterns matching patterns from existing templates that have the same priority"
         return ""
+
+
+def _stored(settings):
+    kept = ((name, value) for name, value in settings.items() if value is not None)
+    return {name: value if isinstance(value, str | list) else json.dumps(value) for name, value in kept}
 
 
 def _conflict(one, other):

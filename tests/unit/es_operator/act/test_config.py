@@ -9,6 +9,7 @@ from es_operator.observation.config import MAX_ITEMS
 from tests.support.es.config import Config, config_for
 from tests.support.es.config_api import ISM, PIPELINES, ROLE_MAPPINGS, OpenSearch
 from tests.support.es.config_scenarios import EMPTY, ItemScenarios, TemplateScenarios
+from tests.support.es.setting_scenarios import SettingScenarios
 
 MAPPING = {"users": ["ann"]}
 
@@ -31,7 +32,7 @@ def config(server, monkeypatch):
     return config_for(server, monkeypatch)
 
 
-class TestScenarios(ItemScenarios, TemplateScenarios):
+class TestScenarios(ItemScenarios, SettingScenarios, TemplateScenarios):
     pass
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import difflib
 import re
+from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -17,6 +18,7 @@ from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
 
+MEMBER_LABEL = "statefulset.kubernetes.io/pod-name"
 _NAME = re.compile(r"[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
 
 
@@ -149,7 +151,12 @@ def find_cluster(api: Api, namespace: str, reference: str) -> Cluster:
 
 def member_pods(api: Api, cluster: Cluster) -> list[Object]:
     """Return the pods of the cluster's StatefulSets, in the order of their names and ordinals."""
-    pods = api.list_(POD, cluster.namespace, f"{INSTANCE}={cluster.name},statefulset.kubernetes.io/pod-name")
+    pods = api.list_(POD, cluster.namespace, f"{INSTANCE}={cluster.name},{MEMBER_LABEL}")
+    return members_among(pods, cluster)
+
+
+def members_among(pods: Iterable[Object], cluster: Cluster) -> list[Object]:
+    """Do the same for pods that have MEMBER_LABEL, and the cluster's name as their instance."""
     return sorted((pod for pod in pods if _is_of_kind(pod["metadata"]["labels"], cluster)), key=_pod_order)
 
 

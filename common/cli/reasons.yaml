@@ -292,6 +292,12 @@
       | If it lasts and no request was rejected, ask an administrator to check that the operator runs.
     PodsContradictStatus: The status says that all is well, but some pods are not ready. | If it lasts, ask an
       administrator to check that the operator runs.
+    OutOfMemoryLoop: A container that has restarted at least twice ran out of memory within the last 15 minutes. It may
+      be ready between two crashes. | Give the container more memory in the spec's `resources`, or reduce its load.
+    RanOutOfMemory: A container ran out of memory within the last day. | Give the container more memory in the spec's
+      `resources`, or reduce its load.
+    RepeatedCrashes: A container that has restarted at least three times failed within the last 15 minutes. | Read the
+      log of its previous run with `kubectl logs --previous`.
     UpdatingPods: A StatefulSet is replacing its pods.
     BeingDeleted: The resource was deleted, but finalizers keep it. | If it lasts, check the controllers of the finalizers
       and the objects that the resource owns.

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from common.cli.doctor.permissions import permissions
-from common.cli.doctor.profile import Profile
+from common.cli.doctor.profile import Alerts, Profile
 from common.kube.resource import CRON_JOB
 from common.sdk import JOB, POD, PVC
 from es_operator.api.secret_references import referenced_secrets
+from es_operator.objects.names import AUXILIARY_LABEL
 
 PROFILE = Profile(
     lambda resource: referenced_secrets(resource.hub),
     [*permissions("delete", POD, PVC, JOB, CRON_JOB), *permissions("patch", POD)],
     state_keys=frozenset({"cluster-uuid", "image", "tls", "version"}),
+    alerts=Alerts(["triad-elasticsearch"], scraped_pods=[(AUXILIARY_LABEL, "exporter")]),
 )

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.permissions import permissions
-from common.cli.doctor.profile import Profile
+from common.cli.doctor.profile import Alerts, Profile
 from common.cli.doctor.survey import Namespace
 from common.cli.reasons import explain
 from common.cli.status.state import conditions
@@ -47,4 +47,5 @@ PROFILE = Profile(
         {"ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE", "cluster-id", "cluster-version", "members", "template"}
     ),
     checks={STREAMS.name: check_continuous_backups},
+    alerts=Alerts(["triad-etcd"], generates_monitors=True),
 )

@@ -21,7 +21,7 @@ from common.cli.units import size
 @output_flag
 @with_session
 def doctor(session: Session, name: str, no_jobs: bool, output: str | None) -> int:
-    """Check the operators, RBAC, storage, images, Secrets and bucket access of a namespace or of one cluster.
+    """Check the health, monitoring, operators, RBAC, storage, images, Secrets and buckets of a namespace or cluster.
 
     Each result is ok, warning, failed, or not checked if your permissions do not allow the check. The exit code is 1 if
     a check failed. The only thing that doctor creates is a short-lived Job for each snapshot destination, which lists

@@ -8,8 +8,20 @@ from dataclasses import dataclass
 from common.cli.applications import Application
 from common.cli.doctor.findings import Finding
 from common.cli.doctor.permissions import Permission
-from common.cli.doctor.survey import Namespace
+from common.cli.doctor.survey import Namespace, Survey
 from common.resources.kind import CustomResource
+
+
+@dataclass(frozen=True)
+class Alerts:
+    """What the shipped alerts need for a cluster, besides its operator's metrics and the rules of all applications."""
+
+    rules: Sequence[str] = ()
+    """The names of its PrometheusRules."""
+    scraped_pods: Sequence[tuple[str, str]] = ()
+    """Its pods that have any of these labels must be scraped."""
+    generates_monitors: bool = False
+    """Whether the operator creates PodMonitors for each cluster."""
 
 
 @dataclass(frozen=True)
@@ -24,6 +36,9 @@ class Profile:
     """The keys of its ConfigMaps that hold the operator's own state, and nothing that a user wrote."""
     checks: Mapping[str, Callable[[Namespace], Iterable[Finding]]] | None = None
     """Its own checks, by name."""
+    shared_checks: Sequence[Callable[[Survey], Iterable[Finding]]] = ()
+    """Its checks of the clusters of all applications. They also run if it is not installed."""
+    alerts: Alerts = Alerts()
 
 
 def profile_of(application: Application) -> Profile:

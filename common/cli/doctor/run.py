@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.cli.doctor import buckets, images, operators, rbac, secrets, storage
+from common.cli.applications import applications
+from common.cli.doctor import buckets, health, images, operators, rbac, secrets, storage
 from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.profile import profile_of
-from common.cli.doctor.survey import Namespace, Survey, Unreadable
+from common.cli.doctor.survey import Namespace, Survey, guarded
 
 _COMMAND = re.compile(r"`(?:triad \w+|kubectl)(?![^`]* -n )(?=[ `])|(?<=Run )triad doctor")
 
@@ -21,11 +22,14 @@ def run_checks(survey: Survey, *, jobs: bool) -> list[Finding]:
         *operators.check_kubernetes(survey),
         *operators.check_kinds(survey),
         *operators.check_operators(survey),
-        *_guarded(rbac.USER, rbac.check_user(survey)),
+        *guarded(rbac.USER, rbac.check_user(survey)),
         *rbac.check_operator_accounts(survey),
     ]
     for namespace in survey.namespaces:
         findings += (_in_namespace(finding, namespace.name) for finding in _check_namespace(namespace, jobs=jobs))
+    for application in applications():
+        for check in profile_of(application).shared_checks:
+            findings += check(survey)
     return findings
 
 
@@ -38,19 +42,12 @@ def _in_namespace(finding: Finding, namespace: str) -> Finding:
 def _check_namespace(namespace: Namespace, *, jobs: bool) -> Iterator[Finding]:
     probed: set[str] = set()
     access = list(buckets.check_buckets(namespace, probed, jobs=jobs))  # first, since its Jobs also try their image
+    yield from health.check_health(namespace)
     for application in operators.installed(namespace.survey):
         for name, check in (profile_of(application).checks or {}).items():
-            yield from _guarded(Check(name), check(namespace))
-    yield from _guarded(storage.STORAGE, storage.check_storage(namespace))
-    yield from _guarded(storage.QUOTAS, storage.check_quotas(namespace))
-    yield from _guarded(images.IMAGES, images.check_images(namespace, probed))
-    yield from _guarded(secrets.SECRETS, secrets.check_secrets(namespace))
+            yield from guarded(Check(name), check(namespace))
+    yield from guarded(storage.STORAGE, storage.check_storage(namespace))
+    yield from guarded(storage.QUOTAS, storage.check_quotas(namespace))
+    yield from guarded(images.IMAGES, images.check_images(namespace, probed))
+    yield from guarded(secrets.SECRETS, secrets.check_secrets(namespace))
     yield from access
-
-
-def _guarded(check: Check, findings: Iterable[Finding]) -> Iterator[Finding]:
-    """End a check with `not checked` when it cannot read something."""
-    try:
-        yield from findings
-    except Unreadable as error:
-        yield check.not_checked(str(error))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import zlib
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -13,7 +13,10 @@ from typing import TYPE_CHECKING, Any
 from common.cli.applications import Application, applications
 from common.cli.backup.image import published_defaults
 from common.cli.clusters import Cluster, ClusterNotFound, find_cluster, list_clusters
+from common.cli.doctor.findings import Check, Finding
 from common.cli.errors import CommandError
+from common.cli.status import explain as why
+from common.cli.status.overview import Data
 from common.kube.errors import ApiError, Forbidden, Unauthorized, Unreachable
 from common.kube.resource import CORE_EVENT, CRON_JOB, DEPLOYMENT, JOB, NAMESPACE, POD, SECRET, STATEFUL_SET, Resource
 from common.workload.job_defaults import JobDefaults
@@ -39,6 +42,7 @@ class Survey:
         """The kinds of clusters that the user may not list."""
         self._lists: dict[tuple[Resource, str | None, str], dict[str, list[Object]] | str] = {}
         self._discovery: dict[str, set[str]] = {}
+        self._verdicts: dict[str, Data] = {}
         self.clusters = self._find_clusters()
         named = {cluster.application for cluster in self.clusters}
         self.applications = [application for application in applications() if not reference or application in named]
@@ -97,6 +101,16 @@ class Survey:
             raise Unreadable(found)
         return found
 
+    def verdict(self, cluster: Cluster) -> Data:
+        """Return the data of `triad why`. Raises Unreadable."""
+        uid = cluster.object["metadata"]["uid"]
+        if uid not in self._verdicts:
+            try:
+                self._verdicts[uid] = why.explain(self.api, cluster)
+            except ApiError as error:
+                raise Unreadable(explain(error, f"read the objects of {cluster}")) from None
+        return self._verdicts[uid]
+
     def get(self, resource: Resource, namespace: str, name: str) -> Object | None:
         """Return an object, or None if it does not exist. Raises Unreadable."""
         try:
@@ -146,6 +160,14 @@ class Namespace:
     def events_of(self, found: Object) -> list[Object]:
         """Return the events of an object, oldest first."""
         return [event for event in self.events if event["involvedObject"].get("uid") == found["metadata"]["uid"]]
+
+
+def guarded(check: Check, findings: Iterable[Finding]) -> Iterator[Finding]:
+    """End a check with `not checked` when it cannot read something."""
+    try:
+        yield from findings
+    except Unreadable as error:
+        yield check.not_checked(str(error))
 
 
 def explain(error: ApiError, action: str) -> str:

@@ -90,7 +90,7 @@ class Report:
                 self._add(found)
         kubernetes = survey.api.json("GET", "/version")["gitVersion"]
         self._documents["versions",] = {"triad": VERSION, "kubernetes": kubernetes, "operators": operators}
-        self._documents["doctor",] = as_data(run_checks(survey, jobs=False))
+        self._documents["doctor",] = without_quoted_output(as_data(run_checks(survey, jobs=False)))
 
     def _namespace(self, namespace: Namespace) -> None:
         with_logs = self._learn_secrets(namespace.name)

@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from common.cli.clusters import is_ready
+from common.cli.clusters import MEMBER_LABEL, is_ready
 from common.cli.status.values import mappings, seconds, value
 
 if TYPE_CHECKING:
@@ -73,7 +73,7 @@ def edit_time(resource: Object) -> str:
 
 def is_member(pod: Object) -> bool:
     """Whether a pod belongs to a StatefulSet, as opposed to a Job."""
-    return "statefulset.kubernetes.io/pod-name" in pod["metadata"].get("labels", {})
+    return MEMBER_LABEL in pod["metadata"].get("labels", {})
 
 
 def claim_names(pod: Object) -> list[str]:

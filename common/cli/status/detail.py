@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 from common.cli.clusters import Cluster, is_ready
 from common.cli.errors import CommandError
 from common.cli.status.causes import claim_names, pod_status
+from common.cli.status.crashes import find_crashes
 from common.cli.status.facts import Facts, known, status_module
 from common.cli.status.overview import Data, Reader, Workload, summarize
 from common.cli.status.values import mappings, value
@@ -79,7 +80,7 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
         "liveDataProblem": live.problem,
     }
     return {
-        **summarize(cluster, None if listed is None else workload, snapshots.result()),
+        **summarize(cluster, None if listed is None else workload, snapshots.result(), find_crashes(pods, api.now())),
         **known(details),
         "members": list(map(known, members)),
         "forbidden": sorted(reader.forbidden),

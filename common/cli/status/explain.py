@@ -12,6 +12,7 @@ from common.cli.clusters import Cluster, find_cluster, is_ready, list_clusters, 
 from common.cli.errors import CommandError
 from common.cli.status import causes
 from common.cli.status.causes import Cause, Events, event_time, is_member
+from common.cli.status.crashes import find_crashes
 from common.cli.status.facts import known, status_module
 from common.cli.status.overview import Data, Reader
 from common.cli.status.state import (
@@ -63,7 +64,8 @@ def explain(api: Api, resource: Cluster) -> Data:
     reader, is_run = Reader(api, resource.namespace), _is_run(resource)
     members = reader.members(resource)
     ready_pods = None if members is None else sum(map(is_ready, members))
-    state = run_state(resource) if is_run else cluster_state(resource, ready_pods)
+    crashes = find_crashes(members or (), api.now())
+    state = run_state(resource) if is_run else crashes.applied_to(cluster_state(resource, ready_pods))
     events = Events(reader.list_(CORE_EVENT) or () if state.blockers else ())
     blockers = [blocker_data(resource, finding, events) for finding in state.blockers]
     found: list[Cause] = []
@@ -82,7 +84,7 @@ def explain(api: Api, resource: Cluster) -> Data:
         "settled": state.settled,
         "blockers": blockers,
         "causes": _grouped(found),
-        "warnings": [_explained(resource, finding) for finding in _notable_warnings(resource, state)],
+        "warnings": [_explained(resource, w) for w in (*crashes.warnings, *_notable_warnings(resource, state))],
         "forbidden": sorted(set(reader.forbidden)),
     }
 

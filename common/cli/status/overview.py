@@ -8,18 +8,21 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from common.cli.applications import applications
-from common.cli.clusters import Cluster, list_clusters, member_pods
+from common.cli.clusters import MEMBER_LABEL, Cluster, list_clusters, member_pods, members_among
+from common.cli.status.crashes import Crashes, find_crashes
 from common.cli.status.facts import status_module
 from common.cli.status.state import Finding, cluster_state, conditions, warnings
 from common.cli.status.values import mappings, seconds, value
 from common.control.verdict import OPERATIONS
 from common.kube.errors import Forbidden
 from common.kube.resource import POD, STATEFUL_SET, Resource
+from common.workload.names import INSTANCE
 
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
 
 Data = dict[str, Any]
+_NO_CRASHES = Crashes()
 
 
 class Workload(NamedTuple):
@@ -58,8 +61,9 @@ def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
     """Return a summary of each cluster of a namespace or of all, and the types that the user may not list."""
     reader = Reader(api, namespace)
     with ThreadPoolExecutor() as pool:
-        # StatefulSets count their ready pods without an operator, and are far fewer than the pods.
+        # StatefulSets count their ready pods without an operator. Only the pods show a crash loop.
         stateful_sets = pool.submit(reader.list_, STATEFUL_SET)
+        pods = pool.submit(reader.list_, POD, f"{INSTANCE},{MEMBER_LABEL}")
         snapshots = {a.package: pool.submit(reader.list_, a.snapshot) for a in applications() if a.has_backups}
         listing = list_clusters(api, namespace, reference)
     workloads = _workloads_by_owner(stateful_sets.result() or ())
@@ -68,11 +72,15 @@ def overview(api: Api, namespace: str | None, reference: str = "") -> Data:
         field = application.cluster_field
         for run in snapshots[application.package].result() or ():
             by_cluster[application.package, run["metadata"]["namespace"], value(run, str, "spec", field)].append(run)
+    by_instance: dict[tuple[str, str], list[Object]] = defaultdict(list)
+    for pod in pods.result() or ():
+        by_instance[pod["metadata"]["namespace"], pod["metadata"]["labels"][INSTANCE]].append(pod)
     items = [
         summarize(
             cluster,
             None if stateful_sets.result() is None else workloads[cluster.object["metadata"]["uid"]],
             by_cluster.get((cluster.application.package, cluster.namespace, cluster.name), ()),
+            find_crashes(members_among(by_instance[cluster.namespace, cluster.name], cluster), api.now()),
         )
         for cluster in listing.clusters
     ]
@@ -89,13 +97,16 @@ def _workloads_by_owner(stateful_sets: Iterable[Object]) -> dict[str, Workload]:
     return workloads
 
 
-def summarize(cluster: Cluster, workload: Workload | None, snapshots: Sequence[Object]) -> Data:
+def summarize(
+    cluster: Cluster, workload: Workload | None, snapshots: Sequence[Object], crashes: Crashes = _NO_CRASHES
+) -> Data:
     """Return the line of a cluster as data. `snapshots` are the snapshot resources that name it."""
-    module, state = status_module(cluster), cluster_state(cluster, None if workload is None else workload.ready)
+    module = status_module(cluster)
+    state = crashes.applied_to(cluster_state(cluster, None if workload is None else workload.ready))
     summary = module.summary(cluster)
     backed_up = cluster.kind.resource.kind in module.BACKUP_KINDS
     own = snapshots if backed_up else ()
-    found = [*warnings(cluster, state), *_schedule_warnings(cluster, own)]
+    found = [*crashes.warnings, *warnings(cluster, state), *schedule_warnings(cluster, own)]
     return {
         "namespace": cluster.namespace,
         "name": cluster.name,
@@ -151,7 +162,7 @@ def _last_backup(cluster: Cluster, snapshots: Sequence[Object]) -> str | None:
     return max(filter(seconds, times), key=seconds, default=None)
 
 
-def _schedule_warnings(cluster: Cluster, snapshots: Sequence[Object]) -> Iterable[Finding]:
+def schedule_warnings(cluster: Cluster, snapshots: Sequence[Object]) -> Iterable[Finding]:
     """Report the failing schedules that are resources of their own."""
     for run in snapshots:
         if value(run, str, "spec", "schedule"):

@@ -91,7 +91,7 @@ def why_lines(data: Data, now: float) -> list[Line]:
     for cause in data["causes"]:
         lines += _section("Cause: ", cause, {"Objects": ", ".join(cause["objects"]), "Remedy": cause.get("remedy")})
     for warning in data["warnings"]:
-        lines += _section("Warning: ", warning, {"Remedy": _for_resource(warning.get("remedy", ""), data)})
+        lines += _section("Warning: ", warning, {"Remedy": for_resource(warning.get("remedy", ""), data)})
     return lines
 
 
@@ -227,14 +227,14 @@ def _argument(data: Data) -> str:
     return f"-n {data['namespace']} {data['reference']}"
 
 
-def _for_resource(remedy: str, data: Data) -> str:
+def for_resource(remedy: str, data: Data) -> str:
     """Complete a command that a general remedy names."""
     return re.sub(r"`triad (resume|restart|status)`", lambda found: f"`triad {found[1]} {_argument(data)}`", remedy)
 
 
 def _remedy(blocker: Data, data: Data) -> str:
     if "remedy" in blocker or "meaning" not in blocker:
-        return _for_resource(blocker.get("remedy", ""), data)
+        return for_resource(blocker.get("remedy", ""), data)
     if data["causes"]:
         return "If it lasts, fix the cause below."
     return "Wait. The operator continues by itself when it can." if data["state"] == "Progressing" else ""

@@ -24,8 +24,11 @@ _KEY, _VALUE = re.compile(LABEL_KEY), re.compile(LABEL_VALUE)
 
 def namespaces(spec: NamespaceSelector, own: str, context: PrometheusContext) -> list[str]:
     """Return the namespaces in which to discover targets. An empty list means all namespaces."""
-    if context.spec.ignore_namespace_selectors:
-        return [own]
+    return [own] if context.spec.ignore_namespace_selectors else requested_namespaces(spec, own)
+
+
+def requested_namespaces(spec: NamespaceSelector, own: str) -> list[str]:
+    """Return the namespaces that a monitor asks for. An empty list means all namespaces."""
     if spec.any:
         return []
     return list(spec.match_names) or [own]

@@ -68,6 +68,8 @@ def test_doctor_names_each_fault_and_passes_once_they_are_fixed(triad, cluster, 
     assert f"failed: Pod noimage-0 cannot pull {image}" in found["Images"]
     assert "warning: Pull Secret login of Pod noimage-0" in found["Images"]
     assert f"ServiceAccount {namespace}/prometheus may not list/watch pods in" in found["Discovery RBAC"]
+    assert "ok: etcd/noclass" not in found["Health"] and "etcd/noclass is" in found["Health"]
+    assert found["Monitoring"].startswith("not checked")
     first, second, third = found["Buckets"].splitlines()
     assert first.startswith(f"ok: etcd/db can list s3://{bucket.name}/{namespace}/db")
     assert second.startswith("failed") and f"{bucket.name}/key" in second and "not-the-key" not in second
@@ -90,6 +92,7 @@ def test_doctor_names_each_fault_and_passes_once_they_are_fixed(triad, cluster, 
     cluster.patch(V1, "EtcdCluster", namespace, "db", {"spec": {"snapshots": [good]}})
     assert results(triad, "metrics", code=0)["Discovery RBAC"] == "ok: prometheus/metrics may discover its targets\n"
     fixed = results(triad, "db", code=0)
+    assert "etcd/db is" in fixed["Health"]
     assert fixed["Buckets"].startswith("ok") and fixed["Images"] == "ok: 2 images pulled\n"
 
 

@@ -1,0 +1,64 @@
+"""Renders the verdict of `triad status` and `triad why` on each cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from common.cli.clusters import Cluster
+from common.cli.doctor.findings import Check, Finding, some
+from common.cli.doctor.survey import Namespace, Unreadable
+from common.cli.status.facts import status_module
+from common.cli.status.overview import Data, schedule_warnings
+from common.cli.status.render import for_resource
+from common.cli.status.values import value
+from common.kube.resource import POD
+
+HEALTH = Check("Health")
+_AS_REQUESTED = ("Ready", "Hibernated", "Standby")
+_BROKEN = ("Degraded", "Unavailable", "Rejected")
+
+
+def check_health(namespace: Namespace) -> Iterator[Finding]:
+    """Report the state and the warnings of each cluster."""
+    for cluster in namespace.clusters:
+        try:
+            yield from judge_verdict(namespace.survey.verdict(cluster))
+            yield from _check_schedules(namespace, cluster)
+        except Unreadable as error:
+            yield HEALTH.not_checked(f"{cluster}: {error}")
+
+
+def judge_verdict(verdict: Data) -> Iterator[Finding]:
+    """Turn the data of `triad why` into findings."""
+    reference = verdict["reference"]
+    state = verdict["state"]
+    headline = f"{reference} is {state}"
+    blockers = [] if state in _AS_REQUESTED else verdict["blockers"]
+    if problems := [*blockers[:1], *verdict["causes"][:1]]:
+        report = HEALTH.failed if state in _BROKEN and not verdict["settled"] else HEALTH.warning
+        yield report(f"{headline}: {'; '.join(map(_described, problems))}", _remedy(problems, verdict, "why"))
+    elif POD.qualified_name in verdict["forbidden"]:
+        yield HEALTH.not_checked(f"{headline} by its status, but you may not list {some(verdict['forbidden'])}")
+    else:
+        yield HEALTH.ok(headline)
+    for warning in verdict["warnings"]:
+        yield HEALTH.warning(f"{reference}: {_described(warning)}", _remedy([warning], verdict, "status"))
+
+
+def _check_schedules(namespace: Namespace, cluster: Cluster) -> Iterator[Finding]:
+    if cluster.kind.resource.kind not in status_module(cluster).BACKUP_KINDS:
+        return
+    for snapshot in namespace.all(cluster.application.snapshot):
+        if value(snapshot, str, "spec", cluster.application.cluster_field) == cluster.name:
+            remedy = f"Run `triad why snapshot/{snapshot['metadata']['name']}`."
+            for warning in schedule_warnings(cluster, [snapshot]):
+                yield HEALTH.warning(f"{cluster}: {warning.reason}: {warning.message}", remedy)
+
+
+def _described(problem: Data) -> str:
+    return ": ".join(filter(None, (problem.get("reason"), problem.get("message"))))
+
+
+def _remedy(problems: list[Data], verdict: Data, command: str) -> str:
+    remedies = (for_resource(problem["remedy"], verdict) for problem in problems if "remedy" in problem)
+    return " ".join((*remedies, f"For details, run `triad {command} {verdict['reference']}`."))

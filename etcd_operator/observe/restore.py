@@ -8,8 +8,8 @@ import msgspec
 
 from common.control.condition import epoch
 from common.control.failures import FAILED
+from common.control.metadata.manifests import built_hash
 from common.control.one_shot import RUN, is_tool_managed, may_run
-from common.kube.compare import APPLIED_HASH
 from common.sdk import CONFIG_MAP, CustomResource, Destination, Job, Key, Pod, RawObject, StatefulSet, World
 from common.snapshot.arguments import default_destination
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
@@ -245,7 +245,7 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
     return ObservedRestoreJob(
         name=job.metadata.name,
         uid=job.metadata.uid,
-        applied=job.metadata.annotations.get(APPLIED_HASH, ""),
+        applied=built_hash(job.metadata),
         id=labels.get(RESTORE_ID_LABEL, ""),
         part=labels.get(RESTORE_PART_LABEL, ""),
         pod=labels.get(RESTORE_MEMBER_LABEL, ""),

@@ -44,6 +44,7 @@ from es_operator.rules import (
     takeover,
     tls,
     upgrade,
+    user_revocation,
     validation,
     volume_move,
     voting,
@@ -65,6 +66,7 @@ INDEPENDENT_RULES = (
     storage.delete_drained_pvcs,
     auth.load_users,
     move_progress.report_move,
+    user_revocation.invalidate_credentials,
 )
 """Rules that neither wait for nor block any other. Their steps come last, so that a volume expansion that a quota keeps
 rejecting cannot prevent a node from being replaced.
@@ -107,6 +109,10 @@ REMEDIATION_RULES = (
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one cluster, or raise Refused if manual action is required."""
+    return user_revocation.with_user_problems(observed, _plan_with_status(observed))
+
+
+def _plan_with_status(observed: Observation) -> Plan:
     if (plan := _plan_without_rules(observed)) is not None:
         return _with_search(observed, plan)
     gate = cluster_gate(observed)

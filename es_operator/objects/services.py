@@ -52,11 +52,13 @@ def verifiable_host(observed: Observation) -> str | None:
     """Return a name of a client Service that is in the HTTP certificate. A user's certificate may have none."""
     if not observed.tls.config.http:
         return observed.layout.http_service
-    extra = (s.name for s in observed.hub.extra_services if _has_http_port(s))
-    names = (
-        n for service in (observed.layout.http_service, *extra) for n in dns_names(service, observed.key.namespace)
-    )
+    names = (name for service in client_services(observed) for name in dns_names(service, observed.key.namespace))
     return next((name for name in names if matches_hostname(name, observed.tls.http_names)), None)
+
+
+def client_services(observed: Observation) -> list[str]:
+    """Return the names of the Services that serve HTTP on the standard port."""
+    return [observed.layout.http_service, *(s.name for s in observed.hub.extra_services if _has_http_port(s))]
 
 
 def _has_http_port(service: ExtraService) -> bool:

@@ -8,6 +8,7 @@ from common.certificates.spec import dns_names, matches_hostname
 from common.kube.json_types import JsonMapping
 from common.sdk import Reason
 from common.workload.pod_template import as_mappings
+from es_operator.objects.services import client_services
 from es_operator.observation.cluster import Observation
 
 NAMESPACE_LABEL = "kubernetes.io/metadata.name"
@@ -16,7 +17,7 @@ NAMESPACE_LABEL = "kubernetes.io/metadata.name"
 def certified_host(observed: Observation, namespace: str, certified: Sequence[str]) -> str | None:
     """Return a name of a client Service that resolves in this namespace and is among the certificate's names."""
     candidates = []
-    for service in (observed.layout.http_service,):
+    for service in client_services(observed):
         short, with_namespace, *qualified = dns_names(service, observed.key.namespace)
         candidates += [*qualified, with_namespace]
         if namespace == observed.key.namespace:

@@ -9,7 +9,6 @@ from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Forecast, Re
 from common.control.storage import GrowClaim
 from common.sdk import POD, PVC, Call, Reason, format_names
 from es_operator.cli.forecast.start import Start
-from es_operator.cli.forecast.users import revocation_messages
 from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node
@@ -53,8 +52,6 @@ class Effects:
                 self.add_message("The nodes load the new certificates without a restart.")
             case calls.WriteUsers() if observed.auth.current_digest:
                 self.add_message("Users, roles and passwords are updated without a restart.")
-                for message in revocation_messages(observed.auth.resources):
-                    self.add_message(message)
             case calls.AskForRestore():
                 self.add_message("The new cluster is restored from the snapshot in spec.restoreFrom.")
             case calls.MigrateFeatures():

@@ -1,13 +1,10 @@
-"""Predicts which access an edit of an ElasticsearchUser, or of its cluster, revokes."""
+"""Predicts which access an edit of an ElasticsearchUser revokes."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from common.cli.preview.forecast import Forecast
-from common.sdk import CustomResource, format_names
+from common.sdk import CustomResource
 from es_operator.api.v1_user import ElasticsearchUserSpec
-from es_operator.observation.users import UserResources
 from es_operator.rules.user_policy import first_excess
 
 _User = CustomResource[ElasticsearchUserSpec]
@@ -18,9 +15,3 @@ def predict_user(before: _User | None, after: _User) -> Forecast:
     if before is None or before.spec is None or not first_excess(before.spec.permissions, after.spec.permissions):
         return Forecast()
     return Forecast(messages=("The user loses permissions, so its API keys and tokens are invalidated.",))
-
-
-def revocation_messages(users: UserResources) -> Iterator[str]:
-    """Name the accounts that a cluster deletes."""
-    if deleted := sorted(users.ledger.accounts.keys() - users.desired.keys()):
-        yield f"The access of {format_names(deleted)} is revoked, including API keys and tokens."

@@ -92,6 +92,7 @@
     RequestFailed: The API server or an admission webhook answers with an error. | Check the one that the message names.
       The operator retries.
     StepFailed: A step keeps failing, or its precondition stays unmet. | Check the pods and their logs.
+    ResponseTooLarge: A pod sends more than the operator reads. | See [Response sizes](../limits.md#response-sizes).
     ReconcileError: Reconciliation keeps failing before or after its steps. | Read the operator's log.
 - title: Routine operations
   entries:

@@ -19,6 +19,7 @@ from common.control.condition import merge_conditions
 from common.control.failures import DENIALS
 from common.control.plan import Condition, Reason
 from common.kube.json_types import JsonDict
+from common.limits.compression import decompress
 from common.resources.decode import decode_spec
 from common.resources.fields import doc
 from common.resources.kind import CustomResource, Kind, SpecT
@@ -27,6 +28,7 @@ from common.workload.manifests import decode_or_none
 FIELD = "lastAcceptedSpec"
 ANNOTATION = "triad.dev/last-accepted-spec"
 CONDITION = "SpecRecorded"
+MAX_SPEC_BYTES = 4 << 20  # the API server accepts no request over 3 MiB
 MAX_ENCODED_BYTES = 96 * 1024  # all annotations of an object share 256 KiB
 
 LastAcceptedSpec = Annotated[
@@ -164,7 +166,7 @@ def _digest(encoded: str) -> str:
 
 def _decompressed(encoded: str) -> bytes:
     try:
-        return zlib.decompress(base64.b64decode(encoded))
+        return decompress(base64.b64decode(encoded), MAX_SPEC_BYTES)
     except (ValueError, zlib.error):
         return b""
 

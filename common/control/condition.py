@@ -8,6 +8,8 @@ from datetime import UTC, datetime
 from common.control.plan import Condition
 from common.kube.json_types import JsonDict
 
+MAX_STORED_MESSAGE_LENGTH = 32768  # as in metav1.Condition; a message may quote a pod
+
 
 def timestamp(seconds: float) -> str:
     """Format a time as the API server does: RFC 3339 in UTC, with whole seconds."""
@@ -33,6 +35,7 @@ def merge_conditions(
         kept = old.get("status") == condition.status
         since = (old.get("lastTransitionTime") if kept else None) or timestamp(now)
         stored = {name: getattr(condition, name) for name in ("type", "status", "reason", "message")}
+        stored["message"] = condition.message[:MAX_STORED_MESSAGE_LENGTH]
         result.append({**stored, "lastTransitionTime": since, "observedGeneration": generation})
     return result
 

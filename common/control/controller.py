@@ -30,6 +30,7 @@ from common.kube.apply import Applier
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken
 from common.kube.resource import STATEFUL_SET
+from common.limits.memory import memory_account
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 
@@ -163,7 +164,8 @@ class Controller:
         outdated_pods = await self._protector.protect(key, resource)
         if (due := await self._pod_creation.check(key, resource)) is not None:
             self.queue.add_after(key, due)
-        plan = with_outdated_pods(await self._compute_plan(key, resource, slot), outdated_pods)
+        with memory_account(key.namespace):
+            plan = with_outdated_pods(await self._compute_plan(key, resource, slot), outdated_pods)
         await self._releaser.release(key, resource, plan.steps)
         steps = needed_steps(plan.steps, self._applier)
         if await self._bookkeeper.rejects(key, resource, plan, steps):
@@ -271,7 +273,8 @@ class Controller:
                         await slot.aclose()
                     await self._confirm(resource)
                 try:
-                    executed = await self._executor.execute(key, group)
+                    with memory_account(key.namespace):
+                        executed = await self._executor.execute(key, group)
                 except (Forbidden, Invalid, NameTaken) as error:
                     if not applies or group[0].alone or group[0].lane:
                         raise

@@ -83,6 +83,7 @@ class EventRecorder:
         self._recent.move_to_end(identity)
         while len(self._recent) > MAX_RECENT_EVENTS:
             self._recent.popitem(last=False)
+        note = note[: MAX_NOTE_BYTES + 1]  # it may quote a pod, and wait for long
         self._pending.append((about.kind.resource, about.metadata, level, reason, action, note, time.time()))
         self._writers = [writer for writer in self._writers if not writer.done()]
         if len(self._writers) < MAX_CONCURRENT_WRITES:

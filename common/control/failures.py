@@ -9,6 +9,7 @@ import msgspec
 from common.control.plan import Call, Condition, Plan, Reason, Step, Tolerated, with_rejection
 from common.control.remedies import WEBHOOK_FAILED, remedy_for
 from common.kube.errors import NOT_YET_KNOWN, ApiError, Conflict, Forbidden, Invalid, NameTaken
+from common.limits.errors import RESPONSE_TOO_LARGE, ResponseTooLarge
 
 FAILED, INCOMPLETE = "ReconcileFailed", "RecordsIncomplete"
 CONDITIONS = frozenset({FAILED, INCOMPLETE})
@@ -39,6 +40,9 @@ def failure_of(error: BaseException, step: Step | None = None) -> Failure:
     """Describe the error of a step, or of another part of a reconcile."""
     if isinstance(error, Tolerated) and error.__cause__ is not None:
         return tolerated(error.__cause__)
+    if isinstance(error, ResponseTooLarge):
+        remedy = "Check which program answers there. If it is the application, reduce what the response lists."
+        return Failure(RESPONSE_TOO_LARGE, str(error), remedy, transient=True)
     if isinstance(error, NameTaken):
         return Failure(NAME_TAKEN, error.message, denied=True)
     if isinstance(error, Conflict) and step is not None and not error.request:

@@ -23,6 +23,7 @@ from common.kube.client import Client
 from common.kube.config import load_client_config, operator_namespace
 from common.kube.errors import ApiError, Forbidden
 from common.kube.kubeconfig import ConfigError
+from common.limits.errors import ResponseTooLarge
 
 SYNC_TIMEOUT_SECONDS = 30.0  # an informer retries a forbidden list indefinitely
 NO_STEPS = "Nothing to do"
@@ -39,7 +40,7 @@ async def show_why(operator: Operator, options: argparse.Namespace) -> int:
             applier = Applier(client, operator.name, world.stores)
             keys = [k for k in sorted(resource_keys(world, operator.kinds)) if not names or k.name in names]
             plans = {key: await _with_needed_steps(await plan_for(operator, key, world), applier) for key in keys}
-    except (ConfigError, ApiError, OSError, TimeoutError) as error:
+    except (ConfigError, ApiError, OSError, ResponseTooLarge, TimeoutError) as error:
         print_error(operator, "Unreadable", str(error) or type(error).__name__)
         return 1
     if options.output == "text":

@@ -22,6 +22,7 @@ from common.kube.lookup import LookupForbidden
 from common.kube.objects import Object, PersistentVolumeClaim, Pod, StatefulSet
 from common.kube.ownership import may_delete
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, STORAGE_CLASS
+from common.limits.errors import ResponseTooLarge
 from common.operations.observe import observe_operations
 from common.replicated import extra_objects, objects, volume_record
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
@@ -221,6 +222,8 @@ async def _probe(app: ReplicatedApplication, member: Member, reachable: Mapping[
         return replace(member, problem=member.problem or "was not probed")
     try:
         return replace(member, facts=await asyncio.wait_for(app.probe(reachable[member.name]), PROBE_TIMEOUT_SECONDS))
+    except ResponseTooLarge:
+        raise  # the member is up, so nothing may fail over
     except Exception as error:  # each client library has its own
         return _with_probe_error(member, f"does not answer: {error_text(error, reachable[member.name])}")
 

@@ -218,3 +218,8 @@ from common.testing.kubernetes.pods import Processes as Processes
 from common.testing.kubernetes.pods import Program as Program
 from common.testing.kubernetes.volumes import Volume as Volume
 from common.workload.pvc import ObservedPVC as ObservedPVC
+
+# isort: split
+# Response limits
+from common.limits.errors import ResponseTooLarge as ResponseTooLarge
+from common.limits.relay import limited_connection as limited_connection

@@ -11,6 +11,7 @@ import msgspec
 from msgspec import Struct
 
 from common.control.condition import epoch, timestamp
+from common.limits.compression import decompress
 from common.snapshot.coverage import WHOLE, Coverage
 from common.snapshot.manifest import Manifest, Owner
 
@@ -19,6 +20,7 @@ LATEST = "latest"
 COMPLETE, PARTIAL, FAILED, CORRUPT = "Complete", "Partial", "Failed", "Corrupt"
 ARCHIVED = "Archived"
 """The state of a snapshot whose manifest is in an offline tier, so that only its key and its time are known."""
+_MAX_LISTING_BYTES = 256 << 20
 _LINE_PREFIX = b"listing: "
 _LINE_BYTES = 4000  # container runtimes split longer lines, and can put a line of stderr between the parts
 S = TypeVar("S", bound=Struct)
@@ -166,6 +168,6 @@ def from_log(log: bytes, type_: type[S] = Listing) -> S | None:  # type: ignore[
     """Return the listing in a log that also has other lines, or None if any part of it is missing."""
     text = b"".join(line.removeprefix(_LINE_PREFIX) for line in log.splitlines() if line.startswith(_LINE_PREFIX))
     try:
-        return msgspec.json.decode(zlib.decompress(base64.b64decode(text)), type=type_)
+        return msgspec.json.decode(decompress(base64.b64decode(text), _MAX_LISTING_BYTES), type=type_)
     except (ValueError, zlib.error, msgspec.MsgspecError):
         return None

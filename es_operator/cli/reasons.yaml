@@ -18,6 +18,8 @@
     VolumesInUse: Set to `False` when an unused PVC may hold data that the cluster lacks.
     EckDataMigrated: Set to `False` when a new cluster started empty next to the PVCs of an ECK cluster of the same name.
     DisksHaveRoom: Set to `False` when disks are nearly full.
+    Writable: Set to `False` when a cluster-wide block or allocation filters stop writes or new indices.
+    Unrestricted: Set to `False` when a cluster's or an ElasticsearchConfig's spec has a block or an allocation filter.
     MemoryLimited: Set to `False` when a node set has neither a memory limit nor a heap size.
     MemoryMapped: Set to `False` when memory mapping is disabled, which is the default. It is not a warning.
     CertificatesAsAsked: Set to `False` when a certificate is unusable or expires soon.
@@ -125,6 +127,14 @@
       `_cluster/allocation/explain`, or set `number_of_replicas` of the index to 0.
     AllocationDisabled: Shard allocation was disabled manually, which blocks restarts. | Set
       `cluster.routing.allocation.enable` to null.
+    ClusterReadOnly: A cluster-wide block rejects writes and restores. Restarts and drains wait. |
+      [Lift the block](../elasticsearch/configuration.md#blocks-and-allocation-filters).
+    IndexCreationBlocked: OpenSearch rejects new indices. | Raise `storage.size` if the disks are nearly full. Otherwise
+      reset `cluster.blocks.create_index`.
+    AllNodesExcluded: Allocation filters exclude every data node, so new indices get no shards. | Correct the filter
+      that the message names.
+    BlockConfigured: The spec has a block for the cluster or for new indices. | Remove it unless it is intended.
+    AllocationRestricted: The spec has a setting that keeps shards off nodes. | Check that enough data nodes remain.
     ExcludedByHand: A node was manually excluded from allocation. | Remove the exclusion, or make room for its shards
       elsewhere.
     TooFewMasters: The cluster stops if one master-eligible node fails. | Run at least three.
@@ -223,6 +233,7 @@
     ClusterUnreachable: The cluster does not respond. | Run `triad status` for the cluster.
     ItemInvalid: The name of an item cannot be used. | Rename or remove the item.
     ItemRejected: The cluster rejects an item, or its deletion. | Correct what the message names.
+    SettingOverridden: A transient setting takes precedence over the item. | Reset it with the request in the message.
     DependencyFailed: An item names another one that could not be created. | Correct the other item.
     DeletionBlocked: A removed item stays in the cluster, because one that may replace it is not applied. | Correct the
       other item. Give a [renamed template](../elasticsearch/configuration.md#rename-an-index-template) a higher priority.

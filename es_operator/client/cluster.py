@@ -330,12 +330,17 @@ class Client:
 
 
 @asynccontextmanager
-async def connect(addresses: Sequence[str], credentials: Credentials | None) -> AsyncIterator[Client]:
-    """Yield a client for the nodes at these addresses. Without credentials, it uses plain HTTP."""
+async def connect(
+    addresses: Sequence[str], credentials: Credentials | None, *, limited: bool = True
+) -> AsyncIterator[Client]:
+    """Yield a client for the nodes at these addresses. Without credentials, it uses plain HTTP.
+
+    A Job's responses are not `limited`: it has its own pod, and lists every index of every snapshot.
+    """
     # Imported lazily to save 20 MiB and 0.3 s in an operator without a running cluster.
     from elastic_transport import AsyncTransport, NodeConfig
 
-    from es_operator.client.transport import HandshakeRecordingNode, StickyNodeSelector
+    from es_operator.client.transport import HandshakeRecordingNode, LimitedNode, StickyNodeSelector
 
     # The status already reports unreachable nodes, and at debug level this logger prints the password header.
     logging.getLogger("elastic_transport").setLevel(logging.ERROR)
@@ -347,8 +352,9 @@ async def connect(addresses: Sequence[str], credentials: Credentials | None) -> 
         NodeConfig(scheme, host, port, headers=headers, request_timeout=TIMEOUT_SECONDS, ssl_context=trusted)
         for host, port in (endpoint(address, PORT) for address in addresses)
     ]
+    node_class = LimitedNode if limited else HandshakeRecordingNode
     transport = AsyncTransport(
-        nodes, node_class=HandshakeRecordingNode, node_selector_class=StickyNodeSelector, max_retries=RETRIES
+        nodes, node_class=node_class, node_selector_class=StickyNodeSelector, max_retries=RETRIES
     )
     try:
         yield Client(transport, transport.node_pool.all(), addresses)

@@ -1,4 +1,4 @@
-"""Node selection, redirects and failed handshakes. Import this module lazily: it loads elastic_transport."""
+"""Node selection, redirects, failed handshakes and size limits. Import it lazily: it loads elastic_transport."""
 
 from __future__ import annotations
 
@@ -9,6 +9,9 @@ import aiohttp
 from elastic_transport import AiohttpHttpNode, BaseNode, NodeSelector, TransportError
 
 from common.certificates.handshake_error import HandshakeError, find_handshake_error
+from common.limits.http import read_body
+
+MAX_RESPONSE_BYTES = 32 << 20  # a shard takes up to 250 bytes of the shard list
 
 
 class StickyNodeSelector(NodeSelector):
@@ -57,3 +60,17 @@ class HandshakeRecordingNode(NoRedirectNode):
         except TransportError as error:
             self.handshake_error = next(filter(None, map(find_handshake_error, error.errors)), None)
             raise
+
+
+class _LimitedResponse(aiohttp.ClientResponse):
+    async def read(self) -> bytes:
+        return await read_body(self, MAX_RESPONSE_BYTES)
+
+
+class LimitedNode(HandshakeRecordingNode):
+    """Raises ResponseTooLarge, which the transport passes on without marking the node as dead or trying another."""
+
+    def _create_aiohttp_session(self) -> None:
+        super()._create_aiohttp_session()
+        if self.session is not None:
+            self.session._response_class = _LimitedResponse  # the transport takes no arguments for its session

@@ -151,7 +151,8 @@ async def connect_when_ready(
     host: str, timeout: float, server_name: str = ""
 ) -> AsyncIterator[tuple[SnapshotClient, str]]:
     """Wait until the cluster has a master, then yield a client and the cluster UUID. S3 errors get a remedy."""
-    async with connect([host], read_mounted_credentials(SECRETS_DIRECTORY, server_name or host)) as client:
+    credentials = read_mounted_credentials(SECRETS_DIRECTORY, server_name or host)
+    async with connect([host], credentials, limited=False) as client:
         deadline = time.monotonic() + timeout
         while True:
             try:

@@ -13,9 +13,10 @@ from yarl import URL
 from common.certificates.handshake import load_key_pair
 from common.certificates.spec import KeyPair
 from common.kube.address import endpoint, timeout_for
+from common.limits.http import read_body
 from etcd_operator.observation.tls import Credentials
 
-MAX_METRICS_BYTES = 8 << 20
+MAX_METRICS_BYTES = 4 << 20
 """With --metrics=extensive, a member reports less than 1 MB."""
 
 
@@ -29,10 +30,10 @@ class Response(NamedTuple):
 async def http_get(
     address: str, port: int, path: str, *, seconds: float, max_bytes: int, credentials: Credentials | None = None
 ) -> Response | None:
-    """Return None if the request fails, is redirected or exceeds a limit. Credentials with a CA select HTTPS."""
+    """Return None if the request fails or is redirected. Raises ResponseTooLarge. A CA selects HTTPS."""
     host, port = endpoint(address, port)
     secured = credentials if credentials is not None and credentials.authorities else None
-    timeout, body = aiohttp.ClientTimeout(total=timeout_for(address, seconds)), bytearray()
+    timeout = aiohttp.ClientTimeout(total=timeout_for(address, seconds))
     try:
         url = URL.build(scheme="https" if secured else "http", host=host, port=port, path=path)
         tls, name = (_context(secured), secured.server_name) if secured else (True, None)
@@ -42,13 +43,9 @@ async def http_get(
         ):
             if response.status != 200:
                 return None
-            async for chunk in response.content.iter_any():
-                body += chunk
-                if len(body) > max_bytes:
-                    return None
+            return Response(response.headers, await read_body(response, max_bytes))
     except (aiohttp.ClientError, OSError, ValueError):
         return None
-    return Response(response.headers, bytes(body))
 
 
 async def fails_health_check(address: str, port: int, seconds: float, credentials: Credentials | None = None) -> bool:

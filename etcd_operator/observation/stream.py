@@ -20,6 +20,8 @@ class ObservedStreamer(Struct, frozen=True, kw_only=True):
     """Why that pod cannot be created or does not start."""
     report: StreamReport | None = None
     """None if that pod does not run or does not respond."""
+    size_error: str = ""
+    """Which limit its report exceeds."""
 
 
 class ObservedStreams(Struct, frozen=True, kw_only=True):

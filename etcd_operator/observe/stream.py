@@ -10,7 +10,7 @@ import msgspec
 from common.control.condition import epoch
 from common.kube.objects import Deployment
 from common.kube.resource import DEPLOYMENT
-from common.sdk import POD, JsonMapping, Key, Pod, World
+from common.sdk import POD, JsonMapping, Key, Pod, ResponseTooLarge, World
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.snapshot.observe import pod_start_error
 from common.workload.names import APPLICATION
@@ -51,6 +51,8 @@ async def _observe_streamer(key: Key, deployment: Deployment, world: World) -> O
     # `triad plan` has a route, and predicts nothing from a report.
     if pod is not None and pod.ready and not start_error and not world.offline and world.route is None:
         report = await _POLLER.report(pod.metadata.uid, pod.status.pod_ip)
+    if isinstance(report, ResponseTooLarge):
+        return ObservedStreamer(name=meta.name, uid=meta.uid, schedule=schedule, size_error=str(report))
     return ObservedStreamer(name=meta.name, uid=meta.uid, schedule=schedule, start_error=start_error, report=report)
 
 

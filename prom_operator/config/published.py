@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import base64
-import gzip
 import zlib
 
 import msgspec
+
+from common.limits.compression import decompress
+
+MAX_CONFIG_BYTES = 32 << 20
 
 
 def published_text(secret_data: bytes | msgspec.Raw, key: str) -> str:
     """Return a compressed file, given the Secret's data as JSON. It is empty if there is none, or it is unreadable."""
     try:
-        return gzip.decompress(base64.b64decode(msgspec.json.decode(secret_data)[key])).decode()
-    except (ValueError, LookupError, TypeError, OSError, EOFError, zlib.error):
+        return decompress(base64.b64decode(msgspec.json.decode(secret_data)[key]), MAX_CONFIG_BYTES).decode()
+    except (ValueError, LookupError, TypeError, zlib.error):
         return ""

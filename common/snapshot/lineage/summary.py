@@ -12,12 +12,14 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
+from common.limits.compression import decompress
 from common.snapshot.coverage import assemble
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import Branch, Inventory
 from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot, newest_first, select
 
 MAX_SUMMARY_BYTES = 3300
+MAX_UNPACKED_BYTES = 1 << 20
 
 
 def summarize(inventory: Inventory) -> Inventory:
@@ -69,7 +71,7 @@ def _relevant_at(backups: Sequence[StoredSnapshot], branch: Branch) -> float:
 def unpack(text: str) -> Inventory | None:
     """Return the inventory that `pack` has encoded; None if the text is damaged."""
     try:
-        return msgspec.json.decode(zlib.decompress(base64.b85decode(text)), type=Inventory)
+        return msgspec.json.decode(decompress(base64.b85decode(text), MAX_UNPACKED_BYTES), type=Inventory)
     except (ValueError, zlib.error, msgspec.MsgspecError):
         return None
 

@@ -9,6 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.condition import epoch
+from common.limits.errors import RESPONSE_TOO_LARGE
 from common.sdk import Condition, Event, Plan
 from common.snapshot.failure import PERMANENT_REASONS
 from common.snapshot.jobs import stream_name
@@ -72,6 +73,8 @@ def _state(observed: Observation, schedule: EtcdSchedule) -> Condition:
     name, streamer = stream_name(observed.key.name, schedule.name), streams.streamer(schedule.name)
     if streamer is not None and streamer.report is not None:
         return _reported_state(streamer.report)
+    if streamer is not None and streamer.size_error:
+        return _is("False", RESPONSE_TOO_LARGE, f"{streamer.size_error}; check the image of Deployment {name}")
     waited = bool(streams.unknown_since) and observed.now - streams.unknown_since > STUCK_SECONDS
     if not waited and streams.previous_reason not in (_DOES_NOT_START, _NOT_RESPONDING):
         return _is("Unknown", "StreamerStarting", f"waiting for a report from Deployment {name}")

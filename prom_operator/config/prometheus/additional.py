@@ -135,7 +135,7 @@ def additional_scrape_configs(
 def _published_job(name: str, config: str) -> list[JsonDict]:
     """Parse only the one entry, because the whole file can have megabytes."""
     line = re.compile(rf"^(?:- |  )job_name: {re.escape(scalar(name))}$", re.MULTILINE)
-    entries = (entry for entry in re.findall(r"^- .*\n(?:  .*\n)*", config, re.MULTILINE) if line.search(entry))
+    entries = (found[0] for found in re.finditer(r"^- .*\n(?:  .*\n)*+", config, re.MULTILINE) if line.search(found[0]))
     try:
         return load_entries(next(entries, ""), "")
     except ConfigError:

@@ -11,14 +11,15 @@ from typing import NamedTuple
 
 import aiohttp
 
-from common.sdk import JsonDict, StatefulSet
+from common.limits.http import read_body
+from common.sdk import JsonDict, ResponseTooLarge, StatefulSet
 from common.workload.payload import decode_spec
 from common.workload.pod_template import find_container
 from prom_operator.server.observation.reloads import Reading
 
 CONTAINER = "config-reloader"
 TIMEOUT_SECONDS = 3.0
-MAX_RESPONSE_BYTES = 4 << 20  # a reloader sends about 10 KiB, and Prometheus from 100 KiB
+MAX_RESPONSE_BYTES = 8 << 20  # a reloader sends about 10 KiB, and Prometheus from 100 KiB
 _LOOPBACK = ("localhost", "127.0.0.1", "[::1]")
 _METRICS = (
     b"last_reload_successful",
@@ -57,7 +58,7 @@ def find_listener(stateful_set: StatefulSet, *, tls: bool) -> Listener | None:
 async def read_reloader(address: str, listener: Listener) -> Reading:
     """Return the metrics of the reloader at a pod's IP address, or raise Unreachable."""
     body = await read_metrics(address, listener)
-    samples = dict(_SAMPLE.findall(body))
+    samples = {found[1]: found[2] for found in _SAMPLE.finditer(body) if found[1] in _METRICS}
     if not samples.keys() >= set(_METRICS):
         raise Unreachable(f"no reloader metrics on port {listener.port}")
     succeeded, *counters = (float(samples[name]) for name in _METRICS)
@@ -71,6 +72,8 @@ async def read_metrics(address: str, listener: Listener, path: str = "/metrics")
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             return await _get(f"{first}://{host}{path}") or await _get(f"{second}://{host}{path}")
+    except ResponseTooLarge as error:
+        raise Unreachable(str(error)) from None
     except TimeoutError:
         raise Unreachable(f"no answer on port {listener.port}") from None
     except (aiohttp.ClientError, OSError):
@@ -78,7 +81,7 @@ async def read_metrics(address: str, listener: Listener, path: str = "/metrics")
 
 
 async def _get(url: str) -> bytes:
-    """Return the start of the response, or nothing if the scheme may be wrong."""
+    """Return the response, or nothing if the scheme may be wrong."""
     try:
         async with (
             aiohttp.ClientSession(headers={"Accept-Encoding": "identity"}, auto_decompress=False) as session,
@@ -88,8 +91,6 @@ async def _get(url: str) -> bytes:
                 return b""
             if response.status != 200:
                 raise Unreachable(f"HTTP status {response.status}")
-            return await response.content.readexactly(MAX_RESPONSE_BYTES)
-    except asyncio.IncompleteReadError as shorter:
-        return shorter.partial
+            return await read_body(response, MAX_RESPONSE_BYTES, retained=False)
     except aiohttp.ClientSSLError:
         return b""

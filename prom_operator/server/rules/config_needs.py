@@ -24,7 +24,6 @@ from prom_operator.server.observation.shards import PodVariant, Shard
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.status import COMPLETE
 
-_CONFIG_KEYS = frozenset({"prometheus.yaml.gz", "alertmanager.yaml.gz"})
 _PATH = re.compile(r"""(?<![^\s"'\[,])(?:\.\.)?/[^\s"',\]}]+""")
 _TEMPLATE_ACTION = re.compile(r"""\{\{-?\s*(define|template)\s+\\?"([^"\\]+)""")
 
@@ -33,9 +32,9 @@ def need_for_edit(observed: Workload, before: Plan, after: Plan) -> str:
     """Say what would not work under the last accepted spec, whose plan is `before`, or return an empty string."""
     if skipped := sorted(_errors(before, observed) - _errors(after, observed)):
         return f"{skipped[0]} is valid only with the edit"
-    text = _config_text(before)
+    text = _config_text(before, observed.names.container)
     undefined = _template_names(text, "template") - _template_names(text, "define")
-    if names := sorted(undefined & _template_names(_config_text(after), "define")):
+    if names := sorted(undefined & _template_names(_config_text(after, observed.names.container), "define")):
         return f"the configuration uses the template {names[0]}"
     for old, new in zip(stateful_sets(before)[:1], stateful_sets(after), strict=False):
         return _need_for_inputs(observed, text, old["spec"]["template"], new["spec"]["template"])
@@ -116,13 +115,17 @@ def _files(plan: Plan) -> list[Manifest]:
     return [manifest for manifest in applied if manifest["kind"] in (SECRET.kind, CONFIG_MAP.kind)]
 
 
-def _config_text(plan: Plan) -> str:
-    """Return the contents of the generated Secrets that have a configuration file."""
+def _config_text(plan: Plan, container: str) -> str:
+    """Return the contents of the generated Secrets that have a configuration file.
+
+    Only the file that the operator has compressed is decompressed. The other keys can be copies of the user's.
+    """
+    config_key = f"{container}.yaml.gz"
     texts = []
     for data in (manifest["data"] for manifest in _files(plan) if manifest["kind"] == SECRET.kind):
-        for key, encoded in data.items() if not _CONFIG_KEYS.isdisjoint(data) else ():
+        for key, encoded in data.items() if config_key in data else ():
             content = base64.b64decode(encoded)
-            texts.append(gzip.decompress(content) if key in _CONFIG_KEYS else content)
+            texts.append(gzip.decompress(content) if key == config_key else content)
     return b"\n".join(texts).decode(errors="replace")
 
 

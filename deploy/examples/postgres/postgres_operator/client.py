@@ -6,7 +6,7 @@ from typing import Any
 from psycopg import AsyncConnection
 from psycopg.conninfo import make_conninfo
 
-from common.sdk import Call, Conflict, Connection
+from common.sdk import Call, Conflict, Connection, limited_connection
 from postgres_operator.api import Facts
 from postgres_operator.health import promotion_blocker
 from postgres_operator.rules import Disconnect, Promote
@@ -49,7 +49,10 @@ def conninfo(to: Connection) -> str:
 
 async def query(to: Connection, statement: str) -> tuple[Any, ...]:
     """Return the first row. A pod's address can pass to another member, so the server's name is checked first."""
-    async with await AsyncConnection.connect(conninfo(to), autocommit=True) as session:
+    async with (
+        limited_connection(to.address, to.port) as (address, port),  # libpq reads a result of any size
+        await AsyncConnection.connect(conninfo(to), hostaddr=address, port=port, autocommit=True) as session,
+    ):
         if await (await session.execute("SHOW cluster_name")).fetchone() != (to.member,):
             raise ConnectionError(f"{to.address} is no longer the address of {to.member}")
         return await (await session.execute(statement)).fetchone() or ()

@@ -36,3 +36,8 @@ def test_a_new_reason_is_a_change_but_a_new_message_is_not():
     assert changed_conditions(first, [Condition("Available", "True", "Ready", "3 of 3 members, revision 7")]) == []
     recovered = Condition("Available", "True", "Recovered")
     assert changed_conditions(first, [recovered]) == [recovered]
+
+
+def test_message_that_quotes_a_huge_response_is_cut():
+    (stored,) = merge_conditions([], [Condition("Degraded", "True", "Red", "x" * 100_000)], NOON, 1)
+    assert len(stored["message"]) == 32768

@@ -10,6 +10,7 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
+from common.sdk import ResponseTooLarge
 from etcd_operator.observation.stream_report import StreamGap
 from etcd_operator.observe import stream_poller
 from etcd_operator.observe.stream_poller import MAX_REPORT_BYTES, StreamerPoller, fetch_report
@@ -42,13 +43,18 @@ async def serving(body: bytes, status: int = 200):
         (b"{}", 503),
         (b'{"reason": "not a reason"}', 200),
         (msgspec.json.encode(report(last_gap=StreamGap(time="soon", message=""))), 200),
-        (b" " * MAX_REPORT_BYTES + b"{}", 200),
     ],
-    ids=["html", "error", "reason", "time", "size"],
+    ids=["html", "error", "reason", "time"],
 )
 async def test_an_invalid_answer_is_no_report(body, status):
     async with serving(body, status) as (port, _, _):
         assert await fetch_report(HOST, port) is None
+
+
+async def test_an_oversized_answer_is_neither_a_report_nor_silence(monkeypatch):
+    monkeypatch.setattr(stream_poller, "WAIT_SECONDS", 3600)
+    async with serving(b" " * MAX_REPORT_BYTES + b"{}", 200) as (port, _, _):
+        assert isinstance(await StreamerPoller(port).report("uid", HOST), ResponseTooLarge)
 
 
 async def test_a_request_that_hangs_is_not_awaited_or_repeated(monkeypatch):

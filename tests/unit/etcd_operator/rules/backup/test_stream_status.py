@@ -163,3 +163,8 @@ def test_a_warning_is_one_event(fields, reason):
     first = plan(report(**fields), plan(report()))
     assert [(event.level, event.reason) for event in first.events] == [("Warning", reason)]
     assert plan(report(**fields), plan(None, first) if "last_gap" in fields else first).events == ()
+
+
+def test_an_oversized_report_is_named_at_once():
+    oversized = streamer(report=None, size_error="The response exceeds the limit")
+    assert state(plan(None, streamers=(oversized,))) == ("False", "ResponseTooLarge")

@@ -149,7 +149,7 @@ def _plan_without_rules(observed: Observation) -> Plan | None:
         records = node_shutdown.delete_records_despite_invalid_spec(observed)
         renewal = tls.renew_despite_invalid_spec(observed)
         plan = status.with_health(observed, refused_with_steps(refused, health_poll, allocation, records, renewal))
-        return hibernation.with_stopped_state(observed, plan)
+        return hibernation.with_stopped_state(observed, tls.with_certificate_status(observed, plan))
     return None
 
 
@@ -275,6 +275,7 @@ def _with_status(observed: Observation, gate: Gate, plan: Plan) -> Plan:
         metrics={**status.backup_metrics(observed), **storage.volume_metrics(observed), **ignored_data},
         annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
     )
+    reported = tls.with_certificate_status(observed, reported)
     reported = with_copy_status(reported, observed.snapshots)
     reported = with_gate(rebalancing.with_rebalancing(observed, reported, gate), gate)
     return with_operations(reported, observed.operations, observed.now, gate.deferred)

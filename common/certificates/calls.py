@@ -24,11 +24,26 @@ class RotateAuthority(TlsCall, frozen=True):
     request: str
 
 
+class ScheduleOverlap(TlsCall, frozen=True):
+    """Record how long the previous CA stays in use, for a rotation that started without that record."""
+
+    secret: str
+
+
+class CompleteRotation(TlsCall, frozen=True):
+    """Record that every pod trusts the newest CA, which then signs the certificates of clients."""
+
+    secret: str
+    key_id: str
+
+
 class DropAuthority(TlsCall, frozen=True):
-    """Remove the previous CA from the trust bundle."""
+    """Remove previous CAs from the trust bundle, and delete their keys."""
 
     secret: str
     keep_key_id: str
+    keep_previous: tuple[str, ...] = ()
+    """Key IDs of the previous CAs whose overlap continues."""
 
 
 class Certify(TlsCall, frozen=True):
@@ -40,6 +55,8 @@ class Certify(TlsCall, frozen=True):
     """Fingerprints of the certificates to replace; an empty string for one that does not exist yet."""
     by_newest: bool = True
     """Whether the newest CA signs. The previous CA signs until every pod trusts the newest."""
+    signer: str = ""
+    """Key ID of the CA that signs; empty if the same plan creates the CA."""
 
 
 class Trust(TlsCall, frozen=True):

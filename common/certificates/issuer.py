@@ -7,14 +7,34 @@ step can be retried.
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
-from common.certificates import secret_annotations
-from common.certificates.calls import Certify, DropAuthority, MakeAuthority, RotateAuthority, TlsCall, Trust
+from msgspec.structs import replace
+
+from common.certificates import overlap, secret_annotations
+from common.certificates.calls import (
+    Certify,
+    CompleteRotation,
+    DropAuthority,
+    MakeAuthority,
+    RotateAuthority,
+    ScheduleOverlap,
+    TlsCall,
+    Trust,
+)
 from common.certificates.generate import generate_ca, issue_certificate
-from common.certificates.parse import merge_bundles, parse_certificate, parse_chain
+from common.certificates.observation import ObservedCA, PreviousCA
+from common.certificates.parse import (
+    as_pem,
+    as_pkcs8,
+    filter_bundle,
+    load_certificates,
+    merge_bundles,
+    parse_certificate,
+    parse_chain,
+)
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
-from common.certificates.signers import PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY
+from common.certificates.signers import PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY, issuing_key_id, key_pairs
 from common.certificates.spec import DesiredCertificates, KeyPair
 from common.control.key import Key
 from common.control.operator import World
@@ -54,12 +74,17 @@ class Issuer:
                 await self._create_ca(call)
             case RotateAuthority():
                 await self._rotate(call)
+            case ScheduleOverlap():
+                await self._schedule_overlap()
+            case CompleteRotation():
+                await self._complete_rotation(call)
             case DropAuthority():
                 await self._remove_previous_ca(call)
             case Certify():
                 ca = (None if any(call.instead_of) else self._created_ca()) or await self._read_ca()
+                signer = _signer(ca, call, self._world.now)
                 leaves = zip(call.secrets, call.parts, call.instead_of, strict=True)
-                await asyncio.gather(*(self._issue(ca, call.by_newest, *leaf) for leaf in leaves))
+                await asyncio.gather(*(self._issue(ca, signer, *leaf) for leaf in leaves))
             case Trust():
                 ca = await self._read_ca()
                 await asyncio.gather(*(self._update_trust(ca, name) for name in call.secrets))
@@ -77,7 +102,14 @@ class Issuer:
         )
         trusted = [s.data[CA_BUNDLE] for s in leaves if s is not None and s.data.get(CA_BUNDLE)]
         pair = await asyncio.to_thread(generate_ca, self._desired.common_name, self._world.now)
-        await self._write_ca(call.secret, None, pair, [*trusted, pair.certificate], call.trust, "")
+        bundle = merge_bundles([*trusted, pair.certificate])
+        annotations = self._resource.metadata.annotations
+        request = annotations.get(secret_annotations.ROTATE_CA, "")
+        state = self._with_schedules(_describe(pair, bundle, call.trust, request), {})
+        # Nobody asked to cut off the clients of a deleted CA.
+        has_clients = any(previous.serves_until for previous in state.previous)
+        spent = overlap.spent_removal(annotations, "" if has_clients else request)
+        await self._write_ca(None, [pair], bundle, replace(state, spent_removal=spent))
 
     async def _restore_annotations(self, present: Secret, call: MakeAuthority) -> None:
         """Handle an existing CA Secret that was cached after the plan was made, or whose annotations were removed."""
@@ -85,47 +117,104 @@ class Issuer:
         if owner is not None and owner.uid != self._resource.metadata.uid:
             raise _conflict(call.secret)  # it belongs to a deleted cluster and will be garbage collected
         if secret_annotations.parse_ca(present.metadata.annotations) is None:
-            trusted = [present.data[CA_BUNDLE]]
-            await self._write_ca(call.secret, present, _key_pair(present), trusted, call.trust, "")
+            await self._annotate_ca(present, _describe(_key_pair(present), present.data[CA_BUNDLE], call.trust, ""))
 
     async def _rotate(self, call: RotateAuthority) -> None:
         secret = await self._read_ca()
         observed = secret_annotations.parse_ca(secret.metadata.annotations)
-        if observed is None or observed.key_id != call.from_key_id or len(observed.trusted) > 1:
+        if observed is None or observed.key_id != call.from_key_id or issuing_key_id(secret) != observed.key_id:
             return
-        previous = _key_pair(secret)
+        pairs = key_pairs(secret)
         pair = await asyncio.to_thread(generate_ca, self._desired.common_name, self._world.now)
-        trusted = [secret.data[CA_BUNDLE], pair.certificate]
-        await self._write_ca(call.secret, secret, pair, trusted, observed.trust + 1, call.request, previous)
+        bundle = merge_bundles([secret.data[CA_BUNDLE], pair.certificate])
+        new_request = "" if call.request == observed.rotation else call.request
+        state = replace(
+            _describe(pair, bundle, observed.trust + 1, call.request),
+            previous=observed.previous,
+            issuing=observed.key_id,
+            spent_removal=overlap.spent_removal(self._resource.metadata.annotations, new_request),
+        )
+        await self._write_ca(secret, [*pairs.values(), pair], bundle, self._with_schedules(state, pairs))
+
+    async def _schedule_overlap(self) -> None:
+        secret = await self._read_ca()
+        observed = _state(secret)
+        if observed.lacks_schedule:
+            spent = overlap.spent_removal(self._resource.metadata.annotations, observed.rotation)
+            state = self._with_schedules(replace(observed, spent_removal=spent), key_pairs(secret))
+            await self._annotate_ca(secret, state)
+
+    def _with_schedules(self, state: ObservedCA, pairs: Mapping[str, KeyPair]) -> ObservedCA:
+        """Add a schedule for each previous CA that has none. `pairs` are the CAs whose keys exist."""
+        now = self._world.now
+        schedules = {lost.key_id: lost for lost in self._schedules_without_key()}
+        # Clients may have certificates from the other CAs of a deleted Secret.
+        last_use = max((lost.not_after for lost in schedules.values()), default=0.0)
+        if self._desired.client_facing:
+            for key_id, pair in pairs.items():
+                info = parse_certificate(pair.certificate)
+                schedules[key_id] = overlap.schedule(key_id, info.not_before, info.not_after, now)
+        schedules |= {previous.key_id: previous for previous in state.previous}
+        schedules.pop(state.key_id, None)
+        not_after = last_use if schedules else 0.0
+        key_ids = (key_id for key_id in state.trusted if key_id != state.key_id)
+        previous = (schedules.get(key_id, PreviousCA(key_id=key_id, not_after=not_after)) for key_id in key_ids)
+        return replace(state, previous=tuple(previous))
+
+    def _schedules_without_key(self) -> Iterator[PreviousCA]:
+        """Yield how long each client-facing certificate lasts if its CA cannot renew it. The shortest is last."""
+        leaves = []
+        for part in self._desired.client_facing:
+            found = self._world.store(SECRET).get(self._key.namespace, self._desired.secrets[part])
+            leaf = secret_annotations.parse_leaf({} if found is None else found.metadata.annotations)
+            if leaf.subject == self._desired.subjects[part].digest:  # not one that was copied from a user's Secret
+                leaves.append(leaf)
+        for leaf in sorted(leaves, key=lambda one: -one.not_after):
+            yield overlap.schedule(leaf.issuer, leaf.not_before, leaf.not_after, self._world.now, has_key=False)
+
+    async def _complete_rotation(self, call: CompleteRotation) -> None:
+        secret = await self._read_ca()
+        observed = _state(secret)
+        if observed.key_id != call.key_id:
+            raise _conflict(call.secret)
+        await self._annotate_ca(secret, replace(observed, issuing=call.key_id))
 
     async def _remove_previous_ca(self, call: DropAuthority) -> None:
         secret = await self._read_ca()
         observed = secret_annotations.parse_ca(secret.metadata.annotations)
-        if observed is None or observed.trusted == (call.keep_key_id,):
+        kept = {*call.keep_previous, call.keep_key_id}
+        if observed is None or kept.issuperset(observed.trusted):
             return
         if observed.key_id != call.keep_key_id:
             raise _conflict(call.secret)
-        pair = _key_pair(secret)
-        await self._write_ca(call.secret, secret, pair, [pair.certificate], observed.trust + 1, observed.rotation)
+        state = replace(
+            observed,
+            trusted=tuple(key_id for key_id in observed.trusted if key_id in kept),
+            trust=observed.trust + 1,
+            previous=tuple(previous for previous in observed.previous if previous.key_id in kept),
+        )
+        pairs = [pair for key_id, pair in key_pairs(secret).items() if key_id in kept]
+        await self._write_ca(secret, pairs, filter_bundle(secret.data[CA_BUNDLE], kept), state)
+
+    async def _annotate_ca(self, secret: Secret, state: ObservedCA) -> None:
+        await self._write_ca(secret, list(key_pairs(secret).values()), secret.data[CA_BUNDLE], state)
 
     async def _write_ca(
-        self, name: str, before: Secret | None, pair: KeyPair, trusted: list[bytes], trust: int, request: str,
-        previous: KeyPair | None = None,
-    ) -> None:  # fmt: skip
-        ca_bundle = merge_bundles(trusted)
-        data = {CERTIFICATE: pair.certificate, KEY: pair.key, CA_BUNDLE: ca_bundle}
-        if previous is not None:
-            data |= {PREVIOUS_CA_CERTIFICATE: previous.certificate, PREVIOUS_CA_KEY: previous.key}
-        ids = tuple(info.key_id for info in parse_chain(ca_bundle))
-        if before is None:
-            request = request or self._resource.metadata.annotations.get(secret_annotations.ROTATE_CA, "")
-        annotations = secret_annotations.ca_annotations(parse_certificate(pair.certificate), ids, trust, request)
-        await self._write(name, before, data, annotations)
+        self, before: Secret | None, pairs: Sequence[KeyPair], bundle: bytes, state: ObservedCA
+    ) -> None:
+        *previous, newest = pairs
+        data = {CERTIFICATE: newest.certificate, KEY: newest.key, CA_BUNDLE: bundle}
+        if previous:
+            data[PREVIOUS_CA_CERTIFICATE] = as_pem(load_certificates(pair.certificate)[0] for pair in previous)
+            data[PREVIOUS_CA_KEY] = b"".join(as_pkcs8(pair.key) for pair in previous)
+        info = parse_certificate(newest.certificate)
+        annotations = secret_annotations.ca_annotations(info, state.trusted, state.trust, state.rotation)
+        await self._write(
+            self._desired.authority, before, data, annotations | secret_annotations.overlap_annotations(state)
+        )
 
-    async def _issue(self, ca: Secret, by_newest: bool, name: str, part: str, replaces: str) -> None:
+    async def _issue(self, ca: Secret, signer: KeyPair, name: str, part: str, replaces: str) -> None:
         subject = self._desired.subjects[part]
-        previous = KeyPair(ca.data.get(PREVIOUS_CA_CERTIFICATE, b""), ca.data.get(PREVIOUS_CA_KEY, b""))
-        signer = _key_pair(ca) if by_newest or not previous.key else previous
         # Skip the read for a new cluster: the create fails with a conflict if the Secret exists after all.
         before = await self._read(name) if replaces or self._is_cached(name) else None
         if before is not None and before.metadata.annotations.get(secret_annotations.FINGERPRINT, "") != replaces:
@@ -133,7 +222,7 @@ class Issuer:
         pair = await asyncio.to_thread(issue_certificate, signer, subject, self._world.now, self._desired.life)
         data = {CERTIFICATE: pair.certificate, KEY: pair.key, CA_BUNDLE: ca.data[CA_BUNDLE]}
         annotations = secret_annotations.leaf_annotations(
-            parse_certificate(pair.certificate), subject.digest, _trust_revision(ca)
+            parse_certificate(pair.certificate), subject.digest, _state(ca).trust
         )
         await self._write(name, before, data, annotations)
 
@@ -143,7 +232,7 @@ class Issuer:
             raise _conflict(name)
         data = {**before.data, CA_BUNDLE: ca.data[CA_BUNDLE]}
         kept = {k: v for k, v in before.metadata.annotations.items() if k in secret_annotations.LEAF_ANNOTATIONS}
-        await self._write(name, before, data, {**kept, secret_annotations.TRUST_REVISION: str(_trust_revision(ca))})
+        await self._write(name, before, data, {**kept, secret_annotations.TRUST_REVISION: str(_state(ca).trust)})
 
     def _created_ca(self) -> Secret | None:
         """Return the CA that the previous call created, unless it has changed since."""
@@ -177,11 +266,31 @@ def _key_pair(ca: Secret) -> KeyPair:
     return KeyPair(ca.data[CERTIFICATE], ca.data[KEY])
 
 
-def _trust_revision(ca: Secret) -> int:
+def _signer(ca: Secret, call: Certify, now: float) -> KeyPair:
+    """Return the CA that the call names. The newest stands in for one that has expired or whose key is lost."""
+    if call.by_newest and not call.signer:
+        return _key_pair(ca)
+    named = key_pairs(ca).get(call.signer or issuing_key_id(ca))
+    return named if named is not None and now < parse_certificate(named.certificate).not_after else _key_pair(ca)
+
+
+def _describe(newest: KeyPair, bundle: bytes, trust: int, rotation: str) -> ObservedCA:
+    info = parse_certificate(newest.certificate)
+    return ObservedCA(
+        key_id=info.key_id,
+        trusted=tuple(trusted.key_id for trusted in parse_chain(bundle)),
+        trust=trust,
+        not_before=info.not_before,
+        not_after=info.not_after,
+        rotation=rotation,
+    )
+
+
+def _state(ca: Secret) -> ObservedCA:
     observed = secret_annotations.parse_ca(ca.metadata.annotations)
     if observed is None:
         raise _conflict(ca.metadata.name)
-    return observed.trust
+    return observed
 
 
 def _conflict(name: str) -> Conflict:

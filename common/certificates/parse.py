@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import TYPE_CHECKING, TypeVar
 
 from common.certificates.observation import CertificateInfo
@@ -31,13 +31,19 @@ def parse_chain(pem: bytes) -> tuple[CertificateInfo, ...]:
 
 def merge_bundles(pems: Iterable[bytes]) -> bytes:
     """Concatenate PEM bundles in order, without duplicates."""
+    return as_pem(dict.fromkeys(certificate for pem in pems for certificate in load_certificates(pem)))
+
+
+def filter_bundle(pem: bytes, key_ids: Collection[str]) -> bytes:
+    """Return the certificates of a bundle that have one of these key IDs."""
+    return as_pem(found for found in load_certificates(pem) if _info(found).key_id in key_ids)
+
+
+def as_pem(certificates: Iterable[x509.Certificate]) -> bytes:
+    """Encode certificates as a bundle."""
     from cryptography.hazmat.primitives.serialization import Encoding
 
-    found: dict[str, bytes] = {}
-    for pem in pems:
-        for certificate in load_certificates(pem):
-            found.setdefault(_fingerprint(certificate), certificate.public_bytes(Encoding.PEM))
-    return b"".join(found.values())
+    return b"".join(certificate.public_bytes(Encoding.PEM) for certificate in certificates)
 
 
 def bundle_digest(pem: bytes) -> str:

@@ -1,122 +1,181 @@
 """Pure rules for issuing and renewing certificates and for rotating a cluster's CA.
 
 During a rotation, every pod trusts both CAs before any pod serves a certificate from the new one. The previous CA is
-removed only after no pod serves a certificate from it.
+removed only after no pod serves a certificate from it. `overlap` has the schedule in between.
 """
 
 from __future__ import annotations
 
-from common.certificates import secret_annotations
-from common.certificates.calls import Certify, DropAuthority, MakeAuthority, RotateAuthority, Trust
-from common.certificates.observation import ObservedCA, ObservedCertificate, ObservedCertificates, RotationContext
+from collections.abc import Mapping
+
+from common.certificates import overlap, secret_annotations
+from common.certificates.calls import (
+    Certify,
+    CompleteRotation,
+    DropAuthority,
+    MakeAuthority,
+    RotateAuthority,
+    ScheduleOverlap,
+    Trust,
+)
+from common.certificates.observation import ObservedCA, ObservedCertificates, RotationContext
 from common.certificates.spec import DesiredCertificates, renewal_time
 from common.control.plan import Step
 
 RENEWAL_CHECK_SECONDS = 3600.0
 """Requeue interval that lets an otherwise idle cluster renew its certificates."""
-CA_OVERLAP_SECONDS = 24 * 3600.0
-"""How long the previous CA stays trusted after all certificates are reissued, so that clients can
-update their copies.
-"""
+CA_OVERLAP_SECONDS = overlap.CA_OVERLAP_SECONDS
 FIRST_TRUST_REVISION = "1"
+_MISSING = "Issuing missing certificates"
 
 
 def certificate_steps(
     desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext
 ) -> tuple[Step, ...]:
     """Return the steps for the CA, followed by those for the leaf certificates."""
-    waits = deferred_ca_change(desired, observed, context)
-    return (*(() if waits else _ca_steps(desired, observed, context)), *_leaf_steps(desired, observed, context))
+    ca = observed.authority
+    if ca is None:
+        return _creation_steps(desired, observed, context)
+    if ca.lacks_schedule:
+        return (Step(ScheduleOverlap(desired.authority), "Recording how long the previous CA stays in use"),)
+    # An expired CA cannot sign, and trying would keep its replacement from starting.
+    leaf_steps = () if _has_expired(ca, context.now) else _leaf_steps(desired, observed, ca, context)
+    if not context.defers_restarts and (change := _ca_change(desired, observed, context)):
+        return (change, *leaf_steps)
+    if observed.rotating and _pods_have_followed(desired, observed, ca, context):
+        return (*leaf_steps, Step(CompleteRotation(desired.authority, ca.key_id), "Every pod trusts the new CA"))
+    return leaf_steps
 
 
 def deferred_ca_change(desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext) -> str:
     """Return the part of a CA rotation that is due and waits for the maintenance window, or an empty string."""
-    if not context.defers_restarts or observed.authority is None or not _ca_steps(desired, observed, context):
+    change = _ca_change(desired, observed, context) if context.defers_restarts else None
+    if change is None:
         return ""
-    return "removing the previous CA" if observed.rotating else "rotating the CA"
+    return "removing the previous CA" if isinstance(change.action, DropAuthority) else "rotating the CA"
 
 
 def may_remove_previous_ca(
     desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext
 ) -> bool:
-    """Whether all pods serve certificates from the new CA, and the overlap period has ended or was waived."""
+    """Whether the overlap of a previous CA has ended or was waived, and no pod serves a certificate from it."""
     ca = observed.authority
-    if ca is None or not observed.rotating or not context.all_trust or observed.stale:
+    due = overlap.due_for_removal(observed, context.annotations, context.now)
+    if ca is None or not due or not context.all_trust or observed.stale:
         return False
-    leaves = [observed.leaves.get(part) for part in desired.secrets]
-    if any(leaf is None or leaf.issuer != ca.key_id for leaf in leaves):
-        return False
-    last_issued = max(leaf.not_before for leaf in leaves if leaf is not None)
-    return _removal_requested(context, ca) or context.now >= last_issued + CA_OVERLAP_SECONDS
+    kept = set(ca.trusted).difference(due)
+    return all(part in observed.leaves and observed.leaves[part].issuer in kept for part in desired.secrets)
 
 
-def _ca_steps(
-    desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext
-) -> tuple[Step, ...]:
-    secret, present = desired.authority, observed.authority
-    if present is None:
-        before = context.trust_before
-        trust = int(before) + 1 if before.isdecimal() else int(FIRST_TRUST_REVISION)
-        return (Step(MakeAuthority(secret, trust), "Creating the cluster's CA"),)
-    if may_remove_previous_ca(desired, observed, context):
-        return (Step(DropAuthority(secret, present.key_id), "Removing the previous CA, which is no longer in use"),)
-    why = "" if observed.rotating or not context.at_rest else _rotation_reason(context, present)
-    return (Step(RotateAuthority(secret, present.key_id, _rotation_request(context)), why),) if why else ()
-
-
-def _rotation_reason(context: RotationContext, present: ObservedCA) -> str:
-    if _rotation_request(context) not in ("", present.rotation):
+def rotation_reason(ca: ObservedCA, annotations: Mapping[str, str], now: float) -> str:
+    """Return why a new CA is needed, or an empty string."""
+    if overlap.rotation_requested(ca, annotations):
         return f"Rotating the CA as requested by annotation {secret_annotations.ROTATE_CA}"
-    due = context.now >= renewal_time(present.not_before, present.not_after)
+    due = now >= renewal_time(ca.not_before, ca.not_after)
     return "Rotating the CA after two thirds of its lifetime" if due else ""
 
 
-def _leaf_steps(
+def _pods_have_followed(
+    desired: DesiredCertificates, observed: ObservedCertificates, ca: ObservedCA, context: RotationContext
+) -> bool:
+    """Whether every pod trusts the newest CA, and serves certificates from the CAs that are meant to sign them."""
+    if not context.all_trust or observed.stale:
+        return False
+    issuers = {part: leaf.issuer for part, leaf in observed.leaves.items()}
+    reissued = all(issuers.get(p) == _required_signer(desired, observed, ca, context, p) for p in desired.secrets)
+    return reissued or _has_expired(ca, context.now)
+
+
+def _has_expired(ca: ObservedCA, now: float) -> bool:
+    return 0 < ca.not_after <= now
+
+
+def _creation_steps(
     desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext
 ) -> tuple[Step, ...]:
-    by_newest = not observed.rotating or context.all_trust
-    reasons = {part: _issue_reason(desired, observed, context, part, by_newest) for part in desired.secrets}
-    renewed = tuple(part for part, why in reasons.items() if why)
-    retrusted = tuple(part for part, why in reasons.items() if not why and _trust_is_outdated(observed, part))
-    found = []
-    if renewed:
-        why = "; ".join(dict.fromkeys(reasons[part] for part in renewed))
-        before = tuple(observed.leaves[p].fingerprint if p in observed.leaves else "" for p in renewed)
-        found.append(Step(Certify(tuple(desired.secrets[p] for p in renewed), renewed, before, by_newest), why))
-    if retrusted and observed.authority is not None:
-        call = Trust(tuple(desired.secrets[p] for p in retrusted), retrusted, observed.authority.trust)
-        found.append(Step(call, "Updating the bundle of trusted CAs"))
-    return tuple(found)
+    before = context.trust_before
+    trust = int(before) + 1 if before.isdecimal() else int(FIRST_TRUST_REVISION)
+    create = Step(MakeAuthority(desired.authority, trust), "Creating the cluster's CA")
+    missing = {part: _MISSING for part in desired.secrets if part not in observed.leaves}
+    return (create, _certify(desired, observed, missing, "")) if missing else (create,)
+
+
+def _ca_change(desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext) -> Step | None:
+    """Return the step that changes the trusted CAs."""
+    ca = observed.authority
+    if ca is None:
+        return None
+    due = overlap.due_for_removal(observed, context.annotations, context.now)
+    if may_remove_previous_ca(desired, observed, context):
+        kept = tuple(previous.key_id for previous in ca.previous if previous.key_id not in due)
+        removal = DropAuthority(desired.authority, ca.key_id, kept)
+        return Step(removal, "Removing the previous CA, which is no longer in use")
+    why = rotation_reason(ca, context.annotations, context.now)
+    # A rotation would make the pending removal request count as spent.
+    is_removing = overlap.removal_requested(ca, context.annotations) and not _has_expired(ca, context.now)
+    if not why or is_removing or observed.rotating or not context.at_rest:
+        return None
+    request = context.annotations.get(secret_annotations.ROTATE_CA, "")
+    return Step(RotateAuthority(desired.authority, ca.key_id, request), why)
+
+
+def _leaf_steps(
+    desired: DesiredCertificates, observed: ObservedCertificates, ca: ObservedCA, context: RotationContext
+) -> tuple[Step, ...]:
+    reasons_by_signer: dict[str, dict[str, str]] = {}
+    retrusted = []
+    for part in desired.secrets:
+        required = _required_signer(desired, observed, ca, context, part)
+        signer = required or ca.issuing or ca.trusted[0]
+        why = _issue_reason(desired, observed, ca, context.now, part, signer)
+        if not why and required not in ("", observed.leaves[part].issuer):
+            which = "the current CA" if required == ca.key_id else "the oldest CA that clients may depend on"
+            why = f"Reissuing certificates with {which}"
+        if why:
+            reasons_by_signer.setdefault(signer, {})[part] = why
+        elif _trust_is_outdated(observed, part):
+            retrusted.append(part)
+    steps = [_certify(desired, observed, reasons, signer) for signer, reasons in reasons_by_signer.items()]
+    if retrusted:
+        call = Trust(tuple(desired.secrets[part] for part in retrusted), tuple(retrusted), ca.trust)
+        steps.append(Step(call, "Updating the bundle of trusted CAs"))
+    return tuple(steps)
+
+
+def _required_signer(
+    desired: DesiredCertificates, observed: ObservedCertificates, ca: ObservedCA, context: RotationContext, part: str
+) -> str:
+    """Return the key ID of the CA that a certificate must come from; empty until the pods trust that CA."""
+    serving = overlap.serving_ca(observed, part, context.annotations, context.now)
+    if serving is not None and part in desired.client_facing:
+        return serving.key_id
+    return ca.key_id if context.all_trust or not observed.rotating else ""
+
+
+def _certify(
+    desired: DesiredCertificates, observed: ObservedCertificates, reasons: Mapping[str, str], signer: str
+) -> Step:
+    secrets = tuple(desired.secrets[part] for part in reasons)
+    before = tuple(observed.leaves[part].fingerprint if part in observed.leaves else "" for part in reasons)
+    by_newest = observed.authority is None or signer == observed.authority.key_id
+    return Step(Certify(secrets, tuple(reasons), before, by_newest, signer), "; ".join(dict.fromkeys(reasons.values())))
 
 
 def _issue_reason(
-    desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext, part: str, by_newest: bool
+    desired: DesiredCertificates, observed: ObservedCertificates, ca: ObservedCA, now: float, part: str, signer: str
 ) -> str:
-    leaf, ca = observed.leaves.get(part), observed.authority
+    leaf = observed.leaves.get(part)
     if leaf is None:
-        return "Issuing missing certificates"
-    if ca is None:
-        return ""  # keep the existing certificate until there is a CA again
+        return _MISSING
     if leaf.subject != desired.subjects[part].digest:
         return "Reissuing certificates whose names changed"
-    if context.now >= renewal_time(leaf.not_before, leaf.not_after) and not _expires_with_ca(leaf, ca):
+    # A certificate cannot outlive its CA, so one that expires with it would be renewed in a loop.
+    limit = next((one.not_after for one in ca.previous if one.key_id == signer and now < one.not_after), ca.not_after)
+    if now >= renewal_time(leaf.not_before, leaf.not_after) and not 0 < limit <= leaf.not_after:
         return "Renewing certificates after two thirds of their lifetime"
-    return "Reissuing certificates with the current CA" if by_newest and leaf.issuer != ca.key_id else ""
-
-
-def _expires_with_ca(leaf: ObservedCertificate, ca: ObservedCA) -> bool:
-    """Whether renewal is pointless: a certificate cannot outlive its CA, so it would be renewed in a loop."""
-    return 0 < ca.not_after <= leaf.not_after
+    return ""
 
 
 def _trust_is_outdated(observed: ObservedCertificates, part: str) -> bool:
     leaf, ca = observed.leaves.get(part), observed.authority
     return leaf is not None and ca is not None and leaf.trust != str(ca.trust)
-
-
-def _rotation_request(context: RotationContext) -> str:
-    return context.annotations.get(secret_annotations.ROTATE_CA, "")
-
-
-def _removal_requested(context: RotationContext, ca: ObservedCA) -> bool:
-    return bool(ca.rotation) and context.annotations.get(secret_annotations.REMOVE_PREVIOUS_CA) == ca.rotation

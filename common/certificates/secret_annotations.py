@@ -6,7 +6,9 @@ import contextlib
 from collections.abc import Mapping
 from datetime import datetime
 
-from common.certificates.observation import CertificateInfo, ObservedCA, ObservedCertificate
+import msgspec
+
+from common.certificates.observation import CertificateInfo, ObservedCA, ObservedCertificate, PreviousCA
 from common.control.condition import timestamp
 
 PREFIX = "triad.dev/"
@@ -16,12 +18,14 @@ ISSUER, FINGERPRINT, SUBJECT = f"{PREFIX}issuer-key-id", f"{PREFIX}fingerprint",
 ROTATION = f"{PREFIX}rotation"
 ISSUING_KEY_ID = f"{PREFIX}issuing-key-id"
 """The newest CA that every pod is known to trust."""
+PREVIOUS_CAS = f"{PREFIX}previous-authorities"
+SPENT_REMOVAL = f"{PREFIX}spent-drop-request"
 LEAF_ANNOTATIONS = frozenset({NOT_BEFORE, NOT_AFTER, ISSUER, FINGERPRINT, SUBJECT})
 """Annotations that describe the certificate itself and are kept when only the CA bundle changes."""
 ROTATE_CA = f"{PREFIX}rotate-authority"
 """Annotation on the custom resource. Each new value requests a CA rotation."""
 REMOVE_PREVIOUS_CA = f"{PREFIX}drop-former-authority"
-"""Annotation on the custom resource. Setting it to the value of ROTATE_CA ends the overlap period early."""
+"""Annotation on the custom resource. The value of ROTATE_CA, or a new one after the rotation, ends the overlap."""
 
 
 def ca_annotations(info: CertificateInfo, trusted: tuple[str, ...], trust: int, rotation: str) -> dict[str, str]:
@@ -30,6 +34,17 @@ def ca_annotations(info: CertificateInfo, trusted: tuple[str, ...], trust: int, 
         **_validity(info), KEY_ID: info.key_id, TRUSTED_KEY_IDS: ",".join(trusted),
         TRUST_REVISION: str(trust), ROTATION: rotation,
     }  # fmt: skip
+
+
+def overlap_annotations(ca: ObservedCA) -> dict[str, str]:
+    """Return the annotations that a CA Secret has in addition while previous CAs are trusted."""
+    if not ca.previous:
+        return {}
+    return {
+        PREVIOUS_CAS: msgspec.json.encode(ca.previous).decode(),
+        ISSUING_KEY_ID: ca.issuing,
+        SPENT_REMOVAL: ca.spent_removal,
+    }
 
 
 def leaf_annotations(info: CertificateInfo, subject: str, trust: int) -> dict[str, str]:
@@ -44,13 +59,21 @@ def parse_ca(annotations: Mapping[str, str]) -> ObservedCA | None:
     """Parse the annotations of a CA Secret. Return None if they are missing and must be restored from its data."""
     if KEY_ID not in annotations or not annotations.get(TRUST_REVISION, "").isdecimal():
         return None
+    trusted = tuple(annotations.get(TRUSTED_KEY_IDS, annotations[KEY_ID]).split(","))
+    # An apply does not remove the annotations with which a Secret was created, so these can be outdated.
+    previous = tuple(ca for ca in _parse_previous(annotations) if ca.key_id in trusted)
+    issuing = annotations.get(ISSUING_KEY_ID, "")
     return ObservedCA(
         key_id=annotations[KEY_ID],
-        trusted=tuple(annotations.get(TRUSTED_KEY_IDS, annotations[KEY_ID]).split(",")),
+        trusted=trusted,
         trust=int(annotations[TRUST_REVISION]),
         not_before=_parse_time(annotations, NOT_BEFORE),
         not_after=_parse_time(annotations, NOT_AFTER),
         rotation=annotations.get(ROTATION, ""),
+        previous=previous,
+        lacks_schedule=not {annotations[KEY_ID], *(ca.key_id for ca in previous)}.issuperset(trusted),
+        issuing=issuing if issuing in trusted else "",
+        spent_removal=annotations.get(SPENT_REMOVAL, ""),
     )
 
 
@@ -64,6 +87,12 @@ def parse_leaf(annotations: Mapping[str, str]) -> ObservedCertificate:
         subject=annotations.get(SUBJECT, ""),
         trust=annotations.get(TRUST_REVISION, ""),
     )
+
+
+def _parse_previous(annotations: Mapping[str, str]) -> list[PreviousCA]:
+    with contextlib.suppress(msgspec.DecodeError):
+        return msgspec.json.decode(annotations.get(PREVIOUS_CAS, "[]"), type=list[PreviousCA])
+    return []
 
 
 def _validity(info: CertificateInfo) -> dict[str, str]:

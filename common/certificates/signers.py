@@ -27,17 +27,24 @@ class ClientSigner(Struct, frozen=True):
 
 
 def key_pairs(ca: Secret) -> dict[str, KeyPair]:
-    """Return the CAs whose keys the Secret holds, by key ID and oldest first. Raises InvalidCertificate."""
+    """Return the trusted CAs whose keys the Secret holds, by key ID and oldest first. Raises InvalidCertificate."""
     certificates = _PEM_BLOCK.findall(ca.data.get(PREVIOUS_CA_CERTIFICATE, b""))
     keys = _PEM_BLOCK.findall(ca.data.get(PREVIOUS_CA_KEY, b""))
     newest = KeyPair(ca.data.get(CERTIFICATE, b""), ca.data.get(KEY, b""))
-    pairs = (*map(KeyPair, certificates, keys), newest)
-    return {parse_certificate(pair.certificate).key_id: pair for pair in pairs}
+    previous = {parse_certificate(pair.certificate).key_id: pair for pair in map(KeyPair, certificates, keys)}
+    trusted = {key_id: previous[key_id] for key_id in _trusted_key_ids(ca) if key_id in previous}
+    return {**trusted, parse_certificate(newest.certificate).key_id: newest}
+
+
+def _trusted_key_ids(ca: Secret) -> list[str]:
+    return [info.key_id for info in parse_chain(ca.data.get(CA_BUNDLE, b""))]
 
 
 def issuing_key_id(ca: Secret) -> str:
     """Return the newest CA that every server is known to trust. Its key is lost if the Secret was deleted."""
-    return ca.metadata.annotations.get(ISSUING_KEY_ID) or parse_chain(ca.data.get(CA_BUNDLE, b""))[0].key_id
+    trusted = _trusted_key_ids(ca)
+    recorded = ca.metadata.annotations.get(ISSUING_KEY_ID, "")
+    return recorded if recorded in trusted else trusted[0]
 
 
 def client_signer(ca: Secret, current: bytes, now: float) -> ClientSigner:

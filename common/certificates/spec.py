@@ -62,6 +62,8 @@ class DesiredCertificates(Struct, frozen=True, kw_only=True):
     """Subjects, keyed like `secrets`."""
     life: float
     """Lifetime of a leaf certificate in seconds."""
+    client_facing: tuple[str, ...] = ()
+    """The purposes of the certificates that clients verify. After a rotation, the previous CA keeps signing them."""
 
 
 BACKDATE_SECONDS = 300.0  # tolerates clock skew, since peers reject a certificate that is not yet valid

@@ -229,6 +229,15 @@
   entries:
     MakeAuthority: The operator creates the CA of the cluster (step).
     RotateAuthority: The operator creates a new CA. Both CAs are trusted during the rotation (step).
+    ScheduleOverlap: The operator records how long the previous CA stays in use (step).
+    CompleteRotation: The operator records that every pod trusts the new CA (step).
+    ClientRestartRequired: A condition type. Clients that read `ca.crt` only at startup depend on a previous CA. | Restart
+      them by the date in the message.
+    AuthorityRotated: The CA was rotated, and the previous one still signs the server certificate. | Restart the clients
+      by the date in the message. Then set the annotation `triad.dev/drop-former-authority` to a new value.
+    AuthorityLost: The Secret of the CA was deleted, so the next server certificate comes from a new CA. | Restart the
+      clients by the date in the message.
+    ClientsCutOff: Clients that have not loaded the new CA cannot connect, or are about to lose access. | Restart them.
     DropAuthority: The operator removes the previous CA (step).
     Certify: The operator issues new keys and certificates (step).
     Trust: The operator updates the trusted CAs and keeps the certificates (step).

@@ -107,6 +107,7 @@ NEGATIVE_POLARITY = frozenset(
     {
         "Degraded",
         "AtRisk",
+        "ClientRestartRequired",
         "QuorumLost",
         "DataLost",
         "DrillFailed",

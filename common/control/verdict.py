@@ -20,7 +20,7 @@ _STATE_TYPES = frozenset({
 """These describe how far the work has come."""
 _BAD_WHEN_TRUE = frozenset({
     "AtRisk", "DataLost", "DrillFailed", "FieldsNotActedOn", "HandshakeFailed", "QuorumLost", "EarlierBackupsIgnored",
-    "RecordsIncomplete", "ReconcileFailed", "Superseded", MAINTENANCE_PENDING,
+    "RecordsIncomplete", "ReconcileFailed", "Superseded", "ClientRestartRequired", MAINTENANCE_PENDING,
 })  # fmt: skip
 INFORMATIONAL = frozenset({"MemoryMapped"})
 """These describe a default."""

@@ -5,9 +5,10 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates.observation import RotationContext
+from common.certificates.report import with_deadlines
 from common.certificates.rules import certificate_steps, deferred_ca_change
 from common.control.admission import Exemption, Operation, OperationType
-from common.control.plan import Step
+from common.control.plan import Plan, Step
 from common.replicated import objects, rollout
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import CORE, ClusterObservation, core_operation
@@ -40,3 +41,10 @@ def steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Ste
     change = core_operation(observed, OperationType.CA_ROTATION)
     context = replace(_context(app, observed), defers_restarts=change is not None and not observed.gate.admits(change))
     return certificate_steps(objects.desired_certificates(observed.key), observed.certificates, context)
+
+
+def with_status(observed: ClusterObservation, plan: Plan) -> Plan:
+    """Add when the certificates expire, and by when clients must have loaded a new CA."""
+    desired = objects.desired_certificates(observed.key)
+    annotations = observed.resource.metadata.annotations
+    return with_deadlines(plan, desired, observed.certificates, annotations, observed.now)

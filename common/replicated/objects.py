@@ -61,6 +61,7 @@ def desired_certificates(key: Key) -> DesiredCertificates:
             "admin": Subject(common_name="admin", client=True),
         },
         life=CERTIFICATE_SECONDS,
+        client_facing=("member",),
     )
 
 

@@ -14,7 +14,17 @@ from common.operations import growth, hibernation, table
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS, with_gate
 from common.operations.settings import with_operations
-from common.replicated import creation, moves, operations, origin, recovery, scaling, volume_record, volumes
+from common.replicated import (
+    certificates,
+    creation,
+    moves,
+    operations,
+    origin,
+    recovery,
+    scaling,
+    volume_record,
+    volumes,
+)
 from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
@@ -36,6 +46,7 @@ def report(
     plan = with_gate(_with_health(app, observed, plan), gate)
     plan = with_operations(plan, observed.operations, observed.now, (*deferred, *gate.deferred))
     plan = with_copy_status(plan, observed.snapshots)
+    plan = certificates.with_status(observed, plan)
     plan = _with_hibernation(observed, plan)
     plan = recovery.with_backup_search(app, observed, plan, decided=creation.is_decided(observed))
     if not app.reports_operations:

@@ -1,5 +1,4 @@
 # Resource types
-from common.snapshot.cron_times import CronTimes as CronTimes
 from common.kube.resource import Resource as Resource
 from common.resources.fields import Conditions as Conditions
 from common.resources.fields import Embedded as Embedded
@@ -15,6 +14,7 @@ from common.resources.kind import OneShot as OneShot
 from common.resources.kind import Readiness as Readiness
 from common.resources.kind import Scale as Scale
 from common.snapshot.api import Destination as Destination
+from common.snapshot.cron_times import CronTimes as CronTimes
 from common.workload.version import Version as Version
 
 # isort: split
@@ -129,6 +129,7 @@ from common.testing.offline import plan_manifests as plan_manifests
 from common.certificates.observation import ObservedCA as ObservedCA
 from common.certificates.observation import ObservedCertificate as ObservedCertificate
 from common.certificates.observation import ObservedCertificates as ObservedCertificates
+from common.certificates.observation import PreviousCA as PreviousCA
 from common.cli.applications import Application as Application
 from common.cli.applications import ClusterKind as ClusterKind
 from common.control.admission import Admission as Admission

@@ -70,6 +70,7 @@ def desired_certificates(key: Key, layout: Layout, tls: TLS, config: TlsConfig) 
         secrets={part: secrets[part] for part in own},
         subjects={HTTP: http_subject, LEGACY: http_subject, TRANSPORT: transport_subject, ADMIN: admin_subject},
         life=duration_seconds(tls.validity) or 0.0,
+        client_facing=tuple(part for part in own if part != ADMIN),  # remote clusters verify the transport certificate
     )
 
 

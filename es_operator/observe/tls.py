@@ -11,6 +11,7 @@ from common.certificates.generate import issue_certificate
 from common.certificates.handshake import served_fingerprint
 from common.certificates.handshake_error import HandshakeError
 from common.certificates.observe import observe_managed, observe_provided
+from common.certificates.overlap import due_for_removal
 from common.certificates.parse import InvalidCertificate, load_certificates, parse_certificate
 from common.certificates.secret_keys import CERTIFICATE, KEY, missing_keys
 from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject
@@ -54,7 +55,7 @@ async def observe_tls(
         except InvalidCertificate as error:
             problems.append(f"Secret {source} for the {part} certificate {error}")
     served = await world.secret(key.namespace, layout.secrets.http) if config.http and layout.companions else None
-    return TlsObservation(
+    observed = TlsObservation(
         config=config,
         http_names=parse_certificate(served.data[CERTIFICATE]).names if served and HTTP in found.leaves else (),
         authority=found.authority,
@@ -63,6 +64,7 @@ async def observe_tls(
         user_secrets=states,
         problems=tuple(problems),
     )
+    return replace(observed, removal_due=bool(due_for_removal(observed, resource.metadata.annotations, world.now)))
 
 
 async def _user_secret_state(key: Key, part: str, name: str, copied: str, world: World) -> str:
@@ -119,16 +121,16 @@ def with_handshake_errors(observed: Observation, errors: Mapping[str, HandshakeE
 async def observe_ca_rotation(
     observed: TlsObservation, layout: Layout, namespace: str, addresses: Mapping[str, str], world: World
 ) -> TlsObservation:
-    """During a CA rotation, find the pods that do not trust the new CA or still serve old certificates."""
+    """While a CA is added or removed, find the pods that do not trust the new CA or still serve old certificates."""
     ca = observed.authority
-    if ca is None or not observed.rotating:
+    if ca is None or not (observed.rotating or observed.removal_due):
         return observed
     ca_secret = await world.secret(namespace, layout.secrets.ca)
     pod_names = tuple(sorted(addresses))
     sources = {HTTP: observed.config.http, TRANSPORT: observed.config.transport}
     own_parts = [part for part, source in sources.items() if not source and (part != HTTP or observed.config.https)]
     if ca_secret is None or world.now < ca.not_before + BACKDATE_SECONDS + PROPAGATION_SECONDS:
-        untrusting = pod_names if TRANSPORT in own_parts else ()
+        untrusting = pod_names if TRANSPORT in own_parts or layout.secrets.admin else ()
         return replace(observed, untrusting_pods=untrusting, stale=pod_names)
     pair = KeyPair(ca_secret.data[CERTIFICATE], ca_secret.data[KEY])
     subject = Subject(common_name="probe", client=True)
@@ -136,16 +138,21 @@ async def observe_ca_rotation(
     fingerprints = await asyncio.gather(*(_served_fingerprints(addresses[p], own_parts, probe) for p in pod_names))
     served = dict(zip(pod_names, fingerprints, strict=True))
     desired = {part: observed.leaves[part].fingerprint for part in own_parts if part in observed.leaves}
+    accepted = [served[pod].get(TRANSPORT, "") for pod in pod_names]
+    if layout.secrets.admin and TRANSPORT not in own_parts:  # only the HTTP port trusts the operator's CA
+        accepted = await asyncio.gather(*(_probe(addresses[pod], HTTP, probe) for pod in pod_names))
     return replace(
         observed,
-        untrusting_pods=tuple(pod for pod in pod_names if served[pod].get(TRANSPORT, "") is None),
+        untrusting_pods=tuple(pod for pod, answer in zip(pod_names, accepted, strict=True) if answer is None),
         stale=tuple(pod for pod in pod_names if served[pod] != desired),
     )
 
 
 async def _served_fingerprints(address: str, parts: Sequence[str], probe: KeyPair) -> dict[str, str | None]:
     """Return the fingerprint served on each port. It is None for transport if the node rejects the probe."""
-    if not address:
-        return dict.fromkeys(parts)
-    requested = (served_fingerprint(address, PORTS[part], probe if part == TRANSPORT else None) for part in parts)
+    requested = (_probe(address, part, probe if part == TRANSPORT else None) for part in parts)
     return dict(zip(parts, await asyncio.gather(*requested), strict=True))
+
+
+async def _probe(address: str, part: str, client_pair: KeyPair | None) -> str | None:
+    return await served_fingerprint(address, PORTS[part], client_pair) if address else None

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
-from common.certificates.secret_annotations import ROTATE_CA
+from common.certificates.overlap import is_changing, rotation_requested
 from common.sdk import Exemption, Gate, Operation, OperationType
 from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation.cluster import Observation
@@ -159,16 +159,17 @@ def _ca_rotation(observed: Observation) -> Operation | None:
     tls = observed.tls
     if tls.authority is None:
         return None
-    if tls.rotating and observed.taking_over:
+    started = is_changing(tls, observed.meta.annotations, observed.now)
+    if started and observed.taking_over:
         obstacle = "the takeover to be committed"
-    elif tls.rotating:
-        obstacle = "" if tls.untrusting_pods or tls.stale else "the clients to load the new CA"
-    elif observed.meta.annotations.get(ROTATE_CA, "") not in ("", tls.authority.rotation):
+    elif started:
+        obstacle = ""
+    elif rotation_requested(tls.authority, observed.meta.annotations):
         obstacle = "every node to be in service"
     else:
         return None
     description = "the rotation of the CA"
-    return Operation(OperationType.CA_ROTATION, description, tls.rotating, obstacle, (Exemption.NO_RESTART,))
+    return Operation(OperationType.CA_ROTATION, description, started, obstacle, (Exemption.NO_RESTART,))
 
 
 def _last_steps(observed: Observation, gate: Gate) -> Iterator[Operation]:

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.certificates import rules, secret_annotations
-from common.certificates.calls import DropAuthority
+from common.certificates import overlap, rules
+from common.certificates.calls import CompleteRotation, DropAuthority
 from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
 from common.certificates.observation import RotationContext
-from common.certificates.spec import BACKDATE_SECONDS
+from common.certificates.report import with_deadlines
 from common.sdk import Plan, Reason, Refused, Step, format_names, wait
 from es_operator.objects.tls import desired_certificates
 from es_operator.observation.calls import CopyCertificate
@@ -24,8 +24,8 @@ from es_operator.rules.validation_security import SECURITY_CHECKS
 
 ROTATION_POLL_SECONDS = 5.0  # no watch reports that a node has reloaded its files
 HANDSHAKE_POLL_SECONDS = 10.0
-CLIENT_TRUST_DELAY_SECONDS = rules.CA_OVERLAP_SECONDS
-"""How long a new CA is trusted before it signs the HTTP certificate. Many clients load their CAs only at startup."""
+START_MARGIN_SECONDS = 24 * 3600.0
+"""How long certificates must remain valid for a hibernated cluster to start with them."""
 
 
 def certificate_steps(observed: Observation) -> tuple[Step, ...]:
@@ -47,7 +47,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
         tls = replace(tls, leaves={**tls.leaves, TRANSPORT: current})
     steps = rules.certificate_steps(needed, tls, _rotation_state(observed))
     if observed.taking_over and not can_remove_previous_ca(observed):  # the nodes still need the source's CA
-        steps = tuple(step for step in steps if not isinstance(step.action, DropAuthority))
+        steps = tuple(step for step in steps if not isinstance(step.action, CompleteRotation | DropAuthority))
     return (*steps, *_copy_steps(observed))
 
 
@@ -73,13 +73,13 @@ def can_remove_previous_ca(observed: Observation) -> bool:
 
 
 def expires_before_start(observed: Observation) -> bool:
-    """Whether a hibernated cluster has a certificate that does not last until clients have loaded a new CA."""
-    return observed.is_hibernated and 0 < observed.tls.expires <= observed.now + CLIENT_TRUST_DELAY_SECONDS
+    """Whether a hibernated cluster has a certificate that could expire while its nodes start."""
+    return observed.is_hibernated and 0 < observed.tls.expires <= observed.now + START_MARGIN_SECONDS
 
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the nodes to pick up the new CA and their new certificates."""
-    if not observed.tls.rotating:
+    if not overlap.is_changing(observed.tls, observed.meta.annotations, observed.now):
         return None
     if observed.tls.untrusting_pods:
         message = f"Waiting for {format_names(observed.tls.untrusting_pods)} to trust the new CA"
@@ -88,6 +88,14 @@ def await_ca_rotation(observed: Observation) -> Plan | None:
         message = f"Waiting for {format_names(observed.tls.stale)} to serve the new certificate"
         return wait("RotatingAuthority", message, ROTATION_POLL_SECONDS)
     return None
+
+
+def with_certificate_status(observed: Observation, plan: Plan) -> Plan:
+    """Add when the certificates expire, and by when clients must have loaded a new CA."""
+    if not observed.tls.leaves:
+        return plan
+    needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
+    return with_deadlines(plan, needed, observed.tls, observed.meta.annotations, observed.now)
 
 
 def await_handshake(observed: Observation) -> Plan | None:
@@ -121,20 +129,14 @@ def _copy_steps(observed: Observation) -> tuple[Step, ...]:
 
 
 def _rotation_state(observed: Observation) -> RotationContext:
-    ca = observed.tls.authority
-    removal_requested = (
-        ca is not None and observed.meta.annotations.get(secret_annotations.REMOVE_PREVIOUS_CA) == ca.rotation != ""
-    )
-    began = ca.not_before + BACKDATE_SECONDS if ca is not None else 0.0
     formed = observed.cluster is not None and observed.cluster.formed
     trusts = [leaf.trust for leaf in observed.tls.leaves.values() if leaf.trust.isdecimal()]
-    clients_had_time = removal_requested or observed.now >= began + CLIENT_TRUST_DELAY_SECONDS
     nodes_trust = observed.is_hibernated or (formed and not observed.tls.untrusting_pods)
     idle = formed and not is_rolling(observed) and not observed.leaving and not observed.missing
     return RotationContext(
         now=observed.now,
         annotations=observed.meta.annotations,
-        all_trust=nodes_trust and (clients_had_time or expires_before_start(observed)),
+        all_trust=nodes_trust,
         at_rest=idle or observed.is_hibernated,
         trust_before=max(trusts, key=int, default=""),
     )

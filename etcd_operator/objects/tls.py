@@ -48,6 +48,7 @@ def desired_certificates(key: Key, spec: EtcdClusterSpec) -> DesiredCertificates
         secrets={role: f"{key.name}-{role}-tls" for role in CERT_ROLES},
         subjects=certificate_subjects(key, spec),
         life=milliseconds(spec.tls.validity) / 1000,
+        client_facing=("server",),
     )
 
 

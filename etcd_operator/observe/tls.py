@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.certificates.handshake import pods_with_stale_certificates
 from common.certificates.observe import observe_managed, observe_provided
+from common.certificates.overlap import due_for_removal
 from common.certificates.parse import InvalidCertificate
 from common.certificates.secret_keys import SecretKeys
 from common.certificates.spec import matches_hostname
@@ -75,12 +76,13 @@ async def observe_tls(
         taken=found.taken,
         deployed_trust=deployed_trust,
     )
+    observed = replace(observed, removal_due=bool(due_for_removal(observed, resource.metadata.annotations, world.now)))
     return TlsAccess(observed, await _credentials(key, spec, observed, world))
 
 
 async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, str]) -> TlsObservation:
-    """During a CA rotation, add the members that do not serve their new certificates yet."""
-    if not observed.rotating:
+    """While a CA is added or removed, add the members that do not serve their new certificates yet."""
+    if not observed.rotating and not observed.removal_due:
         return observed
     stale = await pods_with_stale_certificates(addresses, observed.leaves, PORTS)
     return replace(observed, stale=stale)

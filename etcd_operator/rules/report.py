@@ -22,6 +22,7 @@ from etcd_operator.rules.backup.stream_status import with_stream_status
 from etcd_operator.rules.live_import.status import import_annotations
 from etcd_operator.rules.rollout.hibernation import with_hibernation_status
 from etcd_operator.rules.rollout.upgrade import release_annotation
+from etcd_operator.rules.security.tls import with_certificate_status
 from etcd_operator.rules.standby.status import with_promotion_status, with_standby_status
 from etcd_operator.rules.storage.growth import volume_usages
 from etcd_operator.rules.storage.maintenance import space_metrics
@@ -46,6 +47,7 @@ def with_report(
     plan = with_hibernation_status(observed, plan, gate, stopped=stopped)
     if halted is not None:
         plan = _without_progress(plan, halted)
+    plan = with_certificate_status(observed, plan)
     plan = with_gate(plan, gate)
     return _with_routine_operations(observed, plan, gate) if observed.key.kind == v1.KIND.key else plan
 

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
+from common.certificates import overlap
+from common.certificates.rules import rotation_reason
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart, unknown_effect
-from common.control.admission import OperationType
 from common.control.executor import needed_steps
 from common.control.plan import Call, Reason, SpecFinding
 from common.kube.apply import Applier
@@ -19,13 +19,14 @@ from common.operations.report import OPERATION_WAITS
 from common.replicated import creation, extra_objects, moves, recovery, rollout, scaling, volume_record, volumes
 from common.replicated.analyze import is_passive
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, core_operation
+from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member
 from common.replicated.observe import observe
 from common.replicated.operations import derive_gate, is_stopping
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 
 _REISSUE = "it gets a certificate from the new CA"
-_REMOVAL = "the previous CA is removed, a day after the rotation or on request"
+_REMOVAL = "the previous CA is removed"
+_LATER = "on request or shortly before the previous CA expires"
 
 
 class Forecaster:
@@ -130,18 +131,18 @@ def _certificate_changes(observed: ClusterObservation) -> Iterator[str]:
     leaf = observed.certificates.leaves.get("member")
     if ca is None or leaf is None:
         return
-    rotating = observed.certificates.rotating
+    annotations = observed.resource.metadata.annotations
     if leaf.trust != str(ca.trust):
         yield "the trusted CAs change"
-    if leaf.issuer != ca.key_id:
+    signer = overlap.serving_ca(observed.certificates, "member", annotations, observed.now) or ca
+    if leaf.issuer != signer.key_id:
         yield _REISSUE
-    is_requested = observed.resource.metadata.annotations.get(ROTATE_CA, "") not in ("", ca.rotation)
-    is_due = core_operation(observed, OperationType.CA_ROTATION) is not None
-    is_removal_requested = observed.resource.metadata.annotations.get(REMOVE_PREVIOUS_CA) == ca.rotation
-    if rotating and (is_due or is_requested or is_removal_requested):
+    if overlap.due_for_removal(observed.certificates, annotations, observed.now):
         yield _REMOVAL
-    if is_requested or (is_due and not rotating):
-        yield from ("it must trust the new CA", _REISSUE, _REMOVAL)
+    if rotation_reason(ca, annotations, observed.now):
+        yield "it must trust the new CA"
+        at_once = overlap.replacement_requested(ca, annotations)
+        yield from (cause if at_once else f"{cause}, {_LATER}" for cause in (_REISSUE, _REMOVAL))
 
 
 def _expansion_problem(observed: ClusterObservation) -> Reason | None:

@@ -105,12 +105,9 @@ def _last_rotation(user: User) -> str:
 
 
 def _remove_previous_ca(user: User) -> None:
-    """End the overlap of a day early. A second rotation starts only after that of the first."""
+    """End the overlap early."""
     requested = at(user.manifest, *ANNOTATIONS, ROTATE_CA)
-    user.session.expect(lambda: "" if _last_rotation(user) else "the CA is not rotated")
-    if _last_rotation(user) != requested:
-        user.annotate(REMOVE_PREVIOUS_CA, _last_rotation(user))
-        user.session.expect(lambda: "" if _last_rotation(user) == requested else "the CA is not rotated again")
+    user.session.expect(lambda: "" if _last_rotation(user) == requested else "the CA is not rotated")
     user.annotate(REMOVE_PREVIOUS_CA, requested)
     user.session.expect(
         lambda: "the previous CA is still trusted" if "," in _ca_annotation(user, TRUSTED_KEY_IDS) else ""

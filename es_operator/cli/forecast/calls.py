@@ -24,14 +24,15 @@ ClusterCall = (
 """These change what Elasticsearch reports."""
 ObjectCall = (
     GrowClaim | calls.KeepClaim | calls.RenewStatefulSet | calls.CopyCertificate | tls.Certify | tls.RotateAuthority
-)
+    | tls.DropAuthority
+)  # fmt: skip
 """These change Kubernetes objects on which later rules depend."""
 InertCall = (
     calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
     | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
     | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding
-    | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.DropAuthority | tls.Trust
+    | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.Trust
 )  # fmt: skip
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

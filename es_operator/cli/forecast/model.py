@@ -8,7 +8,7 @@ from typing import assert_never
 
 from msgspec.structs import replace
 
-from common.certificates.calls import Certify, RotateAuthority
+from common.certificates.calls import Certify, DropAuthority, RotateAuthority
 from common.control.storage import GrowClaim
 from common.kube.quantity import to_bytes
 from es_operator.api.v1 import ALL_ROLES
@@ -237,7 +237,7 @@ def _after_object_call(observed: Observation, call: ObjectCall) -> Observation:
             return _with_http_certificate(observed, fingerprint=EDITED)
         case calls.CopyCertificate(part) if part == HTTP:
             return _with_http_certificate(observed, fingerprint=EDITED)
-        case RotateAuthority():
+        case RotateAuthority() | DropAuthority():
             return _with_http_certificate(observed, trust=EDITED)
         case calls.RenewStatefulSet() | Certify() | calls.CopyCertificate():
             return observed

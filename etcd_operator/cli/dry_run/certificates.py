@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from msgspec.structs import replace
 
-from common.certificates import calls
+from common.certificates import calls, overlap
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
 from common.sdk import ObservedCA, ObservedCertificate
 from etcd_operator.observation.tls import TlsObservation
 
 SECOND_ROLLOUT = (
-    f"Every member restarts once more when the previous CA is removed: after 24 hours, or by {REMOVE_PREVIOUS_CA}."
+    f"Every member restarts once more when the previous CA is removed: when it expires, or by {REMOVE_PREVIOUS_CA}."
 )
 _CA_LIFETIME_SECONDS = 365 * 86400.0
 
@@ -27,17 +29,31 @@ def fresh_ca(trusted: tuple[str, ...], trust: int, now: float, rotation: str = "
     )
 
 
-def after_call(tls: TlsObservation, call: calls.TlsCall, now: float) -> TlsObservation:
+def after_call(
+    tls: TlsObservation, call: calls.TlsCall, now: float, annotations: Mapping[str, str] | None = None
+) -> TlsObservation:
     """Return the certificates as they are once the call has succeeded and the members serve the result."""
     ca = tls.authority
     match call:
         case calls.MakeAuthority(trust=trust):
             ca = fresh_ca(("first",), trust, now)
         case calls.RotateAuthority(request=request) if ca is not None:
-            ca = fresh_ca((ca.key_id, f"after {ca.key_id}"), ca.trust + 1, now, request)
-        case calls.DropAuthority() if ca is not None:
-            ca = replace(ca, trusted=(ca.key_id,), trust=ca.trust + 1)
-        case calls.Certify(parts=parts, by_newest=True) if ca is not None:
-            issued = ObservedCertificate(issuer=ca.key_id, not_before=now)
+            ca = replace(
+                fresh_ca((*ca.trusted, f"after {ca.key_id}"), ca.trust + 1, now, request),
+                previous=(*ca.previous, overlap.schedule(ca.key_id, ca.not_before, ca.not_after, now)),
+                issuing=ca.key_id,
+                spent_removal=overlap.spent_removal(annotations or {}, "" if request == ca.rotation else request),
+            )
+        case calls.ScheduleOverlap() if ca is not None:
+            previous = tuple(overlap.schedule(key_id, now, ca.not_after, now) for key_id in ca.trusted[:-1])
+            spent = overlap.spent_removal(annotations or {}, ca.rotation)
+            ca = replace(ca, previous=previous, spent_removal=spent, lacks_schedule=False)
+        case calls.CompleteRotation() if ca is not None:
+            ca = replace(ca, issuing=ca.key_id)
+        case calls.DropAuthority(keep_previous=kept) if ca is not None:
+            previous = tuple(one for one in ca.previous if one.key_id in kept)
+            ca = replace(ca, trusted=(*kept, ca.key_id), trust=ca.trust + 1, previous=previous)
+        case calls.Certify(parts=parts, signer=signer) if ca is not None:
+            issued = ObservedCertificate(issuer=signer or ca.key_id, not_before=now)
             return replace(tls, leaves={**tls.leaves, **dict.fromkeys(parts, issued)}, stale=())
     return replace(tls, authority=ca)

@@ -7,7 +7,10 @@ from common.control.storage import AnnotateClaim, GrowClaim
 from etcd_operator.observation import calls
 from etcd_operator.observation.calls import RecordPeerTls, UpdatePeerUrls
 
-CertificateCall = tls.MakeAuthority | tls.RotateAuthority | tls.DropAuthority | tls.Certify | tls.Trust
+CertificateCall = (
+    tls.MakeAuthority | tls.RotateAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.DropAuthority
+    | tls.Certify | tls.Trust
+)  # fmt: skip
 MembershipCall = (
     calls.AddLearner | calls.PromoteMember | calls.RemoveMember | UpdatePeerUrls | calls.MoveLeader | calls.TurnLog
     | calls.EnableDowngrade | calls.CancelDowngrade | calls.ChangeAuth

@@ -81,7 +81,7 @@ class Model:
             case calls.MakeRootPassword():
                 self._set(auth=replace(observed.auth, missing=()))
             case TlsCall():
-                self._set(tls=certificates.after_call(observed.tls, action, observed.now))
+                self._set(tls=certificates.after_call(observed.tls, action, observed.now, observed.meta.annotations))
             case _ if not isinstance(action, Apply | Delete | InertCall):
                 self._call_etcd(action)
 

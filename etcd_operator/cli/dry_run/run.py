@@ -47,7 +47,8 @@ def dry_run(observed: Observation, templates: Templates) -> Forecast:
         blocked = temporary
     elif temporary is not None and temporary != blocked:
         effects.messages.append(f"The cluster is not healthy: {temporary.message}.")
-    if model.observed.tls.rotating:
+    ca = model.observed.tls.authority
+    if ca is not None and ca.previous and ca != observed.tls.authority:
         effects.messages.append(SECOND_ROLLOUT)
     return replace(effects.forecast(), blocked=blocked)
 

@@ -10,9 +10,10 @@ import re
 
 from msgspec.structs import replace
 
-from common.certificates import rules
+from common.certificates import overlap, rules
 from common.certificates.handshake_error import HANDSHAKE_FAILED, Cause, describe_handshake_errors
 from common.certificates.observation import RotationContext
+from common.certificates.report import with_deadlines
 from common.certificates.spec import DesiredCertificates, is_ip_address, matches_hostname
 from common.control.outcome import join_names
 from common.resources.fields import SUBDOMAIN_PATTERN
@@ -199,9 +200,9 @@ def ca_operation(observed: Observation) -> Operation | None:
     if observed.tls.config.target.mode != "Own" or ca is None:
         return None
     desired, certificates, context = _rotation_inputs(observed)
-    restarting = any(pod.trust != certificates.trust for pod in observed.pods)
-    reissuing = certificates.stale or any(leaf.issuer != ca.key_id for leaf in certificates.leaves.values())
-    if certificates.rotating and (restarting or reissuing):
+    due = overlap.due_for_removal(certificates, context.annotations, context.now)
+    reissuing = certificates.stale or any(leaf.issuer in due for leaf in certificates.leaves.values())
+    if reissuing or (certificates.rotating and not can_drop_previous_ca(observed)):
         return Operation(OperationType.CA_ROTATION, "rotating the CA", started=True)
     return _due_ca_change(observed, desired, context)
 
@@ -214,7 +215,7 @@ def _due_ca_change(observed: Observation, desired: DesiredCertificates, context:
     exemptions = [Exemption.NO_RESTART] if _runs_no_member(observed) else []
     if not observed.operations.window.defers(ca.not_after):
         exemptions.append(Exemption.CERTIFICATE_EXPIRES)
-    obstacle = "" if context.at_rest or observed.tls.rotating else "healthy members with no restart pending"
+    obstacle = "" if context.at_rest or can_drop_previous_ca(observed) else "healthy members with no restart pending"
     return Operation(OperationType.CA_ROTATION, work, obstacle=obstacle, exemptions=tuple(exemptions))
 
 
@@ -232,13 +233,21 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
     """Wait for the members to follow a CA rotation."""
-    if not observed.tls.rotating:
+    if not overlap.is_changing(observed.tls, observed.meta.annotations, observed.now):
         return None
     if not all_members_trust_ca(observed):
         return wait("RotatingAuthority", "Waiting for every member to restart and trust the new CA")
     if observed.tls.stale:
         return wait("RotatingAuthority", f"Waiting for {join_names(observed.tls.stale)} to serve a new certificate")
     return None
+
+
+def with_certificate_status(observed: Observation, plan: Plan) -> Plan:
+    """Add when the certificates expire, and by when clients must have loaded a new CA."""
+    if not observed.tls.leaves:
+        return plan
+    desired = tls_objects.desired_certificates(observed.key, observed.spec)
+    return with_deadlines(plan, desired, observed.tls, observed.meta.annotations, observed.now)
 
 
 def all_members_trust_ca(observed: Observation) -> bool:

@@ -83,6 +83,16 @@ class TlsHarness:
         self.template = (await self.see()).tls.trust
         return [_describe(step) for step in steps]
 
+    async def settle(self) -> list[str]:
+        """Reconcile and restart the pods until nothing changes, and return all steps."""
+        taken: list[str] = []
+        for _ in range(20):
+            if not (steps := await self.turn()):
+                return taken
+            taken += steps
+            self.start()
+        raise AssertionError(f"The certificates keep changing: {taken}")
+
     def start(self, *pods: str) -> None:
         """Start these pods, or all of them, from the current template."""
         self.managed = True

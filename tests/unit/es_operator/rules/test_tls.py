@@ -6,13 +6,13 @@ import pytest
 
 from common.certificates.generate import generate_ca, issue_certificate
 from common.certificates.parse import parse_certificate, parse_chain
-from common.certificates.rules import CA_OVERLAP_SECONDS
 from common.certificates.spec import KeyPair, Subject
 from common.control.plan import Refused
+from common.sdk import OperationType
 from es_operator.analyze import analyze
 from es_operator.observe.auth import read_credentials
+from es_operator.rules.operations import cluster_gate
 from es_operator.rules.tls import (
-    CLIENT_TRUST_DELAY_SECONDS,
     await_ca_rotation,
     can_remove_previous_ca,
     certificate_steps,
@@ -91,7 +91,7 @@ async def test_certificates_are_renewed_despite_an_invalid_spec() -> None:
             assert plan.requeue_after
 
 
-async def test_ca_rotation_adds_trust_then_waits_a_day_and_removes_the_previous_ca_last() -> None:
+async def test_ca_rotation_adds_trust_then_waits_for_clients_and_removes_the_previous_ca_last() -> None:
     async with stage() as play:
         await play.start()
         (old,) = await trusted(play)
@@ -105,13 +105,18 @@ async def test_ca_rotation_adds_trust_then_waits_a_day_and_removes_the_previous_
         assert held is not None
         assert held.reasons[0].code == "RotatingAuthority"
         play.unfollowed = {}
+        assert await play.turn() == ["CompleteRotation"]
         assert await play.turn() == [], "clients that load their CAs at startup need time"
         assert await fingerprint(play) == before
-        play.now += CLIENT_TRUST_DELAY_SECONDS + 1
+        play.now += 61 * DAY
+        assert await play.turn() == ["Certify http transport by the former"]
+        observed = await play.see()
+        assert cluster_gate(observed).find(OperationType.CA_ROTATION) is None
+        assert "AuthorityRotated" in {condition.reason for condition in analyze(observed).conditions}
+        play.edit(spec_of(), rotate_authority="2026-11", drop_former_authority="2026-11")
         assert await play.turn() == ["Certify http transport"]
         assert parse_certificate((await play.secret(HTTP)).data["tls.crt"]).issuer_key_id != old
         play.unfollowed = {"stale": ("c-es-all-0",)}
-        play.now += CA_OVERLAP_SECONDS + 301
         assert not can_remove_previous_ca(await play.see()), "a node still serves the previous certificate"
         play.unfollowed = {}
         assert can_remove_previous_ca(await play.see())

@@ -6,8 +6,8 @@ import msgspec
 import pytest
 
 from common.certificates.calls import Certify
+from common.certificates.generate import CA_LIFETIME_SECONDS
 from common.certificates.parse import parse_certificate, parse_chain
-from common.certificates.rules import CA_OVERLAP_SECONDS
 from common.control.plan import Refused
 from common.kube.errors import Conflict
 from common.kube.resource import SECRET
@@ -130,11 +130,13 @@ async def test_ca_rotation_adds_trust_first_and_removes_it_last() -> None:
         harness.start("db-0", "db-1")
         assert await harness.turn() == []
         harness.start("db-2")
-        assert await harness.turn() == ["Certify peer server client"]
-        for name in ALL:
-            assert parse_certificate((await harness.secret(name)).data["tls.crt"]).issuer_key_id == new
+        assert await harness.turn() == ["Certify peer client"]
+        assert await harness.turn() == ["CompleteRotation"]
 
         harness.annotate(rotate_authority="once", drop_former_authority="once")
+        assert await harness.turn() == ["Certify server"]
+        for name in ALL:
+            assert parse_certificate((await harness.secret(name)).data["tls.crt"]).issuer_key_id == new
         harness.stale = ("db-1",)
         assert await harness.turn() == [], "db-1 still serves a certificate of the previous CA"
         harness.stale = ()
@@ -149,20 +151,23 @@ async def test_ca_rotation_adds_trust_first_and_removes_it_last() -> None:
 
 
 async def rotate(harness: TlsHarness) -> None:
-    """Reconcile until all members trust the new CA and serve its certificates."""
+    """Reconcile until all members trust the new CA."""
     await harness.turn()
     harness.start()
     harness.annotate(rotate_authority="once")
-    for _ in range(3):
+    for _ in range(4):
         await harness.turn()
         harness.start()
 
 
-async def test_previous_ca_is_trusted_for_a_day_by_default() -> None:
+async def test_previous_ca_is_trusted_until_the_day_before_it_expires() -> None:
     async with tls_harness(mode="Own") as harness:
         await rotate(harness)
         assert await harness.turn() == []
-        harness.now += CA_OVERLAP_SECONDS - 600
+        harness.now += CA_LIFETIME_SECONDS - DAY - 600
+        for _ in range(5):  # the second CA is due for rotation by now
+            assert "DropAuthority" not in await harness.turn()
+            harness.start()
         assert await harness.turn() == []
         harness.now += 600
         assert await harness.turn() == ["DropAuthority"]
@@ -172,7 +177,8 @@ async def test_previous_ca_is_not_removed_without_quorum() -> None:
     """The call would fail and block the steps after it, including those that restore the quorum."""
     async with tls_harness(mode="Own") as harness:
         await rotate(harness)
-        harness.now += CA_OVERLAP_SECONDS
+        harness.annotate(rotate_authority="once", drop_former_authority="once")
+        await harness.turn()
         observed = await harness.see()
         made = observed.stateful_set
         assert made is not None
@@ -229,7 +235,7 @@ async def test_deleted_ca_is_replaced() -> None:
         new = parse_certificate((await harness.secret("db-ca")).data["tls.crt"]).key_id
         assert await trusted(harness, "db-server-tls") == {old, new}
         harness.start()
-        assert await harness.turn() == ["Certify peer server client"]
+        assert await harness.turn() == ["Certify peer client"]
 
 
 async def test_unmanaged_secret_is_not_modified() -> None:

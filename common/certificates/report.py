@@ -1,0 +1,62 @@
+"""Reports when certificates expire, and by when clients must have loaded a cluster's new CA. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from msgspec.structs import replace
+
+from common.certificates import overlap
+from common.certificates.observation import ObservedCertificates
+from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA
+from common.certificates.spec import BACKDATE_SECONDS, DesiredCertificates
+from common.control.condition import timestamp
+from common.control.plan import Condition, Plan, Reason
+
+CLIENT_RESTART_REQUIRED = "ClientRestartRequired"
+DEADLINE_METRIC = "client_restart_deadline_timestamp_seconds"
+_FINISH = f"set the annotation {REMOVE_PREVIOUS_CA} to a new value"
+
+
+def with_deadlines(
+    plan: Plan, desired: DesiredCertificates, observed: ObservedCertificates, annotations: Mapping[str, str], now: float
+) -> Plan:
+    """Add the expiry gauges, and the deadline for as long as a client may depend on a previous CA."""
+    plan = replace(plan, metrics={**plan.metrics, **observed.metrics})
+    deadlines = filter(None, (_deadline(observed, part, annotations, now) for part in desired.client_facing))
+    earliest = min(deadlines, key=lambda found: found[0], default=None)
+    if earliest is None:
+        return plan
+    deadline, reason = earliest
+    condition = Condition(CLIENT_RESTART_REQUIRED, "True", reason.code, reason.message)
+    return replace(plan, conditions=(*plan.conditions, condition), metrics={**plan.metrics, DEADLINE_METRIC: deadline})
+
+
+def _deadline(
+    observed: ObservedCertificates, part: str, annotations: Mapping[str, str], now: float
+) -> tuple[float, Reason] | None:
+    ca = observed.authority
+    if ca is None:
+        return None
+    oldest = next((previous for previous in ca.previous if previous.serves_until), None)
+    if overlap.replacement_requested(ca, annotations) or (oldest and overlap.removal_requested(ca, annotations)):
+        message = (
+            f"The annotation {REMOVE_PREVIOUS_CA} cuts off every client that has not loaded the new CA, or whose "
+            "certificate is from a previous one. Restart those clients as soon as their Secrets have the new CA"
+        )
+        return now, Reason("ClientsCutOff", message)
+    if oldest is None:
+        return None
+    clients = f"the clients that loaded ca.crt before {timestamp(ca.not_before + BACKDATE_SECONDS)}"
+    if overlap.serving_ca(observed, part, annotations, now) != oldest:
+        message = f"A previous CA no longer signs the server certificate. Restart {clients} now, then {_FINISH}"
+        return min(now, oldest.serves_until), Reason("ClientsCutOff", message)
+    date = timestamp(oldest.serves_until)
+    if observed.rotating:
+        message = f"The pods are loading a new CA. After that, and by {date}, restart {clients}"
+        return oldest.serves_until, Reason("RotatingAuthority", message)
+    remedy = f"By {date}, restart {clients}. Then {_FINISH}, so that the previous CA is no longer trusted"
+    if oldest.has_key:
+        return oldest.serves_until, Reason("AuthorityRotated", f"The CA was rotated. {remedy}")
+    message = f"The CA's Secret was deleted, so the next server certificate comes from a new CA. {remedy}"
+    return oldest.serves_until, Reason("AuthorityLost", message)

@@ -27,7 +27,7 @@ from etcd_operator.rules.restore.safety import safety_snapshot_is_blocked
 from etcd_operator.rules.restore.stages import await_safety_snapshot, clean_up_old_data, restore
 from etcd_operator.rules.rollout import hibernation, restarts, upgrade
 from etcd_operator.rules.rollout.rebalancing import rebalance
-from etcd_operator.rules.security import auth, secrets, tls, tls_switch
+from etcd_operator.rules.security import auth, secrets, tls, tls_switch, users
 from etcd_operator.rules.standby import promotion
 from etcd_operator.rules.state import move_checks, recovery_progress, volume_space
 from etcd_operator.rules.state.history import record_history
@@ -188,6 +188,7 @@ def _with_objects(observed: Observation, gate: Gate, concurrent: Sequence[Plan],
         *stream.stream_steps(observed),
         *promotion.notification_steps(observed),
         *late_steps,
+        *users.user_certificate_steps(observed),
     )
     plan = replace(merge_plans([*concurrent, outcome]), steps=steps)
     warnings = (release.blocked_by, *_warnings(observed))

@@ -24,6 +24,7 @@ from common.sdk import (
     Watch,
     watch_owned,
 )
+from common.users.reconciler import user_reconciler
 from common.workload.names import MANAGED_BY
 from etcd_operator.act.cluster import act
 from etcd_operator.analyze import analyze
@@ -37,6 +38,7 @@ from etcd_operator.api import (
 )
 from etcd_operator.controllers import coreos_backup, snapshot
 from etcd_operator.controllers import restore as restores
+from etcd_operator.controllers.user import USER_APPLICATION
 from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.gate import blocker
@@ -69,6 +71,7 @@ ROLES = Reconcilers(
     Reconciler((v1_snapshot.KIND,), snapshot.observe, snapshot.analyze),
     Reconciler((coreos_v1beta2_backup.KIND,), coreos_backup.observe, coreos_backup.analyze),
     Reconciler((v1_restore.KIND, coreos_v1beta2_restore.KIND), restores.observe, restores.analyze, restores.act),
+    user_reconciler(USER_APPLICATION),
 )
 
 OPERATOR = Operator(

@@ -11,7 +11,9 @@ from common.control.ownership import write_object
 from common.kube.ownership import require_owned
 from common.kube.secrets import read_secret, secret_version
 from common.sdk import CONFIG_MAP, SECRET, Client, Conflict, CustomResource, Key, Manifest, RawObject, Secret, World
+from common.users.identity import is_generated
 from common.workload.manifests import encode_data, owner_reference
+from etcd_operator.act.users import confirm_revocations, delete_certificate, read_passwords
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.auth import apply_auth_change, read_auth_state, read_auth_status
 from etcd_operator.client.cluster import Session, session
@@ -22,19 +24,24 @@ from etcd_operator.observation import auth as auth_state
 from etcd_operator.observation import calls
 from etcd_operator.observation.login import decode_password_history, encode_password_history, password_text
 from etcd_operator.observation.tls import Credentials
-from etcd_operator.observe.auth import auth_digest, read_auth_config_map
-from etcd_operator.rules.security.auth import diff_auth
+from etcd_operator.observation.users import desired_accounts
+from etcd_operator.observe.auth import accounts_digest, auth_digest, read_auth_config_map
 from etcd_operator.rules.security.auth_ownership import resolve_ownership, with_record_updates
+from etcd_operator.rules.security.auth_update import AuthGoal, plan_update
 
 PASSWORD_KEY = "password"  # noqa: S105 - a Secret key, not a password
 PASSWORD_BYTES = 24
-NOTHING_DESIRED = auth_state.DesiredAuth(users={}, roles={})
 
 
 class AuthExecutor:
     """Executes an authentication call for one cluster."""
 
-    def __init__(self, key: Key, resource: CustomResource, world: World, client: Client) -> None:
+    def __init__(
+        self, key: Key, resource: CustomResource, world: World, client: Client, goal: AuthGoal | None = None
+    ) -> None:
+        """The default goal is `spec.auth` without any accounts."""
+        self._spec = hub_of(resource).spec
+        self._goal = goal or AuthGoal(cluster=key.name, auth=self._spec.auth, accounts=auth_state.NO_AUTH.accounts)
         self._key = key
         self._resource = resource
         self._world = world
@@ -52,7 +59,8 @@ class AuthExecutor:
             case calls.MakeRootPassword(secret=name):
                 await self._make_root_password(name)
             case calls.ChangeAuth():
-                await self._change(leader, credentials, logs_in=logs_in)
+                async with session(leader, credentials=credentials) as member:
+                    await self._change(member, logs_in=logs_in)
             case _:
                 raise TypeError(f"Unknown authentication call {type(call).__name__}")
 
@@ -65,39 +73,48 @@ class AuthExecutor:
     def _secret(self, name: str, data: Mapping[str, str | bytes]) -> Manifest:
         return generated_secret(self._key, self._resource, "Opaque", name, None, encode_data(data))
 
-    async def _change(self, leader: str, credentials: Credentials | None, *, logs_in: bool) -> None:
+    async def _change(self, member: Session, *, logs_in: bool) -> None:
         """Record new users before creating them, and password versions afterwards, so that a retry is safe."""
-        spec = hub_of(self._resource).spec
-        auth = spec.auth
-        desired = NOTHING_DESIRED if auth is None else auth_state.desired_auth(self._key.name, auth)
-        enabled = auth is not None and auth.enabled
-        found = await self._client.get_as(
-            CONFIG_MAP, self._key.namespace, auth_state.auth_config_map_name(self._key.name), RawObject
-        )
-        managed, _ = read_auth_config_map(found)
-        async with session(leader, credentials=credentials) as member:
-            live = await read_auth_state(member)
-            managed = resolve_ownership(managed, live, desired, imported=spec.import_from is not None)
-            passwords = await self._passwords(desired)
-            states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
-            if auth is None:
-                changes: tuple[calls.AuthChange, ...] = (calls.Disable(),) if managed.enabled and live.enabled else ()
-            else:
-                if logs_in:
-                    root_password = passwords[auth_state.ROOT][1]
-                    await self._remember_root_password(root_password)
-                    if enabled and live.enabled and auth_state.ROOT not in managed.passwords:
-                        managed = await _adopted(member, managed, root_password, states[auth_state.ROOT])
-                changes = diff_auth(desired, live, managed, states, enabled=enabled)
-            requests = tuple(with_record_updates(changes, desired, live, managed))
-            managed = _managed_before_changes(managed, changes)
-            await self._write(managed, "")
-            texts = {user: text for user, (_, text) in passwords.items()}
-            for change in requests:
-                await apply_auth_change(member, change, texts.get)
-            managed = managed_after_changes(managed, changes, states)
-            revision = (await read_auth_status(member)).revision
-            await self._write(managed, f"{auth_digest(desired, states, enabled, logs_in=logs_in)} {revision}")
+        accounts, texts = await read_passwords(self._goal.accounts, self._world)
+        goal = replace(self._goal, accounts=accounts)
+        passwords = await self._passwords(goal.declared)
+        texts |= {user: text for user, (_, text) in passwords.items()}
+        states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
+        live = await read_auth_state(member)
+        managed = await self._read_managed(live)
+        if logs_in and goal.auth is not None:
+            await self._remember_root_password(texts[auth_state.ROOT])
+            if goal.enabled and live.enabled and auth_state.ROOT not in managed.passwords:
+                managed = await _adopted(member, managed, texts[auth_state.ROOT], states[auth_state.ROOT])
+        candidates = goal.revoked_accounts(managed)
+        revoked, unconfirmed = await confirm_revocations(self._resource, candidates, self._world, self._client)
+        update = plan_update(goal, live, managed, states, revoked)
+
+        desired = goal.declared | desired_accounts(goal.admitted)
+        requests = tuple(with_record_updates(update.changes, desired, live, managed))
+        managed = _managed_before_changes(managed, update.changes)
+        await self._write(managed, "")
+        for change in requests:
+            await apply_auth_change(member, change, texts.get)
+
+        versions = {account.username: account.password_version for account in goal.admitted if account.password_version}
+        managed = managed_after_changes(managed, update.changes, versions | states)
+        digest = auth_digest(goal.declared, states, goal.enabled, logs_in=logs_in) + accounts_digest(accounts, managed)
+        revision = (await read_auth_status(member)).revision
+        settled = f"{digest} {revision}" if update.complete and unconfirmed is None else ""
+        await self._write(replace(managed, account_grants=update.account_grants), settled)
+        if self._spec.tls.issuer_ref is not None:
+            for username in revoked:
+                await delete_certificate(self._resource, username, self._client)
+        if unconfirmed is not None:
+            raise unconfirmed
+
+    async def _read_managed(self, live: auth_state.LiveAuth) -> auth_state.ManagedAuth:
+        name = auth_state.auth_config_map_name(self._key.name)
+        cached, _ = read_auth_config_map(await self._client.get_as(CONFIG_MAP, self._key.namespace, name, RawObject))
+        if self._goal.enabled and self._goal.admitted:
+            cached = replace(cached, had_accounts=True)
+        return resolve_ownership(cached, live, self._goal.declared, imported=self._spec.import_from is not None)
 
     async def _remember_root_password(self, password: str) -> None:
         """Store a password before etcd gets it. Only the previous password can set the next one."""
@@ -151,7 +168,10 @@ def _managed_before_changes(
 def managed_after_changes(
     managed: auth_state.ManagedAuth, changes: Sequence[calls.AuthChange], states: Mapping[str, str]
 ) -> auth_state.ManagedAuth:
-    """Return the state to persist once all changes have been applied."""
+    """Return the state to persist once all changes have been applied.
+
+    Accounts are not kept as former users, because all data that has one also has the ownership record.
+    """
     gone = {change.user for change in changes if isinstance(change, calls.DeleteUser)}
     back = {change.user for change in changes if isinstance(change, calls.AddUser)}
     set_ = {change.user for change in changes if isinstance(change, calls.AddUser | calls.SetPassword)}
@@ -165,6 +185,6 @@ def managed_after_changes(
         roles=managed.roles - roles,
         passwords=passwords,
         enabled=managed.enabled and not disabled,
-        former=(managed.former | gone) - back,
+        former=frozenset(name for name in (managed.former | gone) - back if not is_generated(name)),
         was_enabled=managed.was_enabled or disabled,
     )

@@ -23,6 +23,7 @@ from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observe.cluster import observe_live
 from etcd_operator.rules.membership.scaling import must_join_as_voter
 from etcd_operator.rules.rollout.rebalancing import MIN_VOTERS
+from etcd_operator.rules.security.users import auth_goal
 
 MAX_LOG_ENTRIES_PER_CALL = 5000
 """Limits how far one reconcile advances the raft log, so that more urgent rules can run in between."""
@@ -56,7 +57,7 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         return
     if isinstance(call, calls.AuthCall):
         leader = "" if isinstance(call, calls.MakeRootPassword) else _leader_address(observed)
-        executor = AuthExecutor(key, resource, world, client)
+        executor = AuthExecutor(key, resource, world, client, auth_goal(observed))
         await executor.execute(call, leader, observed.credentials, logs_in=observed.auth.login is not None)
         return
     if isinstance(call, TlsSwitchCall):

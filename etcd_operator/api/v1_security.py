@@ -9,6 +9,7 @@ from msgspec.structs import force_setattr
 
 from common.resources.fields import ObjectName, PasswordSource, Period, Text, go_duration, keyed
 from common.sdk import Label, doc
+from common.users.api import AllowedNamespace
 
 
 class IssuerReference(Struct, rename="camel", frozen=True, kw_only=True):
@@ -91,6 +92,14 @@ class EtcdUser(Struct, rename="camel", frozen=True, kw_only=True):
     roles: Annotated[list[Label], doc("Names of the roles granted to the user."), Meta(max_length=32)] = []
 
 
+class EtcdAllowedNamespace(AllowedNamespace, rename="camel", frozen=True, kw_only=True):
+    """A namespace whose EtcdUser resources the cluster admits."""
+
+    permissions: Annotated[
+        list[Permission], doc("The most that a user from this namespace may ask for."), Meta(max_length=64)
+    ]
+
+
 class Auth(Struct, rename="camel", frozen=True, kw_only=True):
     """etcd authentication. The operator connects as root with its client certificate, or else with a password."""
 
@@ -104,3 +113,9 @@ class Auth(Struct, rename="camel", frozen=True, kw_only=True):
     password_login: Annotated[
         bool, doc("Log in with rootPasswordSecret if no certificate makes the operator root. importFrom implies it.")
     ] = False
+    allowed_namespaces: Annotated[
+        list[EtcdAllowedNamespace],
+        doc("Other namespaces that may have EtcdUser resources for this cluster. By default, none may."),
+        keyed("name"),
+        Meta(max_length=128),
+    ] = []

@@ -96,8 +96,8 @@
     OperatorDenied: etcd does not accept the operator as root. | Put root's current password in the Secret that
       `spec.auth.rootPasswordSecret` names, and set `passwordLogin`. See [Authentication](../etcd/authentication.md).
     PasswordMissing: A password Secret lacks the key that `spec.auth` refers to. | Add the key.
-    InvalidPermission: A role has a permission without a valid key range. | Set `key`, and a `rangeEnd` that sorts after
-      it.
+    InvalidPermission: A role or EtcdUser has a permission without a valid key range. | Set `key`, and a `rangeEnd` that
+      sorts after it.
     SafetySnapshotBlocked: A restore waits because the current data cannot be saved first. | Fix the cause in the
       message, or annotate the EtcdRestore with `triad.dev/skip-safety-snapshot=true`.
     RestoreFailed: The snapshot that the cluster should start from cannot be selected or verified. | Fix the source that
@@ -122,6 +122,14 @@
     DataAtRisk: This etcd release can lose or corrupt data when a member is killed. | Upgrade to the release that the
       message names.
     NotSupportedYet: The fields that the message lists have no effect. | Remove or revert them.
+- title: etcd users
+  entries:
+    AuthenticationDisabled: The cluster has no authentication, so an EtcdUser gets no credentials, and earlier ones give
+      full access. | Enable `spec.auth` of the cluster.
+    CertificateNotPossible: The cluster's TLS settings do not fit the login method of an EtcdUser. | See
+      [EtcdUser resources](../etcd/authentication.md#etcduser-resources).
+    PermissionsNotEnforced: This etcd release lets users access keys beyond their permissions. | Upgrade to 3.5.33, 3.6.14,
+      3.7.1 or later.
 - title: etcd snapshot and restore failures
   entries:
     EtcdUnreachable: No member responds to the Job, or the restored member does not serve. | Check the cluster, network

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import asyncio
+from collections.abc import Callable, Sequence
+from typing import Any
 
-from etcd_operator.client.cluster import Session
+from etcd_operator.client.cluster import PermissionDeniedError, Session
 from etcd_operator.observation import calls
 from etcd_operator.observation.auth import Access, Grant, LiveAuth
 
 _ACCESS: tuple[Access, ...] = ("READ", "WRITE", "READWRITE")
 """In the order of etcd's Permission.Type enum."""
+_CONCURRENT_READS = 32
+"""Each read is a Raft entry, and etcd commits concurrent ones together."""
 
 
 async def read_auth_status(member: Session) -> LiveAuth:
@@ -21,13 +25,33 @@ async def read_auth_status(member: Session) -> LiveAuth:
 async def read_auth_state(member: Session) -> LiveAuth:
     """Return the auth status with all users and roles."""
     current = await read_auth_status(member)
-    users, roles = {}, {}
-    for name in (await member.auth("UserList")).users:
-        users[name] = frozenset((await member.auth("UserGet", name=name)).roles)
-    for name in (await member.auth("RoleList")).roles:
-        response = await member.auth("RoleGet", role=name)
-        roles[name] = frozenset(Grant(p.key, p.range_end, _ACCESS[p.permType]) for p in response.perm)
-    return LiveAuth(enabled=current.enabled, revision=current.revision, users=users, roles=roles)
+    users = await _get_each(member, "UserGet", "name", (await member.auth("UserList")).users)
+    roles = await _get_each(member, "RoleGet", "role", (await member.auth("RoleList")).roles)
+    return LiveAuth(
+        enabled=current.enabled,
+        revision=current.revision,
+        users={name: frozenset(response.roles) for name, response in users.items()},
+        roles={name: _grants(response) for name, response in roles.items()},
+    )
+
+
+async def read_own_role(member: Session, role: str, *, logs_in: bool) -> frozenset[Grant]:
+    """Return the permissions of a role. Raises PermissionDeniedError unless the session's user has it."""
+    if logs_in and not await member.log_in():
+        raise PermissionDeniedError("etcd rejects the password")
+    return _grants(await member.auth("RoleGet", role=role))
+
+
+async def _get_each(member: Session, method: str, field: str, names: Sequence[str]) -> dict[str, Any]:
+    responses: list[Any] = []
+    for first in range(0, len(names), _CONCURRENT_READS):
+        batch = names[first : first + _CONCURRENT_READS]
+        responses += await asyncio.gather(*(member.auth(method, **{field: name}) for name in batch))
+    return dict(zip(names, responses, strict=True))
+
+
+def _grants(response: Any) -> frozenset[Grant]:
+    return frozenset(Grant(entry.key, entry.range_end, _ACCESS[entry.permType]) for entry in response.perm)
 
 
 async def apply_auth_change(

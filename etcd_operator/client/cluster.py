@@ -272,7 +272,7 @@ class Session:
 
     async def auth(self, method: str, **fields: object) -> Any:
         """Call a method of the Auth API. The request may contain a password and never appears in an error."""
-        if method != "Authenticate":
+        if method not in ("Authenticate", "RoleGet"):  # 3.4 applies these too, and only root may check the version
             await self._require_3_5()
         name = method if method.startswith("Auth") else f"Auth{method}"
         request = getattr(self._rpc, f"{name}Request")(**fields)

@@ -9,7 +9,9 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from common.resources.fields import PasswordSource
+from common.users.observation import Accounts
 from etcd_operator.api.v1_security import Auth, Permission
+from etcd_operator.api.v1_user import EtcdUserSpec
 
 ROOT = "root"
 """The superuser and its role. etcd requires both before authentication can be enabled."""
@@ -21,10 +23,13 @@ USERS_KEY, ROLES_KEY, PASSWORDS_KEY, ENABLED_KEY = "users", "roles", "passwords"
 FORMER_USERS_KEY, WAS_ENABLED_KEY = "former-users", "was-enabled"
 UNKNOWN_USERS_KEY = "unknown-users"
 UNKNOWN_ROLES_KEY = "unknown-roles"
+ACCOUNT_GRANTS_KEY = "account-grants"
+HAD_ACCOUNTS_KEY = "had-accounts"
 SYNCED_KEY = "settled"
 """Holds a digest of the desired state, and the auth revision at which etcd matched it."""
 RESTORED_PASSWORD_VERSION = "restored"  # noqa: S105 - a Secret version, not a password
 """Matches no real Secret version, so the password is set again."""
+EtcdAccounts = Accounts[EtcdUserSpec]
 
 
 class Grant(Struct, frozen=True, order=True):
@@ -33,6 +38,11 @@ class Grant(Struct, frozen=True, order=True):
     key: bytes
     end: bytes
     access: Access
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether the range has no key, in which case etcd rejects it."""
+        return not self.key or (self.end not in (b"", ALL_KEYS) and self.end <= self.key)
 
 
 class DesiredUser(Struct, frozen=True, kw_only=True):
@@ -49,17 +59,25 @@ class DesiredAuth(Struct, frozen=True, kw_only=True):
     users: Mapping[str, DesiredUser]
     roles: Mapping[str, frozenset[Grant]]
 
+    @property
+    def names(self) -> frozenset[str]:
+        """The names of all users and roles."""
+        return frozenset((*self.users, *self.roles))
+
+    def __or__(self, other: DesiredAuth) -> DesiredAuth:
+        return DesiredAuth(users={**self.users, **other.users}, roles={**self.roles, **other.roles})
+
 
 def desired_auth(cluster: str, auth: Auth) -> DesiredAuth:
     """Return the users and roles that the spec asks for."""
     root = auth.root_password_secret or PasswordSource(name=root_secret_name(cluster))
     users = {user.name: DesiredUser(roles=frozenset(user.roles), password=user.password_secret) for user in auth.users}
     users[ROOT] = DesiredUser(roles=frozenset({ROOT}), password=root)
-    roles = {role.name: _grants(role.permissions) for role in auth.roles}
+    roles = {role.name: merged_grants(role.permissions) for role in auth.roles}
     return DesiredAuth(users=users, roles={**roles, ROOT: frozenset()})
 
 
-def _grants(permissions: Iterable[Permission]) -> frozenset[Grant]:
+def merged_grants(permissions: Iterable[Permission]) -> frozenset[Grant]:
     """Return one grant per range, as etcd stores them: read and write merge into READWRITE."""
     found: dict[tuple[bytes, bytes], Access] = {}
     for entry in map(to_grant, permissions):
@@ -118,6 +136,10 @@ class ManagedAuth(Struct, frozen=True, kw_only=True):
     unknown_users: frozenset[str] = frozenset()
     """Users that are or may have been in the spec, without a record that the operator created them."""
     unknown_roles: frozenset[str] = frozenset()
+    account_grants: Mapping[str, str] = field(default_factory=dict)
+    """A digest of the permissions that the account of each EtcdUser has in etcd."""
+    had_accounts: bool = False
+    """True from before the first EtcdUser gets credentials. It stays, because a certificate outlasts its account."""
 
 
 class AuthObservation(Struct, frozen=True, kw_only=True):
@@ -142,6 +164,7 @@ class AuthObservation(Struct, frozen=True, kw_only=True):
     """True if users and roles were not read, because the cluster version is below 3.5."""
     error: str = ""
     """Why users and roles could not be read, if the spec has yet to be applied."""
+    accounts: EtcdAccounts = Accounts()
 
 
 NO_AUTH = AuthObservation()
@@ -154,17 +177,27 @@ def auth_config_map_name(cluster: str) -> str:
 
 def decode_managed_auth(data: Mapping[str, str]) -> ManagedAuth:
     """Decode the ConfigMap's data, ignoring invalid entries."""
-    pairs = (line.rpartition(" ") for line in data.get(PASSWORDS_KEY, "").splitlines())
     return ManagedAuth(
         users=frozenset(data.get(USERS_KEY, "").splitlines()),
         roles=frozenset(data.get(ROLES_KEY, "").splitlines()),
-        passwords={user: state for user, _, state in pairs if user},
+        passwords=_decode_pairs(data.get(PASSWORDS_KEY, "")),
         enabled=data.get(ENABLED_KEY) == "true",
         former=frozenset(data.get(FORMER_USERS_KEY, "").splitlines()),
         was_enabled=data.get(WAS_ENABLED_KEY) == "true",
         unknown_users=frozenset(data.get(UNKNOWN_USERS_KEY, "").splitlines()),
         unknown_roles=frozenset(data.get(UNKNOWN_ROLES_KEY, "").splitlines()),
+        account_grants=_decode_pairs(data.get(ACCOUNT_GRANTS_KEY, "")),
+        had_accounts=data.get(HAD_ACCOUNTS_KEY) == "true",
     )
+
+
+def _decode_pairs(text: str) -> dict[str, str]:
+    pairs = (line.rpartition(" ") for line in text.splitlines())
+    return {name: value for name, _, value in pairs if name}
+
+
+def _encode_pairs(values: Mapping[str, str]) -> str:
+    return "".join(f"{name} {value}\n" for name, value in sorted(values.items()))
 
 
 def encode_managed_auth(managed: ManagedAuth, settled: str) -> dict[str, str]:
@@ -173,12 +206,14 @@ def encode_managed_auth(managed: ManagedAuth, settled: str) -> dict[str, str]:
         SYNCED_KEY: settled,
         USERS_KEY: "".join(f"{name}\n" for name in sorted(managed.users)),
         ROLES_KEY: "".join(f"{name}\n" for name in sorted(managed.roles)),
-        PASSWORDS_KEY: "".join(f"{user} {state}\n" for user, state in sorted(managed.passwords.items())),
+        PASSWORDS_KEY: _encode_pairs(managed.passwords),
         ENABLED_KEY: "true" if managed.enabled else "false",
         FORMER_USERS_KEY: "".join(f"{name}\n" for name in sorted(managed.former)),
         WAS_ENABLED_KEY: "true" if managed.was_enabled else "false",
         UNKNOWN_USERS_KEY: "".join(f"{name}\n" for name in sorted(managed.unknown_users)),
         UNKNOWN_ROLES_KEY: "".join(f"{name}\n" for name in sorted(managed.unknown_roles)),
+        ACCOUNT_GRANTS_KEY: _encode_pairs(managed.account_grants),
+        HAD_ACCOUNTS_KEY: "true" if managed.had_accounts else "false",
     }
 
 
@@ -189,4 +224,5 @@ def managed_auth_after_restore(managed: ManagedAuth) -> ManagedAuth:
         users=managed.users | managed.former,
         passwords=dict.fromkeys(managed.passwords, RESTORED_PASSWORD_VERSION),
         enabled=managed.enabled or managed.was_enabled,
+        account_grants={},
     )

@@ -18,8 +18,9 @@ PASSWORD = "triad.dev/password/"  # noqa: S105 - a key prefix
 UNKNOWN_USER = "triad.dev/unknown-user/"
 UNKNOWN_ROLE = "triad.dev/unknown-role/"
 ENABLED = Grant(b"triad.dev/enabled", b"", "READ")
+HAD_ACCOUNTS = Grant(b"triad.dev/had-accounts", b"", "READ")
 COMPLETE = Grant(b"triad.dev/complete", b"", "READ")
-"""Written last when the record is created. A record without it is ignored."""
+"""Written last when the record is created. A record without it is ignored, except for ENABLED."""
 
 
 def entries(prefix: str, names: Iterable[str]) -> frozenset[Grant]:
@@ -36,6 +37,7 @@ def names_in(record: frozenset[Grant], prefix: str) -> frozenset[str]:
 def encode_record(managed: ManagedAuth) -> frozenset[Grant]:
     """Return the entries of a complete record."""
     return frozenset({COMPLETE, ENABLED} if managed.enabled else {COMPLETE}).union(
+        [HAD_ACCOUNTS] if managed.had_accounts else [],
         entries(USER, managed.users),
         entries(ROLE, managed.roles),
         entries(PASSWORD, managed.users.intersection(managed.passwords) - {ROOT}),

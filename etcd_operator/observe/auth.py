@@ -70,6 +70,7 @@ async def observe_auth(
     credentials: Credentials | None,
     world: World,
     login: PasswordSource | None = None,
+    accounts: auth_state.EtcdAccounts = auth_state.NO_AUTH.accounts,
 ) -> auth_state.AuthObservation:
     """Observe users and roles if they are or were managed. `leader` is the leader's address, or empty."""
     config_map = world.store(CONFIG_MAP).get(key.namespace, auth_state.auth_config_map_name(key.name))
@@ -77,10 +78,11 @@ async def observe_auth(
         return auth_state.NO_AUTH
     managed, settled = read_auth_config_map(config_map)
     if spec.auth is None:
-        return replace(await _read_live_auth(leader, credentials, None), managed=managed)
+        return replace(await _read_live_auth(leader, credentials, None), managed=managed, accounts=accounts)
     desired = auth_state.desired_auth(key.name, spec.auth)
     secrets, missing, unusable = await _password_versions(key, desired, managed, world)
     current = auth_digest(desired, secrets, spec.auth.enabled, logs_in=login is not None)
+    current += accounts_digest(accounts, managed)
     synced_revision = settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
     found = await _read_live_auth(leader, credentials, synced_revision)
     return replace(
@@ -91,6 +93,7 @@ async def observe_auth(
         unusable=unusable,
         settled=found.live is not None and settled == f"{current} {found.live.revision}",
         login=login,
+        accounts=accounts,
     )
 
 
@@ -105,6 +108,13 @@ def auth_digest(
 ) -> str:
     """Return a digest of the desired auth state, which includes having an ownership record."""
     return json_digest((desired, dict(secrets), enabled, RECORD_ROLE, *(["login"] if logs_in else [])))
+
+
+def accounts_digest(accounts: auth_state.EtcdAccounts, managed: auth_state.ManagedAuth) -> str:
+    """Return a digest of the desired accounts and of those that must stay. It is empty if there are none."""
+    desired = [(account.username, account.spec, account.password_version) for account in accounts.admitted]
+    unknown = sorted(filter(accounts.is_unknown, managed.users | managed.roles))
+    return json_digest((desired, unknown)) if desired or unknown else ""
 
 
 async def _read_live_auth(

@@ -36,6 +36,7 @@ from common.sdk import (
 )
 from common.snapshot.copies.observe import with_copies
 from common.snapshot.observe import find_missing_secrets, observe_snapshot_jobs, with_destinations
+from common.users.accounts import observe_accounts
 from common.workload.manifests import has_previous_owner
 from common.workload.names import selector
 from common.workload.payload import stored_data
@@ -67,6 +68,7 @@ from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
 from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
+from etcd_operator.rules.security.user_policy import USER_POLICY
 from etcd_operator.rules.state.record import volume_state
 
 POD_MONITOR_CRD = f"{POD_MONITOR.plural}.{POD_MONITOR.group}"
@@ -243,7 +245,8 @@ async def _build_observation(
     observed = replace(observed, members=to_members(report))
     observed = await with_source(observed, report, running, to_members, world, lookup)
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
-    observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login))
+    accounts = await observe_accounts(USER_POLICY, resource, world)
+    observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login, accounts))
     return await with_certificate_checks(observed, lookup)
 
 

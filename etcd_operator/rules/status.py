@@ -33,6 +33,7 @@ from etcd_operator.rules.security.auth import auth_blocker
 from etcd_operator.rules.security.auth_ownership import ownership_risks
 from etcd_operator.rules.security.tls import handshake_failure
 from etcd_operator.rules.security.tls_switch import ignored_tls_change, plaintext_risks
+from etcd_operator.rules.security.users import account_risks, ignored_disabling
 from etcd_operator.rules.state.first_data import awaits_restore
 from etcd_operator.rules.state.links import describe_down
 from etcd_operator.rules.state.member_changes import (
@@ -165,7 +166,7 @@ def _warnings(observed: Observation, plan: Plan) -> list[Condition]:
     found = [Condition(r.code, "True", r.code, r.message) for r in plan.reasons if r.code in _FAILED_REASONS]
     if (failure := handshake_failure(observed)) is not None:
         found.append(Condition(failure.code, "True", failure.code, failure.message))
-    risks = _risks(observed)
+    risks = _risks(observed, plan)
     if risks:
         each = tuple(SpecFinding(reason, message, error=False) for reason, message in risks)
         found.append(Condition("AtRisk", "True", risks[0][0], "; ".join(message for _, message in risks), each))
@@ -175,10 +176,11 @@ def _warnings(observed: Observation, plan: Plan) -> list[Condition]:
     return found
 
 
-def _risks(observed: Observation) -> list[tuple[str, str]]:
+def _risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
     risks = []
     if (terminating := terminating_pvcs_condition(_endangered_pvcs(observed))) is not None:
         risks.append((terminating.reason, terminating.message))
+    risks += account_risks(observed, plan)
     risks += plaintext_risks(observed)
     risks += ownership_risks(observed)
     if (small := warn_quota_exceeds_volume(observed)) is not None:
@@ -225,6 +227,7 @@ def _immutable_field_changes(observed: Observation) -> list[str]:
     unauthenticated = auth_blocker(observed)
     message = [refused, f"spec.auth ({unauthenticated})" if unauthenticated else "", _ignored_restore_from(observed)]
     message.append(ignored_import_fields(observed))
+    message.append(ignored_disabling(observed))
     has_own_data = not observed.is_standby and not awaits_restore(observed)
     if observed.spec.standby is not None and not observed.spec.standby.promote and has_own_data:
         message.append("spec.standby (only a new cluster can be a standby, and this one has its own data)")

@@ -1,8 +1,6 @@
-"""Validates `spec.auth` and computes the changes that bring users and roles in line with it."""
+"""Validates `spec.auth` and decides when to bring users and roles in line with it."""
 
 from __future__ import annotations
-
-from collections.abc import Iterator, Mapping
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
 from common.sdk import Plan, Reason, Refused, proceed, wait
@@ -10,12 +8,8 @@ from etcd_operator.api.v1_security import Auth
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.observation import calls
 from etcd_operator.observation.auth import (
-    ALL_KEYS,
     ROOT,
-    DesiredAuth,
     LiveAuth,
-    ManagedAuth,
-    desired_auth,
     root_secret_name,
     to_grant,
 )
@@ -27,7 +21,11 @@ from etcd_operator.observation.login import (
     requests_password_login,
     verifies_client_certificate,
 )
+from etcd_operator.rules.security.auth_diff import diff_auth as diff_auth
 from etcd_operator.rules.security.auth_ownership import resolve_ownership
+from etcd_operator.rules.security.auth_update import plan_update
+from etcd_operator.rules.security.user_policy import permission_problem
+from etcd_operator.rules.security.users import auth_goal
 
 AUTH_STATUS_SINCE = Version(3, 5, 0)
 """The first release that reports whether authentication is on. Older ones also mishandle passwordless users."""
@@ -51,6 +49,7 @@ def validate_auth(observed: Observation) -> None:
         unknown = [role for role in user.roles if role not in roles | {ROOT}]
         if unknown:
             raise Refused("InvalidSpec", f"spec.auth.users {user.name}: role {unknown[0]} is not in spec.auth.roles")
+    _validate_allowed_namespaces(auth)
     generated = None if auth.root_password_secret else root_secret_name(observed.key.name)
     if missing := [name for name in observed.auth.missing if name != generated]:
         raise Refused("SecretMissing", f"spec.auth refers to Secret {missing[0]}, which does not exist; create it")
@@ -58,6 +57,13 @@ def validate_auth(observed: Observation) -> None:
     locks_out = observed.auth.managed.enabled and (needs_password or not observed.tls.config.client_authentication)
     if (observed.stateful_set is None or locks_out) and (message := auth_blocker(observed)):
         raise Refused("AuthNotPossible", f"spec.auth: {message}")
+
+
+def _validate_allowed_namespaces(auth: Auth) -> None:
+    for position, allowed in enumerate(auth.allowed_namespaces):
+        for index, permission in enumerate(allowed.permissions):
+            if problem := permission_problem(permission):
+                raise Refused("InvalidSpec", f"spec.auth.allowedNamespaces[{position}].permissions[{index}]: {problem}")
 
 
 def auth_blocker(observed: Observation) -> str:
@@ -98,25 +104,35 @@ def sync_auth(observed: Observation) -> Plan | None:
     if stale := [pod.name for pod in observed.pods if pod.ignores_client_certificates]:
         message = f"Waiting to apply spec.auth until {join_names(stale)} has restarted to verify client certificates"
         return wait("Authenticating", message)
-    if current.unusable:
-        return Plan(reasons=(Reason("PasswordMissing", f"spec.auth: {current.unusable[0]}; add it"),))
-    if auth is not None and (message := _role_problem(auth)):
-        return Plan(reasons=(Reason("InvalidPermission", message),))
-    changes: tuple[str, ...]
-    if auth is None:
-        changes = ("Disable",) if current.managed.enabled and current.live.enabled else ()
-    elif current.settled:
-        return None
-    else:
-        desired = desired_auth(observed.key.name, auth)
-        adopting = current.login is not None and current.live.enabled and ROOT not in current.managed.passwords
-        secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
-        imported = observed.spec.import_from is not None
-        managed = resolve_ownership(current.managed, current.live, desired, imported=imported)
-        found = diff_auth(desired, current.live, managed, secrets, enabled=auth.enabled)
-        changes = tuple(describe_change(change) for change in found) or ("only the recorded state",)
+    if (problem := declaration_problem(observed)) is not None:
+        return Plan(reasons=(problem,))
+    changes = _differences(observed, current.live)
     message = f"Updating users and roles: {', '.join(changes)}"[:500]
     return proceed("Authenticating", message, calls.ChangeAuth(changes)) if changes else None
+
+
+def declaration_problem(observed: Observation) -> Reason | None:
+    """Return why the users and roles in `spec.auth` cannot be applied."""
+    if observed.auth.unusable:
+        return Reason("PasswordMissing", f"spec.auth: {observed.auth.unusable[0]}; add it")
+    if observed.spec.auth is not None and (message := _role_problem(observed.spec.auth)):
+        return Reason("InvalidPermission", message)
+    return None
+
+
+def _differences(observed: Observation, live: LiveAuth) -> tuple[str, ...]:
+    current = observed.auth
+    goal = auth_goal(observed)
+    if current.settled or (goal.auth is None and not goal.existing_accounts(current.managed)):
+        return ("Disable",) if goal.disables(live, current.managed) else ()
+    adopting = current.login is not None and live.enabled and ROOT not in current.managed.passwords
+    secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
+    managed = resolve_ownership(current.managed, live, goal.declared, imported=observed.spec.import_from is not None)
+    update = plan_update(goal, live, managed, secrets, goal.revoked_accounts(managed))
+    changes = tuple(map(describe_change, update.changes))
+    if goal.auth is None and goal.existing_accounts(managed) == goal.existing_accounts(current.managed):
+        return changes
+    return changes or ("only the recorded state",)
 
 
 def warn_operator_denied(observed: Observation) -> Reason | None:
@@ -148,65 +164,9 @@ def _role_problem(auth: Auth) -> str:
         if role.name == RECORD_ROLE:
             return f"spec.auth.roles {role.name}: its permissions are the operator's ownership record; rename the role"
         for entry in map(to_grant, role.permissions):
-            if not entry.key or (entry.end not in (b"", ALL_KEYS) and entry.end <= entry.key):
+            if entry.is_empty:
                 return f"spec.auth.roles {role.name}: each permission needs a key, and rangeEnd must sort after it"
     return ""
-
-
-def diff_auth(
-    desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth, secrets: Mapping[str, str], *, enabled: bool
-) -> tuple[calls.AuthChange, ...]:
-    """Return the changes to apply, in an order that is safe to interrupt.
-
-    Roles precede their users, authentication is enabled once all exist, and deletions come last. `secrets` maps each
-    user to the version of its password Secret.
-    """
-    return (
-        *_role_changes(desired, live),
-        *_user_changes(desired, live, managed, secrets),
-        *([calls.Enable()] if enabled and not live.enabled else []),
-        *_deletions(desired, live, managed),
-        *([calls.Disable()] if not enabled and live.enabled and managed.enabled else []),
-    )
-
-
-def _role_changes(desired: DesiredAuth, live: LiveAuth) -> Iterator[calls.AuthChange]:
-    for role, grants in sorted(desired.roles.items()):
-        # The role root works without being defined, and any change invalidates the JWTs of all clients.
-        if role not in live.roles and not (role == ROOT and ROOT in live.users.get(ROOT, ())):
-            yield calls.AddRole(role)
-        if role == ROOT:
-            continue
-        has = live.roles.get(role, frozenset())
-        yield from (calls.Allow(role, grant) for grant in sorted(grants - has))
-        ranges = {(g.key, g.end) for g in grants}  # a new grant for the same range replaces the old one
-        yield from (calls.Forbid(role, grant) for grant in sorted(has - grants) if (grant.key, grant.end) not in ranges)
-
-
-def _user_changes(
-    desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth, secrets: Mapping[str, str]
-) -> Iterator[calls.AuthChange]:
-    for name, user in sorted(desired.users.items()):
-        if name not in live.users:
-            yield calls.AddUser(name)
-        elif (user.password is None) != (name not in managed.passwords) and name in managed.users and name != ROOT:
-            # etcd can neither add a password to a passwordless user nor remove one.
-            yield calls.DeleteUser(name)
-            yield calls.AddUser(name)
-            yield from (calls.GiveRole(name, role) for role in sorted(user.roles))
-            continue
-        elif user.password is not None and secrets.get(name, "") not in ("", managed.passwords.get(name)):
-            yield calls.SetPassword(name)
-        has = live.users.get(name, frozenset())
-        yield from (calls.GiveRole(name, role) for role in sorted(user.roles - has))
-        yield from (calls.TakeRole(name, role) for role in sorted(has - user.roles))
-
-
-def _deletions(desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth) -> Iterator[calls.AuthChange]:
-    for name in sorted((managed.users & live.users.keys()) - desired.users.keys()):
-        yield calls.DeleteUser(name)
-    for name in sorted((managed.roles & live.roles.keys()) - desired.roles.keys()):
-        yield calls.DeleteRole(name)
 
 
 def describe_change(change: calls.AuthChange) -> str:

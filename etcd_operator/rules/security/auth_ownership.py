@@ -32,6 +32,7 @@ def resolve_ownership(cached: ManagedAuth, live: LiveAuth, desired: DesiredAuth,
     other_roles = live.roles.keys() - managed.roles - {ROOT, RECORD_ROLE}
     return replace(
         managed,
+        enabled=managed.enabled or record.ENABLED in stored,
         users=managed.users.intersection(live.users),
         roles=managed.roles.intersection(live.roles) - {RECORD_ROLE},
         passwords={user: version for user, version in managed.passwords.items() if user in live.users},
@@ -56,7 +57,7 @@ def _from_record(cached: ManagedAuth, stored: frozenset[Grant]) -> ManagedAuth:
         users=users,
         roles=names_in(stored, record.ROLE),
         passwords=dict.fromkeys(with_password, RESTORED_PASSWORD_VERSION) | versions,
-        enabled=cached.enabled or record.ENABLED in stored,
+        had_accounts=cached.had_accounts or record.HAD_ACCOUNTS in stored,
         unknown_users=names_in(stored, record.UNKNOWN_USER),
         unknown_roles=names_in(stored, record.UNKNOWN_ROLE),
     )
@@ -140,7 +141,8 @@ def ownership_risks(observed: Observation) -> list[tuple[str, str]]:
             f"The password of {format_names(names)} still works, because the operator has no record of creating the "
             "user. Delete the user with etcdctl, and the operator recreates it without a password"
         )
-    if observed.auth.settled and observed.auth.live is not None and observed.auth.live.enabled and not auth.enabled:
+    is_enabled = observed.auth.settled and observed.auth.live is not None and observed.auth.live.enabled
+    if is_enabled and not auth.enabled and not managed.enabled:
         messages.append(
             "Authentication stays enabled, because the operator has no record of enabling it. Run etcdctl auth disable"
         )

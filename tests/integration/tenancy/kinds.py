@@ -20,6 +20,7 @@ SEARCH = {"version": "8.19.0", "nodeSets": [{"name": "all", "count": 1}]}
 SERVER = {"serviceAccountName": "prometheus", "serviceMonitorSelector": {}}
 SPECS = {
     "EtcdCluster": {"version": "3.6.16"},
+    "EtcdUser": {"clusterName": "db", "permissions": [{"key": "/app"}]},
     "EtcdSnapshot": {"clusterName": "db", "destination": S3},
     "EtcdRestore": {"clusterName": "db", "source": SOURCE},
     "EtcdCluster.etcd.database.coreos.com": {"size": 3},

@@ -45,9 +45,9 @@ Guarded through a parent or child field:
     kubernetesSDConfigs kubernetesSDConfigs[].namespaces.ownNamespace
 Needs the permission to create its kind, which edit has:
   EtcdRestore ElasticsearchRestore PrometheusRestore: template
-The owner of the Elasticsearch cluster decides which namespaces it admits:
-  ElasticsearchUser: clusterNamespace
-  ElasticsearchCluster: auth.allowedNamespaces
+The owner of the cluster decides which namespaces it admits:
+  EtcdUser ElasticsearchUser: clusterNamespace
+  EtcdCluster ElasticsearchCluster: auth.allowedNamespaces
 A credential in a kind that view cannot read:
   ElasticsearchCluster.enterprises.upmc.com: >
     snapshot.authentication.password snapshot.repo-authentication.access-key snapshot.repo-authentication.secret-key

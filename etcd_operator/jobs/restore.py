@@ -18,8 +18,10 @@ from common.snapshot.entrypoint import (
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
 from common.snapshot.lineage.model import Branch
 from common.snapshot.retry import INTERACTIVE_SECONDS
+from common.snapshot.volume_errors import translate_volume_errors
 from etcd_operator.jobs.replay.target import add_target_options
 from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
+from etcd_operator.observation.auth_reset import AuthReset
 from etcd_operator.observation.restore_result import (
     DRILL_DIFFERS,
     SNAPSHOT_MISSING,
@@ -59,7 +61,7 @@ def parser() -> argparse.ArgumentParser:
 
     add("choose", _choose, "select and verify a snapshot", _query_options, _successor_options, _choice_options)
     add("fetch", _fetch, "download the selected snapshot to a volume", _object_options, _volume_options, _pod_options)
-    add("swap", _swap, "replace the data directory with the restored one", _volume_options)
+    add("swap", _swap, "replace the data directory with the restored one", _volume_options, _auth_options)
     add("keep", _keep, "back up the data directory before a rebuild", _volume_options)
     add("tidy", _tidy, "delete the data from before a restore", _folder_options)
     add("drill", _drill, "download the newest snapshot for a drill", _query_options, _folder_options)
@@ -118,6 +120,10 @@ def _volume_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--id", required=True, help="ID of the restore or rebuild")
 
 
+def _auth_options(command: argparse.ArgumentParser) -> None:
+    command.add_argument("--reset-auth", default="", metavar="JSON", help="the access to revoke in the restored data")
+
+
 def _pod_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--pod", required=True, help="name of this pod")
     command.add_argument("--pending", required=True, help="restore ID, followed by the pods that still need restoring")
@@ -150,6 +156,11 @@ def _swap(options: argparse.Namespace) -> RestoreResult:
         from etcd_operator.jobs.standby.promotion import join
 
         join(volume)
+    if options.reset_auth and volume.real.exists() and volume.database.exists():
+        from etcd_operator.jobs.restore_auth import reset_auth
+
+        with translate_volume_errors(volume.folder):
+            reset_auth(volume.database, msgspec.json.decode(options.reset_auth, type=AuthReset))
     volume.swap()
     volume.end()
     return RestoreResult()

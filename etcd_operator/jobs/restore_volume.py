@@ -38,6 +38,7 @@ class MemberDataDir:
         self.scratch = folder / f"restore-{id_}"
         self.snapshot = self.scratch / "snapshot.db"
         self.restored = self.scratch / "data"
+        self.database = self.restored / "member/snap/db"
         self.real = self.scratch / "real"
         self.sealed = self.scratch / "sealed"
         self.before = folder / f"before-{id_}"

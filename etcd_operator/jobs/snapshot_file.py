@@ -89,11 +89,15 @@ class BoltReader:
 
     def __init__(self, read: ReadRange) -> None:
         self._read = read
-        self.page_bytes, self._root = self._newest_meta()
+        self.page_bytes, self._root, self.pages = self._newest_meta()
 
     def bucket_names(self) -> list[bytes]:
         """Return the names of all buckets, in order."""
         return [name for name, _ in self._elements(self._root)]
+
+    def bucket_headers(self) -> dict[bytes, bytes]:
+        """Return each bucket as it is stored: its root page and sequence, followed by the contents of a small one."""
+        return dict(self._elements(self._root))
 
     def items(self, bucket: bytes) -> Iterator[Element]:
         """Yield the keys and values of a bucket in order, with one leaf in memory at a time."""
@@ -107,7 +111,8 @@ class BoltReader:
         ]
         return max([int.from_bytes(last[:8], "big"), 1, *compacted])
 
-    def _newest_meta(self) -> tuple[int, int]:
+    def _newest_meta(self) -> tuple[int, int, int]:
+        """Return the page size, the root page and the number of pages in use."""
         head = self._read(0, _HEAD_BYTES)
         first = META.unpack_from(head, PAGE.size)
         if first[0] != BBOLT_MAGIC:
@@ -117,7 +122,7 @@ class BoltReader:
             raise ValueError(f"its page size of {page_bytes} bytes is invalid")
         second = META.unpack_from(self._read(page_bytes, PAGE.size + META.size), PAGE.size)
         newest = max((m for m in (first, second) if m[0] == BBOLT_MAGIC), key=lambda m: m[-1])
-        return page_bytes, newest[4]
+        return page_bytes, newest[4], newest[7]
 
     def _bucket(self, name: bytes) -> bytes | int:
         """Return a bucket's root page number, or the page itself if the bucket is stored inline."""

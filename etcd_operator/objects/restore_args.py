@@ -63,6 +63,14 @@ def fetch_args(active: ActiveRestore) -> list[str]:
     )  # fmt: skip
 
 
+def swap_args(active: ActiveRestore) -> list[str]:
+    """Return the arguments that put the restored data in place."""
+    if active.auth is None:
+        return volume_args("swap", active.id)
+    reset = msgspec.json.encode(active.auth).decode().replace("$", r"\u0024")  # the kubelet expands $(NAME) and $$
+    return volume_args("swap", active.id, f"--reset-auth={reset}")
+
+
 def volume_args(part: str, id_: str, *options: str) -> list[str]:
     """Return the arguments of a step of a restore or rebuild that works on the pod's volume."""
     return subcommand_args(part, *options, f"--folder={DATA_DIR}", f"--id={id_}")

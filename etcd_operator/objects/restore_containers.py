@@ -14,7 +14,7 @@ from etcd_operator.objects.restore_args import (
     restore_command,
     snapshot_restore_args,
     subcommand_args,
-    volume_args,
+    swap_args,
 )
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
@@ -37,7 +37,7 @@ def with_restore_containers(
         fetch=fetch_args(active),
         command=restore_command(version),
         restore=snapshot_restore_args(active, urls, own_url, token, version),
-        swap=volume_args("swap", active.id),
+        swap=swap_args(active),
         s3_secret=active.destination.secret_name or "",
         resources=resources,
         container_security={**container_security(), **user},

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from common.snapshot.api import StoredLocation
 from common.snapshot.lineage.model import Ancestry
 from common.workload.manifests import decode_or, decode_or_none
+from etcd_operator.observation.auth_reset import AuthReset
 from etcd_operator.observation.history import DataHistory
 from etcd_operator.observation.restore_result import Replay, SelectedSnapshot
 
@@ -50,6 +51,7 @@ class ActiveRestore(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
     served_since: float = 0.0
     """The Unix time at which a quorum of the restored members first responded."""
     safety: SafetySnapshot | None = None
+    auth: AuthReset | None = None
 
     def former_owner(self, uid: str) -> str:
         """Return `<resource UID>/<cluster ID>` before the restore."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 import os
 import struct
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from io import BufferedRandom
 from itertools import chain, islice
 from pathlib import Path
@@ -33,6 +33,7 @@ _META_PAGE = 0x04
 _BUCKET_ELEMENT = 0x01
 _NO_FREELIST = 2**64 - 1  # as in etcd's own files; bbolt then finds the free pages by scanning
 _MIN_ELEMENTS = 2  # bbolt panics when it rebalances under a branch with one child
+_NO_SEQUENCE = bytes(8)
 _PAGE_NUMBER = struct.Struct("<Q")
 
 
@@ -77,10 +78,22 @@ class TreeWriter:
 
     def finish(self, roots: Sequence[tuple[bytes, bytes]]) -> None:
         """Write the list of the buckets, given the name and root page of each, and the two meta pages."""
-        no_sequence = bytes(8)
-        (root_page,) = _PAGE_NUMBER.unpack(
-            self.tree([(name, root + no_sequence) for name, root in roots], _BUCKET_ELEMENT)
-        )
+        self._write_meta(self.tree([(name, root + _NO_SEQUENCE) for name, root in roots], _BUCKET_ELEMENT))
+
+    def replace_buckets(self, headers: Mapping[bytes, bytes], changed: Mapping[bytes, Iterable[Element]]) -> None:
+        """Replace some buckets of a database that has these headers. A crash leaves the old or the new version."""
+        written = {name: self.tree(elements) + _NO_SEQUENCE for name, elements in changed.items()}
+        root = self.tree(sorted({**headers, **written}.items()), _BUCKET_ELEMENT)
+        self._sync()
+        self._write_meta(root)
+        self._sync()
+
+    def _sync(self) -> None:
+        self._out.flush()
+        os.fsync(self._out.fileno())
+
+    def _write_meta(self, root: bytes) -> None:
+        (root_page,) = _PAGE_NUMBER.unpack(root)
         for number in (0, 1):
             header = (BBOLT_MAGIC, _FORMAT_VERSION, self._page_bytes, 0)
             meta = META.pack(*header, root_page, 0, _NO_FREELIST, self.pages, number)

@@ -84,7 +84,8 @@ def _leases_at(copy: LocalCopy, open_bucket: Callable[[], Storage], target: Repl
 
 def join(volume: MemberDataDir) -> None:
     """Replace the restored small database with the key log, completed by its other buckets."""
-    database, log = volume.restored / "member/snap/db", LocalCopy(volume.folder).log
+    database = volume.database
+    log = LocalCopy(volume.folder).log
     if not database.exists() or database.samefile(log.file):
         return
     target = int(volume.sealed.read_text())

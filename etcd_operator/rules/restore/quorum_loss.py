@@ -28,6 +28,7 @@ from etcd_operator.observation.restore import (
     resolve_source,
 )
 from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.rules.restore.auth import invalidate_passwords
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
 from etcd_operator.rules.restore.stages import select_snapshot
 from etcd_operator.rules.state import quorum
@@ -200,7 +201,8 @@ def _await_stop(observed: Observation, rebuild: ActiveRebuild) -> Plan:
         who = join_names([p.name for p in observed.pods]) or "all members"
         return wait("Rebuilding", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     message = f"Rebuilding {rebuild.survivor} as a single-member cluster"
-    return _advance(observed, rebuild, "Forcing", message, ConfirmStopped(rebuild.id))
+    plan = _advance(observed, rebuild, "Forcing", message, ConfirmStopped(rebuild.id))
+    return replace(plan, steps=(*invalidate_passwords(observed, message), *plan.steps))
 
 
 def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:

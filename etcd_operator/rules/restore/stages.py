@@ -13,12 +13,11 @@ from msgspec.structs import replace
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
 from common.sdk import Action, Apply, Plan, Reason, Step, timestamp, wait
 from common.snapshot.api import StoredLocation
-from etcd_operator.objects.cluster import auth_config_map, members_config_map
+from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.objects.restore import cleanup_job, ensure_job, job_context, member_version, selection_job
 from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
 from etcd_operator.objects.restore_containers import cleans_up_at_start
-from etcd_operator.observation.auth import managed_auth_after_restore
 from etcd_operator.observation.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import corrupt_voters, lost_voters
@@ -38,6 +37,7 @@ from etcd_operator.observation.restore import (
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.standby import STANDBY_FIELD
 from etcd_operator.observation.state import ClusterRecord
+from etcd_operator.rules.restore.auth import auth_reset, invalidate_passwords, is_recreating_users
 from etcd_operator.rules.restore.report import describe_recovery, with_loss_event
 from etcd_operator.rules.restore.safety import QUORUM_LOST, safety_snapshot, safety_snapshot_is_blocked
 from etcd_operator.rules.state.first_data import awaits_restore
@@ -209,9 +209,10 @@ def start_members(observed: Observation, state: RecoveryState, message: str, con
     assert state.restoring is not None  # noqa: S101
     # List no member under its pod name, so that a pod without restored data cannot start empty.
     initial = tuple((f"restored-{i}", peer_url(observed, i)) for i in range(len(state.restoring.members)))
-    state = replace(state, history=history_with_restore(observed, state.history, state.restoring))
+    active = replace(state.restoring, auth=auth_reset(observed))
+    state = replace(state, restoring=active, history=history_with_restore(observed, state.history, active))
     saved = Step(Apply(members_config_map(observed, ClusterRecord(initial, True, recovery=state))), message)
-    steps = (Step(confirmation, message, quiet=True), *_invalidate_passwords(observed, message), saved)
+    steps = (Step(confirmation, message, quiet=True), *invalidate_passwords(observed, message), saved)
     return Plan(steps, reasons=(Reason(state.phase, message),), requeue_after=REQUEUE_SOON_SECONDS)
 
 
@@ -236,9 +237,12 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
             message += f". {_STUCK_START_ADVICE}"
         return wait("Restoring", message)
     unresponsive = [m.pod for m in observed.members if not m.alive]
-    if unresponsive and observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS:
+    may_wait = observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS
+    if unresponsive and may_wait:
         message = f"Starting {join_names(unresponsive)} from {data}{observed.pod_problems}"
         return wait("Restoring", message, REQUEUE_SOON_SECONDS)
+    if active.auth is not None and may_wait and is_recreating_users(observed):
+        return wait("Restoring", "Recreating the users in the restored data", REQUEUE_SOON_SECONDS)
     after = max((m.revision for m in observed.members), default=0)
     done = FinishedRecovery(
         id=active.id,
@@ -270,14 +274,6 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
     )
     plan = save_recovery_state(observed, ended, Reason(ended.phase or "Restored", describe_recovery(done)))
     return plan if is_initial and not done.warning else with_loss_event(plan, done)
-
-
-def _invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ...]:
-    """Mark all passwords as outdated, because the snapshot may predate the current values in the Secrets."""
-    if not observed.auth.managed.passwords:
-        return ()
-    written = auth_config_map(observed.key, observed.owner, managed_auth_after_restore(observed.auth.managed), "")
-    return (Step(Apply(written), message, alone=True, quiet=True),)
 
 
 def clean_up_old_data(observed: Observation) -> Plan | None:

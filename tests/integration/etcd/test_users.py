@@ -1,0 +1,205 @@
+"""What the Secret of an EtcdUser lets a client do in a real member, before and after changes and restores."""
+
+import queue
+
+import grpc
+import pytest
+import requests
+from aetcd import rpc
+
+from common.sdk import Conflict, Plan
+from etcd_operator.api import v1_user
+from etcd_operator.rules.security.auth_update import MAX_ACCOUNTS_PER_CALL
+from etcd_operator.rules.status import build_conditions
+from tests.support.certificates import write_secret
+from tests.support.etcd.users import database
+
+every_release = pytest.mark.parametrize("db", ["3.5.21", "3.6.16", "3.7.3"], indirect=True)
+SHOP = {"allowedNamespaces": [{"name": "shop", "permissions": [{"key": "/cart/", "prefix": True}]}]}
+ROTATE = {"triad.dev/rotate-credentials": "once"}
+
+
+@pytest.fixture
+async def db(request, tmp_path):
+    async with database(tmp_path, getattr(request, "param", "3.6.16")) as running:
+        running.edit({})
+        yield running
+
+
+async def messages(db, type_):
+    return "".join(c.message for c in build_conditions(await db.observe(), Plan()) if c.type == type_)
+
+
+def logs_in_at_gateway(db, binding):
+    folder = db.folder / "binding"
+    folder.mkdir(exist_ok=True)
+    write_secret(folder, binding)
+    with requests.Session() as session:
+        session.trust_env = False
+        session.verify = f"{folder}/ca.crt"
+        session.cert = (f"{folder}/tls.crt", f"{folder}/tls.key")
+        login = {"name": binding["username"].decode(), "password": binding["password"].decode()}
+        return session.post(f"https://127.0.0.1:{db.port}/v3/auth/authenticate", json=login, timeout=10).ok
+
+
+@every_release
+async def test_users_come_and_go_without_ending_the_sessions_of_others(db):
+    stayer = db.client(await db.provision("stayer", login="Password"))
+    assert logs_in_at_gateway(db, stayer.binding)
+    assert stayer.can_write("/stayer/key")
+    for login in ("Certificate", "Password"):
+        client = db.client(await db.provision("app", login=login))
+        assert client.can_write("/app/key")
+        assert not client.can_write("/stayer/key")
+        rotated = db.client(await db.provision("app", login=login, annotations=ROTATE))
+        assert rotated.can_write("/app/key")
+        assert not client.can_write("/app/key")
+        assert not db.client(client.binding).can_write("/app/key")
+        await db.delete("app")
+        await db.reconcile()
+        assert not rotated.can_write("/app/key")
+    assert stayer.can_write("/stayer/key")
+
+
+@every_release
+async def test_restored_member_never_accepts_revoked_credentials(db):
+    root = await db.root()
+    assert root.can_write("/data")
+    before_auth = await db.snapshot()
+    leaver = await db.provision("leaver")
+    leaked = await db.provision("app", login="Password")
+    root.call(rpc.AuthStub, "UserAdd", rpc.AuthUserAddRequest(name="manual", password="manual"))
+    with_users = await db.snapshot()
+    await db.delete("leaver")
+    current = await db.provision("app", login="Password", annotations=ROTATE)
+    as_root = current | {"username": b"root"} | (await db.kube.secret("db-root")).data
+
+    for snapshot in (with_users, before_auth):
+        await db.restore(snapshot)
+        assert not db.client(leaver).can_write("/leaver/key")
+        assert not db.client(leaked).can_write("/app/key")
+        assert not db.client(as_root | {"password": b""}).can_write("/key")
+        await db.reconcile()
+        assert not db.client(leaver).can_write("/leaver/key")
+        assert db.client(current).can_write("/app/key")
+        assert db.client(as_root).can_write("/key")
+        root = await db.root()
+        assert root.call(rpc.KVStub, "Range", rpc.RangeRequest(key=b"/data")).count == 1
+        users = root.call(rpc.AuthStub, "UserList", rpc.AuthUserListRequest()).users
+        assert ("manual" in users) == (snapshot is with_users)
+
+
+async def test_authentication_that_a_restore_enabled_can_be_disabled(db):
+    await db.restore(await db.snapshot())
+    await db.reconcile()
+    assert await messages(db, "AtRisk") == ""
+    db.edit({"enabled": False})
+    await db.reconcile()
+    assert not (await db.observe()).auth.live.enabled
+
+
+async def test_no_secret_is_written_unless_authentication_is_on(db):
+    user = await db.declare("app")
+    assert await db.reconcile_user(user) == "Provisioning"
+    await db.reconcile()
+    (await db.root()).call(rpc.AuthStub, "AuthDisable", rpc.AuthDisableRequest())
+    assert await db.reconcile_user(user) == "AuthenticationDisabled"
+    db.process.stop()
+    assert await db.reconcile_user(user) == "ClusterUnreachable"
+    assert await db.binding(user) is None
+
+
+async def test_certificate_is_renewed_while_no_member_runs(db):
+    before = await db.provision("app")
+    db.process.stop()
+    db.kube.now += 61 * 86400
+    user = await db.declare("app")
+    await db.reconcile_user(user)
+    assert (await db.binding(user))["tls.crt"] != before["tls.crt"]
+
+
+@pytest.mark.parametrize("off", [None, {"enabled": False}])
+async def test_authentication_stays_on_until_the_owner_accepts_full_access(db, off):
+    db.edit(SHOP)
+    client = db.client(await db.provision("cart", namespace="shop"))
+    db.edit(off)
+    await db.reconcile()
+    assert not client.can_write("/cart/key")
+    assert "triad.dev/allow-full-access=true" in await messages(db, "FieldsNotActedOn")
+    db.edit(off, {"triad.dev/allow-full-access": "true"})
+    await db.reconcile()
+    assert client.can_write("/any")
+    assert await messages(db, "FieldsNotActedOn") == ""
+
+
+@pytest.mark.parametrize("tls", [{"mode": "Off"}, {"clientAuthentication": False}])
+async def test_cluster_without_client_certificates_takes_only_passwords(tmp_path, tls):
+    async with database(tmp_path, **tls) as db:
+        await db.kube.put("admin", {"password": b"open-sesame"})
+        db.edit({"rootPasswordSecret": {"name": "admin"}, "passwordLogin": True})
+        binding = await db.provision("app", login="Password")
+        assert "tls.key" not in binding
+        assert db.client(binding).can_write("/app/key")
+        assert await db.reconcile_user(await db.declare("other")) == "CertificateNotPossible"
+
+
+@pytest.mark.parametrize("db", ["3.5.21"], indirect=True)
+async def test_other_namespace_gets_no_secret_from_a_release_that_does_not_enforce_permissions(db):
+    db.edit(SHOP)
+    user = await db.declare("cart", "shop")
+    await db.reconcile()
+    assert await db.reconcile_user(user) == "PermissionsNotEnforced"
+    assert await db.binding(user) is None
+
+
+async def test_bad_resources_hold_up_none_of_many_users(db):
+    db.edit(SHOP)
+    invalid = await db.declare("invalid", permissions=[{"key": "b", "rangeEnd": "a"}])
+    greedy = await db.declare("greedy", "shop")
+    await db.declare("has-no-secret", login="Password")
+    for number in range(MAX_ACCOUNTS_PER_CALL):
+        await db.declare(f"app-{number}")
+    assert db.client(await db.provision("last")).can_write("/last/key")
+    assert await db.reconcile_user(invalid) == "InvalidPermission"
+    assert await db.reconcile_user(greedy) == "PermissionsNotAllowed"
+
+
+async def test_account_stays_while_only_the_cache_lacks_its_resource(db):
+    db.edit(SHOP)
+    stayer = db.client(await db.provision("cart", namespace="shop"))
+    leaver = db.client(await db.provision("leaver"))
+    db.world.custom[v1_user.KIND.key].discard("shop", "cart")
+    await db.delete("leaver")
+    with pytest.raises(Conflict):
+        await db.reconcile()
+    assert stayer.can_write("/cart/key")
+    assert not leaver.can_write("/leaver/key")
+
+
+async def test_write_access_is_revoked_where_two_ranges_start_at_one_key(db):
+    ranges = [{"key": "/app"}, {"key": "/app", "prefix": True}]
+    client = db.client(await db.provision("app", permissions=ranges))
+    await db.provision("app", permissions=[entry | {"access": "Read"} for entry in ranges])
+    assert not client.can_write("/app/key")
+
+
+async def test_what_a_deleted_user_can_still_do_is_as_documented(db):
+    client = db.client(await db.provision("app"))
+    outgoing = queue.Queue()
+    watch = rpc.WatchRequest(create_request={"key": b"/app/key"})
+    outgoing.put(watch)
+    events = client.call(rpc.WatchStub, "Watch", iter(outgoing.get, None))
+    assert not next(events).canceled
+    with pytest.raises(grpc.RpcError, match="permission denied"):
+        client.call(rpc.KVStub, "Compact", rpc.CompactionRequest(revision=1))
+    await db.delete("app")
+    await db.reconcile()
+
+    assert (await db.root()).can_write("/app/key")
+    assert next(events).events[0].kv.key == b"/app/key"
+    outgoing.put(watch)
+    outgoing.put(None)
+    assert "permission denied" in next(events).cancel_reason
+    assert client.call(rpc.ClusterStub, "MemberList", rpc.MemberListRequest()).members
+    assert client.call(rpc.MaintenanceStub, "Status", rpc.StatusRequest()).version
+    assert client.call(rpc.LeaseStub, "LeaseGrant", rpc.LeaseGrantRequest(TTL=60)).ID

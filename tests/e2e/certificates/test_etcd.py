@@ -10,6 +10,7 @@ from kubernetes.client.exceptions import ApiException
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from tests.e2e.certificates.cert_manager import API, await_served, create_ca_issuer, manifest, renew
+from tests.e2e.clients.users import User
 from tests.e2e.etcd.conftest import V1, Etcd
 from tests.e2e.etcd.test_tls import CLIENT, LEAVES, STORAGE, VERSION, restarted
 from tests.support.certificates import ca
@@ -54,6 +55,29 @@ def test_certificates_are_issued_and_renewed_under_load(etcd: Etcd) -> None:
     assert restarted(etcd) == pods
     revisions = [found["status"]["revision"] for found in cluster.list_(API, "Certificate", namespace)]
     assert revisions == [2, 2, 2], "cert-manager must not find a mismatch and issue a certificate again"
+
+
+def test_certificates_of_users_are_issued_renewed_and_deleted(etcd: Etcd) -> None:
+    cluster = etcd.cluster
+    namespace = etcd.namespace
+    create_ca_issuer(cluster, namespace, "corp", ca("corp"))
+    etcd.create(size=1, version=VERSION, storage=STORAGE, tls=issued_by("corp"), auth={})
+
+    def check(login: str) -> None:
+        spec = {"clusterName": etcd.name, "login": login, "permissions": [{"key": "/app"}]}
+        user = User(cluster, namespace, manifest(V1, "EtcdUser", login.lower(), spec=spec))
+        user.wait()
+        first = user.binding()
+        name = f"db-user-{first['username'].rpartition('.')[2]}"
+        renew(cluster, namespace, name)
+        eventually(lambda: State(user.binding()["tls.crt"] != first["tls.crt"], "not renewed"), 30, "the renewal")
+        user.wait()
+        user.delete()
+        eventually(lambda: State(cluster.get("v1", "Secret", namespace, name) is None, "it exists"), 30, "the cleanup")
+        assert cluster.get(API, "Certificate", namespace, name) is None
+
+    check("Certificate")
+    check("Password")
 
 
 def test_new_ca_is_reported_with_a_remedy_that_works(etcd: Etcd) -> None:

@@ -24,37 +24,13 @@ REQUEST_TIMEOUT_SECONDS = 10
 WRITE_INTERVAL_SECONDS = 0.1
 
 
-class ApiServer:
-    """A kube-apiserver process on loopback."""
+class ApiClient:
+    """A client of a kube-apiserver."""
 
-    def __init__(self, folder: Path, etcd_url: str) -> None:
-        port, self._token = free_port(), secrets.token_hex()
-        self._url = f"https://localhost:{port}"
-        folder = folder / f"kube-apiserver-{port}"
-        folder.mkdir()
-        issuer = ca("kube-apiserver")
-        serving = certificate("localhost", issuer, names=["localhost"])
-        self._ca = folder / "ca.crt"
-        self._ca.write_bytes(issuer.certificate)
-        (folder / "tls.crt").write_bytes(serving.certificate)
-        (folder / "tls.key").write_bytes(serving.key)
-        (folder / "tokens.csv").write_text(f"{self._token},admin,1,system:masters\n")
-        command = [
-            str(kubernetes_program("kube-apiserver")),
-            f"--etcd-servers={etcd_url}",
-            "--bind-address=127.0.0.1",
-            "--advertise-address=127.0.0.1",
-            "--endpoint-reconciler-type=none",  # it rejects a loopback address
-            f"--secure-port={port}",
-            f"--tls-cert-file={folder}/tls.crt",
-            f"--tls-private-key-file={folder}/tls.key",
-            f"--token-auth-file={folder}/tokens.csv",
-            "--service-account-issuer=https://localhost",
-            f"--service-account-key-file={folder}/tls.key",
-            f"--service-account-signing-key-file={folder}/tls.key",
-            "--service-cluster-ip-range=10.0.0.0/24",
-        ]
-        self.process = Process(command, port, folder / "log")
+    def __init__(self, url: str, token: str, ca_file: Path) -> None:
+        self._url = url
+        self._token = token
+        self._ca = ca_file
 
     def request(self, method: str, path: str, **options: Any) -> requests.Response:
         with requests.Session() as session:
@@ -77,6 +53,38 @@ class ApiServer:
         self.request("DELETE", CONFIG_MAPS, params={"labelSelector": LABEL}, timeout=300).raise_for_status()
 
 
+class ApiServer(ApiClient):
+    """A kube-apiserver process on loopback."""
+
+    def __init__(self, folder: Path, etcd_url: str) -> None:
+        port = free_port()
+        folder = folder / f"kube-apiserver-{port}"
+        folder.mkdir()
+        issuer = ca("kube-apiserver")
+        serving = certificate("localhost", issuer, names=["localhost"])
+        super().__init__(f"https://localhost:{port}", secrets.token_hex(), folder / "ca.crt")
+        self._ca.write_bytes(issuer.certificate)
+        (folder / "tls.crt").write_bytes(serving.certificate)
+        (folder / "tls.key").write_bytes(serving.key)
+        (folder / "tokens.csv").write_text(f"{self._token},admin,1,system:masters\n")
+        command = [
+            str(kubernetes_program("kube-apiserver")),
+            f"--etcd-servers={etcd_url}",
+            "--bind-address=127.0.0.1",
+            "--advertise-address=127.0.0.1",
+            "--endpoint-reconciler-type=none",  # it rejects a loopback address
+            f"--secure-port={port}",
+            f"--tls-cert-file={folder}/tls.crt",
+            f"--tls-private-key-file={folder}/tls.key",
+            f"--token-auth-file={folder}/tokens.csv",
+            "--service-account-issuer=https://localhost",
+            f"--service-account-key-file={folder}/tls.key",
+            f"--service-account-signing-key-file={folder}/tls.key",
+            "--service-cluster-ip-range=10.0.0.0/24",
+        ]
+        self.process = Process(command, port, folder / "log")
+
+
 @contextmanager
 def api_server(folder: Path, etcd_url: str) -> Iterator[ApiServer]:
     """Run a kube-apiserver during the block."""
@@ -92,7 +100,7 @@ def api_server(folder: Path, etcd_url: str) -> Iterator[ApiServer]:
 class ConfigMapWriter(threading.Thread):
     """Creates ConfigMaps, and records the UID and resource version of each one that the server acknowledged."""
 
-    def __init__(self, server: ApiServer, prefix: str = "write") -> None:
+    def __init__(self, server: ApiClient, prefix: str = "write") -> None:
         super().__init__(daemon=True)
         self.server = server
         self._prefix = prefix

@@ -24,6 +24,7 @@ from common.users.accounts import observe_accounts
 from common.users.accounts import read_password as read_account_password
 from common.workload.manifests import encode_data, json_digest
 from es_operator.act.users import unconfirmed_deletions
+from es_operator.api.versions import parse_version
 from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects import security_config
 from es_operator.objects.auth import USERS_FILE, desired_realm, parse_users_file, realm_files, security_plugin_files
@@ -31,7 +32,7 @@ from es_operator.objects.kibana import KEY_SETTINGS
 from es_operator.objects.names import OPERATOR, layout_of
 from es_operator.objects.secrets import OPAQUE_SECRET_TYPE, outlives_cluster, secret_manifest
 from es_operator.objects.security_config import REQUIRED_DOCUMENTS, ROLES, USERS, password_hashes
-from es_operator.objects.users import with_accounts
+from es_operator.objects.users import with_accounts, with_key_search
 from es_operator.observation.auth import LoadedUsers, LoadUsers
 from es_operator.observation.calls import SetSecretOwners, WriteUsers
 from es_operator.observation.layout import Layout
@@ -104,12 +105,14 @@ class FileRealmWriter:
 
     async def _write_realm(self, name: str, digest: str, hashes: Mapping[str, str], ledger: Ledger) -> None:
         realm = with_accounts(self._realm, ledger.accounts, opensearch=self._opensearch)
-        render = security_plugin_files if self._opensearch else realm_files
-        files = render(realm, {user: text for user, text in hashes.items() if user in realm.users})
+        files = {}
         annotations = {USERS_ANNOTATION: digest}
         if ledger.accounts or ledger.revoked:
+            realm = with_key_search(realm, parse_version(self._resource.hub.version))
             files[LEDGER_KEY] = msgspec.json.encode(ledger, order="sorted")
             annotations[ACCOUNTS_ANNOTATION] = json_digest(ledger.accounts)
+        render = security_plugin_files if self._opensearch else realm_files
+        files |= render(realm, {user: text for user, text in hashes.items() if user in realm.users})
         await write_object(self._secret(name, annotations, files), OPERATOR, self._world, self._client)
 
     async def _generate_password(self, user: str) -> None:

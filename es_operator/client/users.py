@@ -21,9 +21,10 @@ async def own_index_patterns(client: Client) -> set[str]:
     return {name for entry in body.get("indices", ()) for name in entry["names"]}
 
 
-async def own_roles(client: Client) -> set[str]:
-    """Return the roles of the client's user that exist on an OpenSearch node."""
-    return set((await client.request("GET", "/_plugins/_security/authinfo"))["roles"])
+async def own_roles(client: Client, *, opensearch: bool) -> set[str]:
+    """Return the roles of the client's user. OpenSearch lists only those that exist on the node."""
+    path = "/_plugins/_security/authinfo" if opensearch else "/_security/_authenticate"
+    return set((await client.request("GET", path))["roles"])
 
 
 async def role_exists(client: Client, name: str) -> bool:
@@ -53,14 +54,24 @@ async def oldest_api_keys(client: Client, now: float) -> dict[str, float]:
 
 
 async def invalidate(client: Client, key_owners: Iterable[str], token_owners: Iterable[str]) -> None:
-    """Invalidate the API keys and the tokens of users. No realm is named: a key that a key has created has another."""
+    """Invalidate the API keys and the tokens of users. A failure for one is raised after the others are done.
+
+    6.8 fails while a user has a valid token without a refresh token.
+    """
+    failures = []
     for path, owners in ((_API_KEYS, key_owners), (_TOKENS, token_owners)):
         for owner in owners:
-            result = await _request(client, "DELETE", path, {"username": owner}, LONG_TIMEOUT_SECONDS)
+            try:  # no realm is named, because a key that was created with a key can have another one
+                result = await _request(client, "DELETE", path, {"username": owner}, LONG_TIMEOUT_SECONDS)
+            except RequestFailed as error:
+                failures.append(error)
+                continue
             if result is None:
                 break
-            if errors := result.get("error_count"):
-                raise RequestFailed(path, 500, {"error": f"{errors} credentials of {owner} were not invalidated"})
+            if count := result.get("error_count"):
+                failures.append(RequestFailed(path, 500, {"error": f"{count} credentials of {owner} are still valid"}))
+    if failures:
+        raise failures[0]
 
 
 async def _request(

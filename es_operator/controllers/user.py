@@ -120,7 +120,10 @@ async def check_node(
     loading = Reason(PROVISIONING, "Waiting for every node to load the user's password and permissions")
     try:
         async with connect([address], credentials) as client:
-            loaded = await (own_roles if opensearch else own_index_patterns)(client)
+            if opensearch or "superuser" in roles:  # before 8.0, the other roles of a superuser are never loaded
+                loaded = await own_roles(client, opensearch=opensearch)
+            else:
+                loaded = await own_index_patterns(client)
     except Unauthorized:
         return loading
     except (Unreachable, RequestFailed) as error:

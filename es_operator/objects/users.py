@@ -11,11 +11,14 @@ from common.resources.fields import PasswordSource
 from common.workload.manifests import json_digest
 from es_operator.api.security import ElasticsearchRole, IndexPrivileges
 from es_operator.api.user_permissions import Permissions
+from es_operator.api.versions import Version
 from es_operator.objects.auth import FileRealm, RealmUser, realm_files, role_definition, security_plugin_files
 from es_operator.objects.security_config import role_entry
+from es_operator.observation.auth import OPERATOR_USER
 from es_operator.observation.users import RealmAccount
 
 _LONGEST_HASH = "x" * 110
+_KEY_SEARCH_ROLE = "_triad-key-search"
 
 
 def revision_role(realm: FileRealm, permissions: Permissions) -> str:
@@ -41,6 +44,16 @@ def with_accounts(realm: FileRealm, accounts: Mapping[str, RealmAccount], *, ope
         roles[revision] = {} if opensearch else {"indices": [{"names": [revision], "privileges": ["monitor"]}]}
         users[name] = RealmUser(roles=(name, revision, *permissions.roles), password=PasswordSource(name=""))
     return replace(realm, users=users, roles=roles)
+
+
+def with_key_search(realm: FileRealm, version: Version | None) -> FileRealm:
+    """Let the operator find API keys and tokens in old versions, which search for them with the caller's privileges."""
+    if version is None or version.is_opensearch or version >= Version(8, 0, 0):
+        return realm
+    role = {"indices": [{"names": [".security*"], "privileges": ["read"], "allow_restricted_indices": True}]}
+    operator = realm.users[OPERATOR_USER]
+    operator = replace(operator, roles=(*operator.roles, _KEY_SEARCH_ROLE))
+    return FileRealm(users={**realm.users, OPERATOR_USER: operator}, roles={**realm.roles, _KEY_SEARCH_ROLE: role})
 
 
 def realm_bytes(realm: FileRealm, *, opensearch: bool) -> int:

@@ -82,7 +82,11 @@ def _problems(observed: Observation, plan: Plan) -> Iterator[Reason]:
     if pending := sorted(set(_pending_revocations(observed, plan))):
         message = f"The previous access of {format_names(pending)} is not revoked yet. {_remedy(observed, plan)}"
         yield Reason("RevocationPending", message)
-    if users.issued.error and users.ledger.revoked and not observed.is_restoring:
+    if (
+        users.issued.error
+        and (users.ledger.revoked or (users.digest and observed.was_restored))
+        and not observed.is_restoring
+    ):
         message = f"Cannot check whether revoked users still have API keys: {users.issued.error}"
         yield Reason("ApiKeysUnchecked", f"{message}. Check the health of the .security index")
     if (unreadable := users.accounts.warning(users.ledger.accounts)) is not None:
@@ -103,7 +107,7 @@ def _pending_revocations(observed: Observation, plan: Plan) -> Iterator[str]:
     index = observed.auth.index
     loaded = index is None or (index.loaded is not None and index.loaded.digest == observed.auth.files_digest)
     if not loaded and planned.isdisjoint((LoadUsers, WriteUsers)):
-        yield from users.ledger.revoked
+        yield from users.ledger.revoked if observed.hub.paused else _recent_revocations(observed)
 
 
 def _remedy(observed: Observation, plan: Plan) -> str:

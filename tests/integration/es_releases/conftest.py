@@ -6,6 +6,7 @@ import shutil
 import signal
 import subprocess
 import tempfile
+import urllib.error
 import urllib.request
 from pathlib import Path
 
@@ -61,7 +62,11 @@ def install(node, folder):
     elasticsearch.extract(elasticsearch.downloaded(group, f"{product}:{version}", pinned), folder)
     home = folder / node.release
     for module in (home / "modules").iterdir():
-        if version.startswith("6") and module.name not in elasticsearch.MODULES_OF_6:
+        if version.startswith("6") and module.name not in (
+            *elasticsearch.MODULES_OF_6,
+            "analysis-common",
+            "lang-painless",
+        ):
             shutil.rmtree(module)
     lines = (
         "discovery.type: single-node",
@@ -84,6 +89,9 @@ def responds(node, process):
         with urllib.request.urlopen(f"http://{HOST}:{node.port}/_cluster/state/blocks", timeout=60) as response:
             blocks = json.load(response)["blocks"]
             return State("global" not in blocks, str(blocks))
+    except urllib.error.HTTPError as error:
+        with error:
+            return State(error.code == 401, str(error))
     except OSError as error:
         return State(False, str(error))
 

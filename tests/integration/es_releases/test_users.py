@@ -1,0 +1,126 @@
+"""The login check of an ElasticsearchUser, and the invalidation of its API keys and tokens, on real nodes."""
+
+import asyncio
+import base64
+import shutil
+import tempfile
+import time
+from pathlib import Path
+
+import aiohttp
+import pytest
+
+from common.kube.address import ForwardedAddress
+from deploy.local.images.elasticsearch import HERE
+from deploy.local.images.java_plugin import compile_plugin
+from es_operator.act.auth import hash_password
+from es_operator.api.user_permissions import IndexGrant, Permissions
+from es_operator.api.versions import parse_version
+from es_operator.client import users
+from es_operator.client.cluster import connect
+from es_operator.client.credentials import Credentials
+from es_operator.controllers.user import check_node
+from es_operator.objects.auth import desired_realm, realm_files
+from es_operator.objects.tls import tls_settings
+from es_operator.objects.users import revision_role, with_accounts, with_key_search
+from es_operator.observation.auth import OPERATOR_USER
+from es_operator.observation.users import RealmAccount
+from tests.integration.es_releases.conftest import HOST, RELEASES, Node
+from tests.support.es.observations import new
+
+pytestmark = pytest.mark.timeout(1200)
+
+REALM = desired_realm(new().layout, None)
+PASSWORD = "a-password"
+PERMISSIONS = {
+    "shop.app.1": Permissions(["all"], [IndexGrant(names=["shop-*"], privileges=["read"])]),
+    "shop.admin.2": Permissions(roles=["superuser"]),
+    "1.2.3": Permissions(),
+    "shop.typo.4": Permissions(["of_a_later_version"]),
+}
+
+
+@pytest.fixture(scope="module", params=[release for release in RELEASES if release.startswith("elasticsearch")])
+def node(request):
+    with tempfile.TemporaryDirectory() as folder:
+        node = Node(request.param, Path(folder))
+        secure(node.folder / node.release, node.release.partition("-")[2])
+        try:
+            node.start()
+            yield node
+        finally:
+            node.kill()
+
+
+def secure(home, version):
+    """Enable the operator's realms, without TLS. The security index needs an analyzer that the test archives lack."""
+    settings = {name: value for name, value in tls_settings(parse_version(version)).items() if ".ssl." not in name}
+    settings |= {f"xpack.security.authc.{service}.enabled": True for service in ("api_key", "token")}
+    lines = "\n".join(f"{name}: {str(value).lower()}" for name, value in settings.items())
+    config = home / "config/elasticsearch.yml"
+    config.write_text(config.read_text().replace("xpack.security.enabled: false", lines))
+    accounts = {name: RealmAccount(permissions, "1") for name, permissions in PERMISSIONS.items()}
+    realm = with_key_search(with_accounts(REALM, accounts, opensearch=False), parse_version(version))
+    for name, content in realm_files(realm, dict.fromkeys(realm.users, hash_password(PASSWORD.encode()))).items():
+        (home / "config" / name).write_bytes(content)
+    if not version.startswith("6"):
+        target = home / "modules/analysis"
+        sources = shutil.copytree(HERE / "analysis_plugin/8", home / "sources/7-8").parent
+        compile_plugin(sources, "dev.triad.analysis.Analysis", home, version, "elasticsearch", target)
+
+
+def address(node):
+    return ForwardedAddress(HOST, lambda _: (HOST, node.port))
+
+
+def login(user):
+    return Credentials(authorities=b"", server_name="", user=user, password=PASSWORD)
+
+
+async def problem(node, user, permissions):
+    revision = revision_role(REALM, permissions)
+    reason = await check_node(login(user), revision, permissions.roles, address(node), opensearch=False)
+    return reason and reason.code
+
+
+async def status(node, authorization):
+    url = f"http://{HOST}:{node.port}/_security/_authenticate"
+    async with aiohttp.request("GET", url, headers={"authorization": authorization}) as response:
+        return response.status
+
+
+@pytest.fixture
+async def operator(node):
+    async with connect([address(node)], login(OPERATOR_USER)) as client:
+        while (await client.send("GET", "/_license", timeout=60))[0] != 200:  # noqa: ASYNC110
+            await asyncio.sleep(0.5)
+        yield client
+
+
+async def test_login_check_sees_the_loaded_permissions(node, operator):
+    problems = [await problem(node, user, permissions) for user, permissions in PERMISSIONS.items()]
+    assert problems == [None, None, None, "PrivilegeUnknown"]
+    assert await problem(node, "shop.app.1", Permissions(["all"])) == "Provisioning"
+    assert await problem(node, "shop.new.5", Permissions()) == "Provisioning"
+    assert await users.role_exists(operator, "monitoring_user")
+    assert not await users.role_exists(operator, "no such role")
+
+
+async def test_api_key_and_token_are_invalidated(node, operator):
+    owner = "shop.app.1"
+    await users.invalidate(operator, [owner], [owner])  # the basic license has no tokens
+    await operator.request("POST", "/_license/start_trial?acknowledge=true", timeout=60)
+    async with connect([address(node)], login(owner)) as client:
+        key = await client.request("POST", "/_security/api_key", {"name": "own", "role_descriptors": {}}, 60)
+        grant = {"grant_type": "password", "username": owner, "password": PASSWORD}
+        token = await client.request("POST", "/_security/oauth2/token", grant, 60)
+    encoded = base64.b64encode(f"{key['id']}:{key['api_key']}".encode()).decode()
+    headers = (f"ApiKey {encoded}", f"Bearer {token['access_token']}")
+    await users.invalidate(operator, ["1.2.3"], ["1.2.3"])
+    assert [await status(node, header) for header in headers] == [200, 200]
+    assert await users.security_indices(operator)
+    assert (await users.oldest_api_keys(operator, time.time())).keys() == {owner}
+
+    await users.invalidate(operator, [owner], [owner])
+    assert [await status(node, header) for header in headers] == [401, 401]
+    assert await users.oldest_api_keys(operator, time.time()) == {}

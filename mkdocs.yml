@@ -135,7 +135,8 @@ nav:
       - Connect an application: connect.md
       - Manage application users: users.md
       - Troubleshoot: troubleshooting.md
-      - Monitor and respond to alerts: monitoring.md
+      - Install alerts and dashboards: monitoring.md
+      - Respond to an alert: runbooks.md
       - Keep data safe: data-safety.md
       - Maintain:
           - Combine operations: operations.md

@@ -1,7 +1,7 @@
 # Alerts for Elasticsearch clusters, based on the health metrics that the operator exports.
 # elasticsearch_exporter uses the same names, without the label `kind`. The alerts on nodes need spec.exporter, whose
 # PodMonitor adds the label `managed_by`.
-# docs/monitoring.md has a runbook for each alert.
+# docs/runbooks.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -14,7 +14,9 @@ spec:
     - name: triad-elasticsearch
       rules:
         - alert: ElasticsearchDown
-          expr: elasticsearch_cluster_up{kind!=""} == 0
+          expr: |
+            max without (instance, pod) (last_over_time(elasticsearch_cluster_up{kind!=""}[3m])) == 0
+            unless on (kind, namespace, cluster) label_join(triad:starting or triad_cluster_hibernated, "cluster", "", "name")
           for: 5m
           labels:
             severity: critical
@@ -22,7 +24,9 @@ spec:
             summary: "Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} is unreachable or has no elected master"
             description: Indexing and searches may fail. Check the conditions of the resource for missing nodes.
         - alert: ElasticsearchRed
-          expr: elasticsearch_cluster_health_status{kind!="", color="red"} == 1
+          expr: |
+            min without (instance, pod) (last_over_time(elasticsearch_cluster_health_status{kind!="", color="red"}[2m])) == 1
+            unless on (kind, namespace, cluster) label_join(triad:starting or triad_cluster_hibernated, "cluster", "", "name")
           for: 2m
           labels:
             severity: critical
@@ -30,7 +34,7 @@ spec:
             summary: "Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} is red"
             description: At least one primary shard is unassigned. Recover the nodes that held it before making other changes.
         - alert: ElasticsearchYellow
-          expr: elasticsearch_cluster_health_status{kind!="", color="yellow"} == 1
+          expr: min without (instance, pod) (last_over_time(elasticsearch_cluster_health_status{kind!="", color="yellow"}[3m])) == 1
           for: 1h
           labels:
             severity: warning
@@ -78,3 +82,13 @@ spec:
           annotations:
             summary: "The Elasticsearch exporter {{ $labels.namespace }}/{{ $labels.pod }} has no metrics"
             description: The alerts on heap, disks and rejected requests cannot fire. Check the log of the exporter.
+        # No such metric exists. absent() returns the label that enforcedNamespaceLabel adds to its selector.
+        - alert: AlertRulesRestricted
+          expr: absent(triad_enforcement_probe) unless vector(1)
+          for: 10m
+          labels:
+            severity: warning
+            rules: triad-elasticsearch
+          annotations:
+            summary: enforcedNamespaceLabel restricts the rules triad-elasticsearch to their own namespace
+            description: They cannot fire for other namespaces. Add the PrometheusRule to excludedFromEnforcement.

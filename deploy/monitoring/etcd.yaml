@@ -1,5 +1,5 @@
 # Alerts for etcd clusters. Members are scraped through the PodMonitors that the operator creates.
-# docs/monitoring.md has a runbook for each alert.
+# docs/runbooks.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -11,10 +11,32 @@ spec:
   groups:
     - name: triad-etcd
       rules:
+        - record: triad:etcd_not_started
+          expr: |
+            group by (namespace, etcd_cluster) (
+              label_join(
+                triad:starting{kind=~"EtcdCluster[.].+|Cluster.etcd.coreos.com"}
+                or triad:condition{kind="EtcdCluster.data.triad.dev", type="Available", reason=~"Hibernating|Hibernated"},
+                "etcd_cluster", "", "name"
+              )
+            )
+        - alert: etcdMembersNotScraped
+          expr: |
+            group by (kind, namespace, name) (
+              triad:condition{kind=~"EtcdCluster[.].+|Cluster.etcd.coreos.com", type="Available", status="True"}
+            )
+            unless on (namespace, name) label_join(up{etcd_cluster!=""}, "name", "", "etcd_cluster")
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "Prometheus scrapes no member of etcd cluster {{ $labels.namespace }}/{{ $labels.name }}"
+            description: The alerts on its members cannot fire. Give its PodMonitor the labels that Prometheus selects.
         - alert: etcdInsufficientMembers
           expr: |
             sum by (namespace, etcd_cluster) (up{etcd_cluster!=""} == bool 1)
             < (count by (namespace, etcd_cluster) (up{etcd_cluster!=""}) + 1) / 2
+            unless on (namespace, etcd_cluster) triad:etcd_not_started
           for: 3m
           labels:
             severity: critical
@@ -22,7 +44,9 @@ spec:
             summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} has too few members up for a quorum ({{ $value }})"
             description: Writes fail without a quorum. Recover the nodes or volumes. If they are lost, see spec.recovery.
         - alert: etcdMembersDown
-          expr: count by (namespace, etcd_cluster) (up{etcd_cluster!=""} == 0) > 0
+          expr: |
+            count by (namespace, etcd_cluster) (up{etcd_cluster!=""} == 0) > 0
+            unless on (namespace, etcd_cluster) triad:etcd_not_started
           for: 20m
           labels:
             severity: warning
@@ -30,7 +54,9 @@ spec:
             summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} has {{ $value }} member(s) down"
             description: The operator has not recovered them. Check the conditions of the resource for what blocks it.
         - alert: etcdNoLeader
-          expr: etcd_server_has_leader{etcd_cluster!=""} == 0
+          expr: |
+            etcd_server_has_leader{etcd_cluster!=""} == 0
+            unless on (namespace, etcd_cluster) triad:etcd_not_started
           for: 1m
           labels:
             severity: critical
@@ -58,7 +84,7 @@ spec:
             summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} uses {{ $value | humanizePercentage }} of its storage quota"
             description: etcd rejects writes when the quota is reached. Delete keys or raise spec.etcd.quotaBackend.
         - alert: etcdNoSpace
-          expr: triad_etcd_alarms_nospace > 0
+          expr: min without (instance, pod) (last_over_time(triad_etcd_alarms_nospace[3m])) > 0
           for: 5m
           labels:
             severity: critical
@@ -66,7 +92,7 @@ spec:
             summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has a NOSPACE alarm and rejects writes"
             description: If compaction and defragmentation free too little space, delete keys or raise spec.etcd.quotaBackend.
         - alert: etcdCorrupt
-          expr: triad_etcd_alarms_corrupt > 0
+          expr: min without (instance, pod) (last_over_time(triad_etcd_alarms_corrupt[3m])) > 0
           labels:
             severity: critical
           annotations:
@@ -107,7 +133,7 @@ spec:
             summary: "Continuous backup {{ $labels.schedule }} of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} behind"
             description: Newer writes cannot be restored. Check the streamer's log, the bucket and the cluster.
         - alert: etcdStandbyBehind
-          expr: triad_etcd_standby_healthy == 0
+          expr: max without (instance, pod) (last_over_time(triad_etcd_standby_healthy[3m])) == 0
           for: 15m
           labels:
             severity: warning
@@ -115,7 +141,7 @@ spec:
             summary: "A member of etcd standby {{ $labels.namespace }}/{{ $labels.name }} does not follow its primary"
             description: A promotion may lose writes. The condition Standby of the resource gives the cause.
         - alert: etcdSuperseded
-          expr: triad_etcd_superseded == 1
+          expr: min without (instance, pod) (last_over_time(triad_etcd_superseded[3m])) == 1
           labels:
             severity: critical
           annotations:
@@ -128,3 +154,13 @@ spec:
           annotations:
             summary: "Continuous backup {{ $labels.schedule }} of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has a gap"
             description: The streamer skipped revisions and continued from a full snapshot. Run triad status to see the cause.
+        # No such metric exists. absent() returns the label that enforcedNamespaceLabel adds to its selector.
+        - alert: AlertRulesRestricted
+          expr: absent(triad_enforcement_probe) unless vector(1)
+          for: 10m
+          labels:
+            severity: warning
+            rules: triad-etcd
+          annotations:
+            summary: enforcedNamespaceLabel restricts the rules triad-etcd to their own namespace
+            description: They cannot fire for other namespaces. Add the PrometheusRule to excludedFromEnforcement.

@@ -1,5 +1,5 @@
 # Alerts for Prometheus and Alertmanager, under their customary names.
-# docs/monitoring.md has a runbook for each alert.
+# docs/runbooks.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -144,3 +144,13 @@ spec:
           annotations:
             summary: "Alertmanager {{ $labels.namespace }}/{{ $labels.pod }} fails to send {{ $value | humanizePercentage }} of its {{ $labels.integration }} notifications"
             description: Notifications may be lost. Check the Alertmanager log for the response of the receiver.
+        # No such metric exists. absent() returns the label that enforcedNamespaceLabel adds to its selector.
+        - alert: AlertRulesRestricted
+          expr: absent(triad_enforcement_probe) unless vector(1)
+          for: 10m
+          labels:
+            severity: warning
+            rules: triad-prometheus
+          annotations:
+            summary: enforcedNamespaceLabel restricts the rules triad-prometheus to their own namespace
+            description: They cannot fire for other namespaces. Add the PrometheusRule to excludedFromEnforcement.

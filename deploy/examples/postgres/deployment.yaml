@@ -76,6 +76,7 @@ spec:
             - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
             # The image of the Jobs.
             - {name: TRIAD_IMAGE, value: "localhost/postgres-operator:example"}
+          ports: [{name: metrics, containerPort: 8080}]
           readinessProbe: {httpGet: {path: /readyz, port: 8080}, periodSeconds: 2}
           resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 512Mi}}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

@@ -12,20 +12,24 @@ from common.resources.decode import decode
 from common.workload.version import Version
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
 from prom_operator.config.rule_files.generate import SelectedRule, rule_file
+from tests.integration.prom.test_alert_scenarios import SCENARIOS
 from tests.integration.prom.test_promtool import promtool  # noqa: F401 - a fixture
 
 MONITORING = Path(__file__).parents[3] / "deploy" / "monitoring"
 PLAYED = Path(__file__).parent / "alerts"
-DOCUMENTED = Path(__file__).parents[3] / "docs" / "monitoring.md"
+DOCUMENTED = Path(__file__).parents[3] / "docs" / "runbooks.md"
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, promtool is built first
 
 
-def alerts_of(text: str) -> set[str]:
-    return {rule["alert"] for group in yaml.safe_load(text)["groups"] for rule in group["rules"] if "alert" in rule}
+def alerts_of(file: Path) -> set[str]:
+    groups = yaml.safe_load(file.read_text())["spec"]["groups"]
+    return {rule["alert"] for group in groups for rule in group["rules"] if "alert" in rule}
 
 
-@pytest.mark.parametrize("file", sorted(MONITORING.glob("*.yaml")), ids=lambda file: file.stem)
+@pytest.mark.parametrize(
+    "file", [MONITORING / file.name for file in sorted(PLAYED.iterdir())], ids=lambda file: file.stem
+)
 def test_alerts(file: Path, promtool: str, tmp_path: Path) -> None:  # noqa: F811
     resource = decode(PROMETHEUS_RULE_KIND, yaml.safe_load(file.read_text()))
     written = rule_file(SelectedRule("default", file.stem, "u", resource.spec), Version(3, 5, 0), "")
@@ -35,12 +39,17 @@ def test_alerts(file: Path, promtool: str, tmp_path: Path) -> None:  # noqa: F81
     (tmp_path / "test.yaml").write_text(played)
     done = subprocess.run([promtool, "test", "rules", tmp_path / "test.yaml"], capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_every_alert_fires_in_a_test_and_has_a_runbook() -> None:
     fired = {
         item["alertname"]
-        for t in yaml.safe_load(played)["tests"]
+        for played in PLAYED.iterdir()
+        for t in yaml.safe_load(played.read_text())["tests"]
         for item in t["alert_rule_test"]
         if item.get("exp_alerts")
     }
-    assert fired == alerts_of(written)
+    fired |= {alert for scenario in SCENARIOS for alerts in scenario["firing"].values() for alert in alerts}
+    assert fired == {alert for file in MONITORING.glob("*.yaml") for alert in alerts_of(file)}
     undocumented = {alert for alert in fired if f"### {alert}\n" not in DOCUMENTED.read_text()}
     assert not undocumented

@@ -1,6 +1,6 @@
 {{- /* files/monitoring is a symbolic link to deploy/monitoring. `helm package` stores its content. */}}
 {{- if and .Values.monitoring.alerts.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PrometheusRule") }}
-{{- range append (include "triad.operators" . | fromYaml | keys | sortAlpha) "operators" }}
+{{- range concat (include "triad.operators" . | fromYaml | keys | sortAlpha) (list "operators" "resources") }}
 {{- $path := printf "files/monitoring/%s.yaml" . }}
 {{- $rule := $.Files.Get $path | required (printf "monitoring.alerts.enabled needs %s. Use a packaged chart, or a checkout with symbolic links" $path) | fromYaml }}
 ---

@@ -1,0 +1,34 @@
+- name: a schedule that never succeeded, beside one that works
+  series:
+    triad_resource_condition{$etcd, type="SnapshotsSucceed", status="False", problem="true"}: 1x60
+    triad_schedule_failing{$etcd, task="snapshot", schedule="hourly"}: 1x60
+    triad_schedule_deadline_timestamp_seconds{$etcd, task="snapshot", schedule="hourly"}: 600x60
+    triad_schedule_failing{$etcd, task="snapshot", schedule="daily"}: "0x60"
+  firing: {9m: [], 10m: [BackupFailing], 1h: [BackupFailing]}
+
+- name: a problem that only the condition reports
+  series:
+    triad_resource_condition{$es, type="SnapshotsSucceed", status="False", problem="true"}: 1x30
+    triad_schedule_failing{$es, task="snapshot", schedule="hourly"}: "0x30"
+    triad_schedule_deadline_timestamp_seconds{$es, task="snapshot", schedule="hourly"}: "0x30"
+  firing: {30m: [BackupFailing]}
+
+- name: a snapshot and a copy that miss their deadlines
+  series:
+    triad_schedule_deadline_timestamp_seconds{$postgres, task="snapshot", schedule="hourly"}: 600x40 7200x10
+    triad_schedule_deadline_timestamp_seconds{$postgres, task="copy", schedule="hourly"}: 1200x50
+  firing: {25m: [], 26m: [BackupOverdue], 40m: [BackupOverdue, BackupOverdue], 45m: [BackupOverdue]}
+
+- name: old backups after a resume, or with a weekly schedule
+  series:
+    triad_snapshot_age_seconds{$etcd}: 500000x30
+    triad_copy_age_seconds{$etcd}: 500000x30
+    triad_schedule_deadline_timestamp_seconds{$etcd, task="snapshot", schedule="weekly"}: 90000x30
+    triad_schedule_deadline_timestamp_seconds{$etcd, task="copy", schedule="weekly"}: 90000x30
+  firing: {30m: []}
+
+- name: a failed drill stays reported while the next one runs
+  series:
+    triad_resource_condition{$etcd, type="DrillFailed", status="True", problem="true"}: 1x30
+    triad_schedule_failing{$etcd, task="drill", schedule="hourly"}: 1x10 0x20
+  firing: {4m: [], 5m: [RestoreDrillFailed], 30m: [RestoreDrillFailed]}

@@ -140,6 +140,7 @@ RELEASE = (
         ("tests/integration/prom_rollouts",),
     ),
     Stage("stack-install", ".venv/bin/python -m pytest tests/integration/stack", ("tests/integration/stack",)),
+    _e2e("alerts", "alerts", "delivery"),
     _e2e("sdk-example", "examples", "postgres postgres_recovery"),
     _e2e("sdk-installed", "examples", "installed"),
     _e2e("cli-installed", "cli", "installed"),

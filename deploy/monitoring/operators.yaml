@@ -102,7 +102,7 @@ spec:
         # One alert covers every reason for which a cluster can be blocked.
         - alert: ClusterHeld
           expr: |
-            min without (instance, pod) (last_over_time(triad_cluster_held{reason!="Paused"}[3m])) == 1
+            min without (instance, pod) (last_over_time(triad_cluster_held{reason!="Paused"}[5m])) == 1
             unless on (kind, namespace, name) (
               triad:outage or triad:waits_for_stopped_cluster or triad:condition{type="Ready", reason="Scheduled"}
             )
@@ -113,7 +113,7 @@ spec:
             summary: "{{ $labels.namespace }}/{{ $labels.name }} has been blocked for an hour: {{ $labels.reason }}"
             description: Manual action may be required. The conditions and events of the resource give the cause and the fix.
         - alert: ClusterPaused
-          expr: min without (instance, pod) (last_over_time(triad_cluster_held{reason="Paused"}[3m])) == 1
+          expr: min without (instance, pod) (last_over_time(triad_cluster_held{reason="Paused"}[5m])) == 1
           for: 1d
           labels:
             severity: info
@@ -146,7 +146,7 @@ spec:
             unless on (kind, namespace, name, task) last_over_time(triad_schedule_failing[3m]) == 1
         - alert: SnapshotOld
           expr: |
-            min without (instance, pod) (last_over_time(triad_snapshot_age_seconds[3m])) > 2 * 86400
+            min without (instance, pod) (last_over_time(triad_snapshot_age_seconds[5m])) > 2 * 86400
             unless on (kind, namespace, name) (triad:starting or triad:schedules_on_time{task="snapshot"})
           for: 10m
           labels:
@@ -162,7 +162,7 @@ spec:
             summary: "The newest snapshot of {{ $labels.namespace }}/{{ $labels.name }} lacks data that an earlier one has"
             description: The cluster may have lost that data. Its conditions name the snapshot that still has it.
         - alert: BackupCopyFailing
-          expr: min without (instance, pod) (last_over_time(triad_copy_failing[3m])) == 1
+          expr: min without (instance, pod) (last_over_time(triad_copy_failing[5m])) == 1
           for: 30m
           labels:
             severity: warning
@@ -171,7 +171,7 @@ spec:
             description: Check the condition CopiesSucceed of the resource.
         - alert: BackupCopyOld
           expr: |
-            min without (instance, pod) (last_over_time(triad_copy_age_seconds[3m])) > 2 * 86400
+            min without (instance, pod) (last_over_time(triad_copy_age_seconds[5m])) > 2 * 86400
             unless on (kind, namespace, name) (triad:starting or triad:schedules_on_time{task="copy"})
           for: 10m
           labels:

@@ -13,6 +13,7 @@ _CONTAINER_RESOURCES = re.compile(
     r"failed quota: .*must specify|(usage|ratio) per (Container|Pod) is|resources\.(requests|limits)\S*: Invalid value"
 )
 _COMPUTE_QUOTA = re.compile(r"exceeded quota: [^,]*, requested: \S*(cpu|memory|ephemeral-storage)=")
+_RECREATE_SERVICE = "or delete the Service so that the operator recreates it, with new addresses."
 _REMEDIES = {
     WEBHOOK_FAILED: "Ask an administrator to fix that admission webhook.",
     "exceeded quota": "Raise the ResourceQuota, or free some of it.",
@@ -31,10 +32,8 @@ _REMEDIES = {
         "If an admission policy changes volumeClaimTemplates, limit it to CREATE requests, or delete the StatefulSet "
         "with --cascade=orphan so that the operator recreates it."
     ),
-    "may not change once set": (
-        "Restore the previous service.loadBalancerClass or service.ipFamilies, or delete the Service so that the "
-        "operator recreates it, with new addresses."
-    ),
+    "as indicated by `ipFamilies": f"Restore service.ipFamilies, {_RECREATE_SERVICE}",
+    "may not change once set": f"Restore the previous value, {_RECREATE_SERVICE}",
     "not configured on this cluster": "Remove this family from service.ipFamilies.",
     "not configured for dual-stack": "Set service.ipFamilyPolicy to PreferDualStack or SingleStack.",
     "Invalid value": "Correct the field of the spec that results in this value.",

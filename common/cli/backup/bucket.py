@@ -19,6 +19,7 @@ from common.cli.backup.outages import OUTAGE_SECONDS, despite_outage
 from common.cli.backup.places import require_references, url_of
 from common.cli.clusters import member_pods
 from common.cli.errors import CommandError
+from common.control.metadata.sources import own_entries
 from common.kube.errors import ApiError, Forbidden
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import CORE_EVENT, JOB, POD
@@ -31,6 +32,7 @@ from common.snapshot.result import BaseResult
 from common.snapshot.search import Location, listing_template
 from common.snapshot.target import RecoveryTarget
 from common.workload.assigned_uids import uses_assigned_uids
+from common.workload.common_metadata import with_defaults
 from common.workload.job_defaults import JobDefaults
 from common.workload.names import MANAGED_BY
 
@@ -138,6 +140,9 @@ def listing_job(
         template = with_target_access(template, target)
     job = defaults.registry.manifest(build_job(name, template))
     job["metadata"] = {"name": name, "namespace": subject.namespace, "labels": {MANAGED_BY: MANAGER}}
+    if subject.resource is not None and (entries := own_entries(subject.resource)):
+        for part in (job, job["spec"]["template"]):
+            part["metadata"] = with_defaults(part["metadata"], entries)
     limits = {
         "activeDeadlineSeconds": max(1, round(timeout)),
         "backoffLimit": 0,

@@ -28,11 +28,11 @@ def requested_entries(resource: CustomResource, world: World) -> Entries | None:
     """Return the entries for a resource's objects, or None if they are unknown. The objects then keep theirs."""
     if resource.spec is None:
         return None
-    own = _own_entries(resource)
+    own = own_entries(resource)
     cluster = next(_clusters(resource, world), None)
     if cluster is None:
         return None if cluster_name(resource) and not own else own
-    inherited = None if cluster.spec is None else _own_entries(cluster)
+    inherited = None if cluster.spec is None else own_entries(cluster)
     return None if inherited is None else merge_entries((inherited, entries_of(resource.spec)))
 
 
@@ -69,8 +69,8 @@ def _clusters(resource: CustomResource, world: World) -> Iterator[CustomResource
         yield from (found for found in named if found and found.kind.is_cluster and found.kind.family == "cluster")
 
 
-def _own_entries(resource: CustomResource) -> Entries | None:
-    """Those of a restore are for the time before it has created its cluster."""
+def own_entries(resource: CustomResource) -> Entries | None:
+    """Return the entries that a resource sets itself. Those of a restore apply until its cluster exists."""
     annotated = _annotated(resource)
     if isinstance(annotated, str):
         return None

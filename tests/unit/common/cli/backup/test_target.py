@@ -60,6 +60,13 @@ def test_the_listing_job_needs_no_volume_and_no_fixed_user(subject):
     assert pod["securityContext"].get("runAsUser") not in (65532, 65534)
 
 
+def test_the_listing_job_has_the_clusters_labels():
+    subject = live(etcd("db", commonMetadata={"labels": {"team": "shop"}}))
+    place = Place(Destination(bucket="hot"), "the flags")
+    job = listing_job("list", subject, place, JobDefaults(image="triad:2"), {}, 60)
+    assert job["metadata"]["labels"]["team"] == job["spec"]["template"]["metadata"]["labels"]["team"] == "shop"
+
+
 def test_a_copy_does_not_write_to_the_destination_of_the_original():
     target = choose_target(live(etcd("db", snapshots=[SCHEDULE], paused=True)), "copy")
     assert (target.template, target.origin) == ({"version": "3.6.16"}, "the spec of etcd/db, without snapshots")

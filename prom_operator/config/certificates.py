@@ -57,3 +57,15 @@ def key_pair_error(certificate: str, key: str) -> str | None:
     except (ValueError, TypeError):
         return "the private key must be unencrypted PEM"
     return None if private.public_key() == public_key else "the private key does not match the certificate"
+
+
+@lru_cache(maxsize=CERT_CACHE_SIZE)
+def validity_period(certificate: str) -> tuple[float, float] | None:
+    """Return from when and until when a certificate is valid, as Unix times, or None if it is unreadable."""
+    from cryptography import x509
+
+    try:
+        parsed = x509.load_pem_x509_certificate(certificate.encode())
+    except (ValueError, x509.InvalidVersion):
+        return None
+    return parsed.not_valid_before_utc.timestamp(), parsed.not_valid_after_utc.timestamp()

@@ -12,6 +12,7 @@ from common.operations.settings import with_operations
 from common.sdk import Condition, Operation, Plan, with_gate
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.budgets import BUDGETED, reconcile_budgets
+from prom_operator.server.rules.certificates import certificate_metrics
 from prom_operator.server.rules.growth import ROOM, room_conditions, volume_metrics
 from prom_operator.server.rules.hibernation import with_hibernation_status
 from prom_operator.server.rules.moves import MOVE_FAILED
@@ -36,7 +37,7 @@ def with_routine_status(observed: Workload, plan: Plan, decided: Sequence[Operat
         *budgets.conditions,
         *room_conditions(observed),
     )
-    metrics = {**plan.metrics, **volume_metrics(observed)}
+    metrics = {**plan.metrics, **volume_metrics(observed), **certificate_metrics(observed)}
     plan = replace(combine_plans(plan, budgets), conditions=conditions, metrics=metrics)
     plan, rebalancing = with_rebalancing(observed, _with_failed_move(plan))
     gate = observed.gate if plan.refused else reported_gate(observed, plan, decided).including(*rebalancing)

@@ -27,6 +27,7 @@ from etcd_operator.client.channel import (
 )
 from etcd_operator.client.handshake import diagnose, needs_probe
 from etcd_operator.client.http import fails_health_check
+from etcd_operator.client.limits import LIMIT_OPTION, check_error, checked
 from etcd_operator.client.login import LoginChannel, token_of
 from etcd_operator.client.raft_log import parse_probe_error, probe_target, probe_that_excludes_3_4
 from etcd_operator.client.responses import MemberListEntry as MemberListEntry
@@ -280,8 +281,9 @@ class Session:
 
     async def _call(self, call: Awaitable[Any]) -> Any:
         try:
-            return await call
+            return checked(await call, self._address)
         except self._rpc.AioRpcError as error:
+            check_error(error, self._address)
             response = error.details() or ""
             kind = UnhealthyClusterError if "unhealthy cluster" in response else EtcdError
             if is_denial(response):
@@ -318,7 +320,7 @@ def _channel(rpc: ModuleType, target: str, credentials: Credentials | None) -> A
 
 
 # Never reuse a connection: the address may belong to another pod now.
-_CHANNEL_OPTIONS = (*BASE_CHANNEL_OPTIONS, ("grpc.use_local_subchannel_pool", 1))
+_CHANNEL_OPTIONS = (*BASE_CHANNEL_OPTIONS, LIMIT_OPTION, ("grpc.use_local_subchannel_pool", 1))
 
 
 async def fetch_statuses(

@@ -62,5 +62,7 @@ def _matches(attribute: str, patterns: list[str], attributes: Mapping[str, str])
     values = [attributes[name] for name in names.get(attribute, (attribute,)) if name in attributes]
     if not values and attribute.startswith("_"):
         return None
+    if attribute == "_id":  # the only one that takes no wildcards
+        return values[0] in patterns
     globs = (pattern.replace("[", "[[]").replace("?", "[?]") for pattern in patterns)
     return any(fnmatchcase(value, glob) for glob in globs for value in values)

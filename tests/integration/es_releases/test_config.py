@@ -112,7 +112,8 @@ async def test_create_index_block_is_reported(server):
         ({"exclude.rack": "*"}, False),
         ({"require.rack": ""}, False),
         ({"require._publish_ip": "127.*"}, False),
-        ({"include.rack": "a", "include._id": "*"}, False),
+        ({"include.rack": "a", "include._id": "*"}, True),
+        ({"include.rack": "a", "include._name": "*"}, False),
     ],
 )
 async def test_filter_is_reported_only_if_the_cluster_allocates_no_shard(server, filters, excluded):

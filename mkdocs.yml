@@ -157,7 +157,9 @@ nav:
       - Secure:
           - Give teams access: security.md
           - Allow network traffic: network-policies.md
+          - Connect from outside Kubernetes: external-access.md
           - Run under quotas and policies: policies.md
+          - Label the generated objects: labels.md
   - Command line:
       - Install and use triad: cli/README.md
       - See the state of clusters: cli/status.md

@@ -320,7 +320,7 @@
     NothingToPlan: The files contain no resource of this operator. | Use the operator that serves the kind.
     NotManaged: The resource belongs to another operator instance. | Pass the [flags](../prometheus/flags.md) of that
       instance.
-    EnvironmentInvalid: An environment variable for the registry mirror or pull secrets is invalid. | Correct the
+    EnvironmentInvalid: An environment variable for the registry or the monitors' labels is invalid. | Correct the
       variable that the message names.
     NotFound: No resource matches. | Check the name and `--namespace`.
     Unreadable: The resources cannot be read from the API server. | Check the kubeconfig, connectivity and RBAC.

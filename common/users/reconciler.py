@@ -28,7 +28,7 @@ from common.users.binding import Binding, certificate_validity
 from common.users.index import users_of
 from common.users.observation import UserObservation, WriteBinding
 from common.users.policy import cluster_of
-from common.users.rules import PROVISIONING, analyze
+from common.users.rules import CLUSTER_STOPPED, PROVISIONING, analyze
 
 _Application = UserApplication[Any]
 
@@ -175,4 +175,4 @@ def _stopped(cluster: CustomResource) -> Reason | None:
         state = "a standby"
     else:
         return None
-    return Reason("ClusterStopped", f"The user cannot be applied while cluster {cluster.metadata.name} is {state}")
+    return Reason(CLUSTER_STOPPED, f"The user cannot be applied while cluster {cluster.metadata.name} is {state}")

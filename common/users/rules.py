@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.certificates.observation import expiry_metrics
 from common.control.condition import epoch, timestamp
 from common.control.plan import Condition, Delete, Plan, Reason, Step, with_rejection
 from common.kube.resource import SECRET
@@ -15,6 +16,7 @@ from common.workload.manifests import to_unstructured
 
 PROVISIONING = "Provisioning"
 """The reason while the Secret is written, or the cluster has yet to apply the account."""
+CLUSTER_STOPPED = "ClusterStopped"
 CHECK_SECONDS = 60.0
 MIN_RETRY_SECONDS = 1.0
 MAX_RETRY_SECONDS = 15.0
@@ -24,6 +26,12 @@ def analyze(observed: UserObservation) -> Plan:
     """Keep the Secret up to date, and report whether its credentials work."""
     if observed.rejection is not None:
         return _reject(observed, observed.rejection)
+    validity = observed.certificate_validity
+    is_stopped = observed.problem is not None and observed.problem.code == CLUSTER_STOPPED
+    return replace(_plan_admitted(observed), metrics=expiry_metrics([validity] if validity and not is_stopped else []))
+
+
+def _plan_admitted(observed: UserObservation) -> Plan:
     if observed.outdated:
         return _write_secret(observed)
     if observed.problem is not None:

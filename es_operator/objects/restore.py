@@ -92,7 +92,9 @@ def _source_options(cluster_id: str, schedules: Iterable[IndexSchedule]) -> dict
     return {"cluster-id": cluster_id or None, "schedule": patterns}
 
 
-def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, release: Release) -> Manifest:
+def drill_cron_job(
+    observed: Observation, schedule: IndexSchedule, client: str, release: Release, *, suspend: bool = False
+) -> Manifest:
     """Build the CronJob that restores the newest snapshot into a temporary node. It runs without the operator."""
     place = repository_for(observed.key, observed.meta.uid, schedule.destination)
     like_nodes = inherited_pod_template(observed.hub, _data_groups(observed)[0].node_set)
@@ -111,7 +113,7 @@ def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, 
     run = job_template(local, "restore", without_empty(options), {SCHEDULE_LABEL: schedule.name}, to)
     run = replace(run, more=_drill_node(observed, release))
     name = drill_name(cron_job_prefix(observed.key), schedule.name)
-    manifest = build_cron_job(name, run, schedule.drill or "", time_zone=schedule.time_zone)
+    manifest = build_cron_job(name, run, schedule.drill or "", suspend=suspend, time_zone=schedule.time_zone)
     manifest["spec"] |= {"successfulJobsHistoryLimit": 1, "failedJobsHistoryLimit": 1}
     manifest["spec"]["jobTemplate"]["spec"]["ttlSecondsAfterFinished"] = DRILL_TTL_SECONDS
     return manifest

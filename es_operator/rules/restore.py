@@ -155,6 +155,7 @@ def drill_steps(observed: Observation, release: Release) -> Iterator[Step]:
     key, schedules = observed.key, observed.hub.snapshots
     for schedule, client in usable_schedules(observed):
         if schedule in schedules_with_drills(schedules):
-            manifest = drill_cron_job(observed, schedule, client, release)
+            awaits_first_snapshot = not (schedule.suspend or observed.snapshots.catalogue)
+            manifest = drill_cron_job(observed, schedule, client, release, suspend=awaits_first_snapshot)
             yield Step(Apply(manifest), f"Scheduling restore drills for {schedule.name}")
     yield from delete_obsolete_drills(observed.drills, key.namespace, cron_job_prefix(key), schedules)

@@ -7,8 +7,9 @@ from typing import Any
 import yaml
 
 from common.control.plan import Delete
-from common.snapshot.observation import ObservedCronJob, ObservedDrill, ObservedDrills
+from common.snapshot.observation import ObservedCronJob, ObservedDrill, ObservedDrills, ObservedSnapshots
 from es_operator.analyze import analyze
+from es_operator.api.snapshots import SnapshotSummary
 from es_operator.observation.cluster import Observation
 from tests.support.es.observations import replaced, running, spec_of
 from tests.unit.es_operator.rules.test_backup import arguments, cluster, condition, made, schedule
@@ -75,3 +76,10 @@ def test_last_drill_is_reported_and_kept_in_the_status() -> None:
     status = analyze(both).status["drill"]
     assert (status["key"], status["message"]) == (good.key, "Skipped .a")
     assert analyze(replaced(observed, drills=ObservedDrills(reported=status))).status["drill"] == status
+
+
+def test_drill_of_a_new_cluster_waits_for_the_first_snapshot() -> None:
+    observed = cluster(schedule(drill="@daily"))
+    assert drill(observed)["spec"]["suspend"]
+    taken = ObservedSnapshots(catalogue=(SnapshotSummary(key="first", time="2026-01-01T00:00:00Z"),))
+    assert not drill(replaced(observed, snapshots=taken))["spec"]["suspend"]

@@ -265,6 +265,9 @@
     ClusterUnreadable: The namespace of the user's cluster cannot be read. | Let one installation of the operator watch
       both namespaces.
     ClusterStopped: The user's cluster is paused, hibernated or a standby, so the user cannot be applied or checked.
+    ClusterUnreachable: The cluster does not respond. | Run `triad status` for the cluster.
+    RevocationPending: A user that was deleted or restricted still has its previous access. | Resume the cluster, bring
+      its pods back, or correct its spec.
     UsersUnreadable: The operator cannot read the user resources of an allowed namespace, so their accounts stay as they
       are. | Let it watch that namespace, or remove the namespace from `spec.auth.allowedNamespaces`.
     WriteBinding: The step that writes a user's Secret.

@@ -219,8 +219,6 @@
       name in `spec.networkPolicy.http`.
     RealmFull: The Secret with all users and roles has no room for a user's permissions. | Delete users, or let them
       share roles of `spec.auth.roles`.
-    RevocationPending: A user that was deleted or restricted still has its previous access. | Resume the cluster, or
-      correct its spec.
     ApiKeysUnchecked: The API keys cannot be listed, so a revoked user may still have one. | Check the health of the
       `.security` index.
 - title: Elasticsearch configuration
@@ -230,7 +228,6 @@
     Applying: Items are being written or deleted.
     Idle: No item is being written.
     ClusterNotReady: The cluster does not exist, has not started or is paused. | Check `spec.clusterName`.
-    ClusterUnreachable: The cluster does not respond. | Run `triad status` for the cluster.
     ItemInvalid: The name of an item cannot be used. | Rename or remove the item.
     ItemRejected: The cluster rejects an item, or its deletion. | Correct what the message names.
     SettingOverridden: A transient setting takes precedence over the item. | Reset it with the request in the message.

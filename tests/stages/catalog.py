@@ -102,6 +102,7 @@ RELEASE = (
     _e2e("etcd-standby", "operations", "standby failover"),
     _e2e("es-operations", "operations", "elasticsearch"),
     _e2e("prom-operations", "operations", "prometheus"),
+    _e2e("etcd-clients", "clients", "etcd"),
     _e2e("etcd-import", "etcd", "import"),
     _e2e("etcd-enable-tls", "etcd", "enable_tls"),
     _e2e("etcd-upgrades", "etcd", "upgrade legacy_versions under_load"),

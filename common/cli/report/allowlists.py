@@ -30,7 +30,7 @@ OPAQUE_FIELDS = _names("endpointParams headers httpHeaders options params volume
 """Maps and lists that carry credentials under any name."""
 
 ANNOTATIONS = re.compile(
-    r"triad\.dev/(assigned-uids|default-memory|drained|es-tls|inherited|inventory"
+    r"triad\.dev/(allow-full-access|assigned-uids|default-memory|drained|es-tls|inherited|inventory"
     r"|etcd-(default-quota|image|learner-guard|release|tls|trust|version)"
     r"|disruption-budget|hibernated(-replicas)?|maintenance-(until|windows)|rebalancing|storage-max-size"
     r"|static-volume-moves"

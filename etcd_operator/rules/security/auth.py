@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.control.plan import remediation_steps
 from common.sdk import Plan, Reason, Refused, proceed, wait
 from etcd_operator.api.v1_security import Auth
 from etcd_operator.api.versions import Version, parse_version
@@ -25,7 +28,7 @@ from etcd_operator.rules.security.auth_diff import diff_auth as diff_auth
 from etcd_operator.rules.security.auth_ownership import resolve_ownership
 from etcd_operator.rules.security.auth_update import plan_update
 from etcd_operator.rules.security.user_policy import permission_problem
-from etcd_operator.rules.security.users import auth_goal
+from etcd_operator.rules.security.users import auth_goal, outdated_accounts
 
 AUTH_STATUS_SINCE = Version(3, 5, 0)
 """The first release that reports whether authentication is on. Older ones also mishandle passwordless users."""
@@ -107,8 +110,12 @@ def sync_auth(observed: Observation) -> Plan | None:
     if (problem := declaration_problem(observed)) is not None:
         return Plan(reasons=(problem,))
     changes = _differences(observed, current.live)
+    if not changes:
+        return None
     message = f"Updating users and roles: {', '.join(changes)}"[:500]
-    return proceed("Authenticating", message, calls.ChangeAuth(changes)) if changes else None
+    plan = proceed("Authenticating", message, calls.ChangeAuth(changes))
+    revokes = current.live.enabled and outdated_accounts(observed)
+    return replace(plan, steps=remediation_steps(plan)) if revokes else plan
 
 
 def declaration_problem(observed: Observation) -> Reason | None:

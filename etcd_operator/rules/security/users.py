@@ -15,6 +15,9 @@ from etcd_operator.observation.users import (
 )
 from etcd_operator.rules.security.auth_update import AuthGoal
 
+UPDATE_TIMEOUT_SECONDS = 60.0
+"""After that, a planned update no longer counts as imminent: it, or a step before it, may keep failing."""
+
 
 def auth_goal(observed: Observation) -> AuthGoal:
     """Return what the cluster's users and roles should be."""
@@ -59,8 +62,9 @@ def account_risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
     if not existing:
         return []
     risks = []
-    is_updating = any(isinstance(step.action, ChangeAuth) for step in plan.steps)
-    if not is_updating and (names := _outdated_accounts(observed, goal)):
+    is_overdue = 0 < observed.unsettled_since < observed.now - UPDATE_TIMEOUT_SECONDS
+    is_updating = not is_overdue and any(isinstance(step.action, ChangeAuth) for step in plan.steps)
+    if not is_updating and (names := outdated_accounts(observed)):
         message = (
             f"The previous access of {format_names(names)} is not revoked, although the EtcdUser was deleted or "
             f"changed. That waits until {_awaited(observed)}"
@@ -76,7 +80,9 @@ def account_risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
     return risks
 
 
-def _outdated_accounts(observed: Observation, goal: AuthGoal) -> list[str]:
+def outdated_accounts(observed: Observation) -> list[str]:
+    """Return the accounts that are to be deleted, or to get another password or other permissions."""
+    goal = auth_goal(observed)
     managed = observed.auth.managed
     names = goal.revoked_accounts(managed)
     for account in goal.admitted:

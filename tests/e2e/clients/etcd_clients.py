@@ -45,7 +45,7 @@ class ClientPod:
         return pod["status"]["containerStatuses"][0]["containerID"]
 
     def log(self):
-        return self._cluster.logs(self._namespace, self._name, 60)
+        return self._cluster.logs(self._namespace, self._name)
 
 
 class KubeApiServer(ClientPod):

@@ -58,14 +58,14 @@ class Member(Process):
         replay = msgspec.json.encode(data.replay).decode()
         return self.restores.run("fetch", options | {"pod": "db-0", "pending": "r db-0", "replay": replay})
 
-    def promote(self, data, bump=BUMP):
+    def promote(self, data, bump=BUMP, swap_options=()):
         """Return the etcd that starts on the volume."""
         self.stop()
         etcd, scratch = Etcd(self.volume, self.module), self.volume / "restore-r"
         assert self.fetch(data) == {}
         bumped = (f"--bump-revision={bump}", "--mark-compacted") if bump else ()
         etcdutl(etcd, "snapshot", "restore", scratch / "snapshot.db", f"--data-dir={scratch / 'data'}", *bumped)
-        assert self.restores.run("swap", {"folder": self.volume, "id": "r"}, bucket=False) == {}
+        assert self.restores.run("swap", {"folder": self.volume, "id": "r", **dict(swap_options)}, bucket=False) == {}
         assert sorted(path.name for path in self.volume.iterdir()) == ["before-r", "data", "restored-r"]
         return etcd
 
@@ -201,6 +201,17 @@ def test_standby_follows_new_users_and_a_new_timeline(primary):
     with running(etcd := member.promote(report.data)) as client:
         assert client.keys(report.data.restored_revision + BUMP) == primary.client.keys(report.data.restored_revision)
         assert etcd.ctl("user", "list").split() == ["alice"]
+
+
+def test_promoted_member_starts_without_revoked_users(primary):
+    for name in ("leaver", "manual"):
+        primary.etcd.ctl("user", "add", name, "--no-password")
+    primary.stream()
+    member = primary.member("a")
+    data = member.reach(primary.write(10)).data
+    with running(etcd := member.promote(data, swap_options={"reset-auth": '{"unrecorded": ["leaver"]}'})) as client:
+        assert client.keys(data.restored_revision + BUMP) == primary.client.keys(data.restored_revision)
+        assert etcd.ctl("user", "list").split() == ["manual"]
 
 
 def test_problems_are_reported_and_destroy_nothing(primary):

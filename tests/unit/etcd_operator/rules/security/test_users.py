@@ -21,14 +21,14 @@ CART = Account(key=Key(KIND.key, "shop", "cart"), username=NAME, spec=SPEC, secr
 INVALID = {"allowedNamespaces": [{"name": "shop", "permissions": [{"key": ""}]}]}
 
 
-def plan_for(*admitted, unreadable=(), enabled=True, **fields):
+def plan_for(*admitted, unreadable=(), enabled=True, busy_seconds=0, **fields):
     """Return the plan of a cluster that has applied CART."""
     observed = cluster("abc", **{"auth": {}, "tls": {"mode": "Own"}} | fields)
     managed = ManagedAuth(users=NAMES, roles=NAMES, passwords={NAME: "1"}, account_grants={NAME: grants_digest(GRANTS)})
     live = LiveAuth(enabled=enabled, users={NAME: NAMES}, roles={NAME: GRANTS}) if observed.leader else None
     auth = AuthObservation(live=live, managed=managed, accounts=Accounts(admitted=admitted, unreadable=unreadable))
     tls = TlsObservation(config=desired_tls_config("db", observed.spec.tls), cert_manager_installed=True)
-    return analyze(replace(observed, auth=auth, tls=tls))
+    return analyze(replace(observed, auth=auth, tls=tls, now=1000, unsettled_since=1000 - busy_seconds))
 
 
 def risks(plan):
@@ -44,7 +44,11 @@ def test_revocation_comes_before_other_changes():
     assert risks(plan_for()) == []
 
 
-@pytest.mark.parametrize("obstacle", [{"paused": True}, {"down": "abc"}, {"auth": INVALID}])
+def test_revocation_goes_on_while_the_api_server_rejects_other_objects():
+    assert [step.healing for step in plan_for().steps if hasattr(step.action, "differences")] == [True]
+
+
+@pytest.mark.parametrize("obstacle", [{"paused": True}, {"down": "abc"}, {"auth": INVALID}, {"busy_seconds": 61}])
 def test_revocation_that_cannot_be_carried_out_is_reported(obstacle):
     narrowed = replace(CART, spec=replace(SPEC, permissions=[Permission(key="/cart", access="Read")]))
     for admitted in ([], [narrowed], [replace(CART, password_version="2")]):

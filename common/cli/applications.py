@@ -57,6 +57,8 @@ class Application:
     """For an entry point: its `operator`, and what stands in for each module of a `cli` package."""
     cluster_field: str = "clusterName"
     """The field of the snapshot and restore resources that names the cluster."""
+    user: ClusterKind | None = None
+    """The kind of its user resources, whose `POLICY` is in the module `users`."""
 
     def feature(self, name: str) -> Any:
         """Import the module of its `cli` package that a command needs, such as `connect`. Raises CommandError."""

@@ -35,14 +35,16 @@ def sections(package: str) -> list[dict[str, Any]]:
     return list(yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)))  # noqa: S506
 
 
-def explain(package: str, reason: str, *, of_run: bool = False) -> Explanation:
+def explain(package: str, reason: str, *, of_run: bool = False, of_user: bool = False) -> Explanation:
     """Return the entry of a reason of an operator. It is empty for a reason that this release does not know.
 
-    Some names have several entries: for a cluster, for a snapshot or restore (`of_run`), and as a type or step.
+    Some names have several entries: for a cluster, for a snapshot or restore (`of_run`), for a user, and as
+    a type or step.
     """
 
-    def rank(section: dict[str, Any]) -> tuple[bool, bool]:
-        return "column" in section, ("snapshot" in section["title"].lower()) != of_run
+    def rank(section: dict[str, Any]) -> tuple[bool, bool, bool]:
+        title = section["title"].lower()
+        return "column" in section, ("user" in title) != of_user, ("snapshot" in title) != of_run
 
     for section in sorted((*sections(package), *sections("common")), key=rank):
         if reason in section["entries"]:

@@ -22,4 +22,8 @@ APPLICATION = Application(
     ),
     snapshot=Resource("data.triad.dev", "v1", "ElasticsearchSnapshot", "elasticsearchsnapshots"),
     restore=Resource("data.triad.dev", "v1", "ElasticsearchRestore", "elasticsearchrestores"),
+    user=ClusterKind(
+        Resource("data.triad.dev", "v1", "ElasticsearchUser", "elasticsearchusers"),
+        ("esuser", "elasticsearchuser", "user"),
+    ),
 )

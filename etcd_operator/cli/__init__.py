@@ -22,4 +22,5 @@ APPLICATION = Application(
     ),
     snapshot=Resource("data.triad.dev", "v1", "EtcdSnapshot", "etcdsnapshots"),
     restore=Resource("data.triad.dev", "v1", "EtcdRestore", "etcdrestores"),
+    user=ClusterKind(Resource("data.triad.dev", "v1", "EtcdUser", "etcdusers"), ("etcduser", "user")),
 )

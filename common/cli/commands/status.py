@@ -48,10 +48,10 @@ def status(session: Session, name: str | None, watch: bool, output: str | None) 
 @output_flag
 @with_session
 def why(session: Session, name: str, output: str | None) -> None:
-    """Explain what blocks a cluster, snapshot or restore: the rule, since when, its cause and the remedy.
+    """Explain what blocks a cluster, snapshot, restore or user: the rule, since when, its cause and the remedy.
 
-    Name a snapshot or restore with its kind, or as snapshot/NAME or restore/NAME. The exit code does not depend on
-    whether something blocks it.
+    Name the last three with their kind, or as snapshot/NAME, restore/NAME or user/NAME. The exit code does not depend
+    on whether something blocks it.
 
     \b
       triad why db

@@ -1,15 +1,19 @@
-"""Renders the verdict of `triad status` and `triad why` on each cluster."""
+"""Renders the verdict of `triad status` and `triad why` on each cluster and user."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
+from common.cli.applications import Application
 from common.cli.clusters import Cluster
 from common.cli.doctor.findings import Check, Finding, some
-from common.cli.doctor.survey import Namespace, Unreadable
+from common.cli.doctor.survey import Namespace, Survey, Unreadable
 from common.cli.status.facts import status_module
 from common.cli.status.overview import Data, schedule_warnings
 from common.cli.status.render import for_resource
+from common.cli.status.users import is_user_of
 from common.cli.status.values import value
 from common.kube.resource import POD
 
@@ -28,6 +32,17 @@ def check_health(namespace: Namespace) -> Iterator[Finding]:
             yield HEALTH.not_checked(f"{cluster}: {error}")
 
 
+def check_users(survey: Survey, application: Application) -> Iterator[Finding]:
+    """Report the user resources, also in namespaces without a cluster. Raises Unreadable."""
+    kind = application.user
+    if kind is None or not survey.serves(kind.resource):
+        return
+    for namespace, listed in survey.by_namespace(kind.resource, survey.scope).items():
+        for user in (Cluster(application, kind, found) for found in listed):
+            if not survey.reference or any(is_user_of(user, cluster) for cluster in survey.clusters):
+                yield from (replace(finding, namespace=namespace) for finding in judge_verdict(survey.verdict(user)))
+
+
 def judge_verdict(verdict: Data) -> Iterator[Finding]:
     """Turn the data of `triad why` into findings."""
     reference = verdict["reference"]
@@ -36,13 +51,13 @@ def judge_verdict(verdict: Data) -> Iterator[Finding]:
     blockers = [] if state in _AS_REQUESTED else verdict["blockers"]
     if problems := [*blockers[:1], *verdict["causes"][:1]]:
         report = HEALTH.failed if state in _BROKEN and not verdict["settled"] else HEALTH.warning
-        yield report(f"{headline}: {'; '.join(map(_described, problems))}", _remedy(problems, verdict, "why"))
+        yield report(f"{headline}: {'; '.join(map(_described, problems))}", _remedy(problems, verdict))
     elif POD.qualified_name in verdict["forbidden"]:
         yield HEALTH.not_checked(f"{headline} by its status, but you may not list {some(verdict['forbidden'])}")
     else:
         yield HEALTH.ok(headline)
     for warning in verdict["warnings"]:
-        yield HEALTH.warning(f"{reference}: {_described(warning)}", _remedy([warning], verdict, "status"))
+        yield HEALTH.warning(f"{reference}: {_described(warning)}", _remedy([warning], verdict))
 
 
 def _check_schedules(namespace: Namespace, cluster: Cluster) -> Iterator[Finding]:
@@ -59,6 +74,6 @@ def _described(problem: Data) -> str:
     return ": ".join(filter(None, (problem.get("reason"), problem.get("message"))))
 
 
-def _remedy(problems: list[Data], verdict: Data, command: str) -> str:
+def _remedy(problems: list[Data], verdict: Data) -> str:
     remedies = (for_resource(problem["remedy"], verdict) for problem in problems if "remedy" in problem)
-    return " ".join((*remedies, f"For details, run `triad {command} {verdict['reference']}`."))
+    return " ".join(remedies) or f"Run `triad why -n {verdict['namespace']} {verdict['reference']}`."

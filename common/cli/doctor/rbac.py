@@ -114,7 +114,9 @@ def check_operator_accounts(survey: Survey) -> Iterator[Finding]:
                 yield OPERATOR.failed(f"{name} watches namespace {scope}, which does not exist", remedy)
             elif missing:
                 remedy = f"Apply the RBAC objects of {name} again, from its manifest or the Helm chart."
-                yield OPERATOR.failed(f"{account} may not {describe(missing)} {where(scope)}", remedy)
+                optional = [kind.resource for kind in application.operator().kinds if kind.optional]
+                report = OPERATOR.warning if all(p.resource in optional for p in missing) else OPERATOR.failed
+                yield report(f"{account} may not {describe(missing)} {where(scope)}", remedy)
         if not grants:
             hidden["No Deployment was found for this namespace"].append(name)
         elif not any(missing for _, _, missing in lacking):

@@ -27,6 +27,8 @@ def run_checks(survey: Survey, *, jobs: bool) -> list[Finding]:
     ]
     for namespace in survey.namespaces:
         findings += (_in_namespace(finding, namespace.name) for finding in _check_namespace(namespace, jobs=jobs))
+    for application in survey.applications:
+        findings += guarded(health.HEALTH, health.check_users(survey, application))
     for application in applications():
         for check in profile_of(application).shared_checks:
             findings += check(survey)

@@ -16,6 +16,7 @@ from msgspec.structs import replace
 from common.cli.applications import Application
 from common.cli.preview.forecast import Edit, Forecast, unknown_effect
 from common.cli.preview.protection import assume_protection
+from common.cli.preview.users import revocations, without_login
 from common.control import accepted_spec, one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
 from common.control.condition import timestamp
@@ -31,6 +32,7 @@ from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, ST
 from common.operations.settings import read_operations
 from common.operations.table import STATES
 from common.resources.kind import CustomResource
+from common.users.rules import PROVISIONING
 
 _REPEATED_RESTORE = ("AlreadyRestored", "Imported")
 _VALIDATED_KINDS = frozenset(resource.kind for resource in (SERVICE, DEPLOYMENT, CRON_JOB, STORAGE_CLASS))
@@ -51,6 +53,8 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         return Forecast(messages=("The resource is being deleted, so the operator ignores the edit.",))
     if one_shot.is_final(resource.kind, resource.status):
         return Forecast(messages=("It has already run, and an edit does not repeat it.",))
+    if resource.kind.family == "user":
+        edit = without_login(edit)
     protection = assume_protection(edit, resource)
     plan = await compute_plan(edit.operator, edit.key, resource, edit.after)
     if plan.reasons and plan.reasons[0].code in _REPEATED_RESTORE:
@@ -67,7 +71,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         forecast,
         messages=(*forecast.messages, *protection, *messages),
         unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
-        findings=(*plan_findings(resource, plan), *forecast.findings),
+        findings=(*plan_findings(resource, plan), *forecast.findings, *revocations(application, edit)),
         waits=tuple(status for status in plan.operations if status.waits_for and status.waits_for not in STATES),
     )
 
@@ -100,7 +104,7 @@ async def _across_windows(forecast: Callable[[Edit], Awaitable[Forecast]], edit:
 def plan_findings(resource: CustomResource, plan: Plan) -> Iterator[SpecFinding]:
     """Yield the findings of an accepted resource. For a snapshot or restore, they include what it has to wait for."""
     found = list(verdict.findings(plan.conditions))
-    yield from found
+    yield from (finding for finding in found if (resource.kind.family, finding.reason) != ("user", PROVISIONING))
     if resource.kind.one_shot is not None and not plan.steps and not found:
         yield from (SpecFinding(reason.code, reason.message, error=False) for reason in plan.reasons[:1])
 

@@ -117,6 +117,7 @@ async def _offline(application: Application, documents: Sequence[Document], name
         return []
     operator, previews = await prepared_operator(application, after, sources), []
     before, _ = build_world(operator, documents, namespace)
+    before.namespaces = after.namespaces = frozenset(key.namespace for key in sources)
     new = {key for key in sources if not after.owned(key, STATEFUL_SET)}
     for key in new:
         before.custom[key.kind].discard(key.namespace, key.name)

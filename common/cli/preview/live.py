@@ -17,6 +17,7 @@ from common.cli.preview.effects import plan_findings, predict, prepared_operator
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.merge import visible
 from common.cli.preview.result import Action, Preview, Rejection
+from common.cli.preview.users import load_related
 from common.cli.preview.worlds import Overlay, Worlds, is_watched, load_worlds
 from common.cli.session import Session
 from common.cli.status.values import mappings
@@ -79,6 +80,7 @@ class _Planner:
                 preview = _preview(submitted(worlds.after, key).kind.resource, key, "affected")
                 self._previews[key] = replace(preview, document=self._previews.get(key, preview).document)
                 edited.append(key)
+        await load_related(application, worlds, edited, client)
         for key in edited:
             await self._plan(application, Edit(operator, key, worlds.before, worlds.after), worlds, client)
             if (preview := self._previews[key]).action == "affected" and preview.forecast.findings:

@@ -81,6 +81,9 @@ async def load_worlds(operator: Operator, client: Client, overlay: Overlay, name
     assigns_uids = await platform_assigns_uids(client)
     for world, reader in ((before, client), (after, overlay)):
         world.assigns_uids, world.lookup = assigns_uids, Lookup(reader)
+        world.namespaces = None if operator.dependents else frozenset(namespaces)
+        for key, watch in custom.items():
+            world.custom[key].forbidden |= {name for name, kinds in worlds.forbidden.items() if watch.resource in kinds}
         world.offline = any(SECRET in kinds for kinds in worlds.forbidden.values())
         world.secrets = None if world.offline else SecretCache(reader)
     return worlds

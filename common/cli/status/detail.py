@@ -14,6 +14,7 @@ from common.cli.status.causes import claim_names, pod_status
 from common.cli.status.crashes import find_crashes
 from common.cli.status.facts import Facts, known, status_module
 from common.cli.status.overview import Data, Reader, Workload, summarize
+from common.cli.status.users import read_users
 from common.cli.status.values import mappings, value
 from common.kube.errors import ApiError
 from common.kube.resource import PVC, Resource
@@ -71,7 +72,9 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
         for name in sorted({*by_name, *facts.members}, key=_ordinal_order)
     ]
     workload = Workload(sum(map(is_ready, pods)), next(iter(pods), None))
+    users, unlisted_users = read_users(api, cluster)
     details = {
+        "users": users,
         "certificatesExpire": value(cluster.object, str, "status", "certificatesExpire"),
         "lastDrill": value(cluster.object, dict, "status", "drill"),
         "restores": [_restore_data(run) for run in restores.result() if _is_unfinished(run)],
@@ -83,7 +86,7 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
         **summarize(cluster, None if listed is None else workload, snapshots.result(), find_crashes(pods, api.now())),
         **known(details),
         "members": list(map(known, members)),
-        "forbidden": sorted(reader.forbidden),
+        "forbidden": [*sorted(reader.forbidden), *unlisted_users],
     }
 
 

@@ -23,6 +23,7 @@ from common.cli.status.state import (
     cluster_state,
     conditions,
     run_state,
+    user_state,
     warnings,
 )
 from common.cli.status.values import seconds, value
@@ -34,12 +35,12 @@ if TYPE_CHECKING:
 
 
 def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
-    """Return the cluster, snapshot or restore that `NAME` or `KIND/NAME` means. Raises CommandError."""
+    """Return the cluster, snapshot, restore or user that `NAME` or `KIND/NAME` means. Raises CommandError."""
     prefix, _, name = reference.rpartition("/")
     kinds = [
         (application, kind)
         for application in applications()
-        for kind in application.feature("status").RUN_KINDS
+        for kind in filter(None, (*application.feature("status").RUN_KINDS, application.user))
         if prefix.lower().removesuffix(f".{kind.resource.group}") in (*kind.names, kind.resource.plural)
     ]
     if not kinds:
@@ -61,20 +62,31 @@ def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
 
 def explain(api: Api, resource: Cluster) -> Data:
     """Return what `triad why` shows, as plain data."""
+    if resource.kind == resource.application.user:
+        return _verdict(resource, user_state(resource), Events(()))
     reader, is_run = Reader(api, resource.namespace), _is_run(resource)
     members = reader.members(resource)
     ready_pods = None if members is None else sum(map(is_ready, members))
     crashes = find_crashes(members or (), api.now())
     state = run_state(resource) if is_run else crashes.applied_to(cluster_state(resource, ready_pods))
     events = Events(reader.list_(CORE_EVENT) or () if state.blockers else ())
-    blockers = [blocker_data(resource, finding, events) for finding in state.blockers]
+    verdict = _verdict(resource, state, events)
     found: list[Cause] = []
     if state.blockers:
         found += _causes(reader, resource, events, api.now(), failed_jobs=is_run)
         found += causes.connection_causes(str(resource), state.blockers[0].reason, members or ())
-    if is_run and state.name == "Progressing" and not any("remedy" in blocker for blocker in blockers):
+    if is_run and state.name == "Progressing" and not any("remedy" in blocker for blocker in verdict["blockers"]):
         # It may wait for its cluster, or for a Job of that cluster.
         found += (c for target in _targets(api, resource) for c in _causes(reader, target, events, api.now()))
+    return verdict | {
+        "causes": _grouped(found),
+        "warnings": [*(_explained(resource, finding) for finding in crashes.warnings), *verdict["warnings"]],
+        "forbidden": sorted(set(reader.forbidden)),
+    }
+
+
+def _verdict(resource: Cluster, state: State, events: Events) -> Data:
+    """Return the part that follows from the resource itself."""
     return {
         "namespace": resource.namespace,
         "name": resource.name,
@@ -82,10 +94,10 @@ def explain(api: Api, resource: Cluster) -> Data:
         "reference": str(resource),
         "state": state.name,
         "settled": state.settled,
-        "blockers": blockers,
-        "causes": _grouped(found),
-        "warnings": [_explained(resource, w) for w in (*crashes.warnings, *_notable_warnings(resource, state))],
-        "forbidden": sorted(set(reader.forbidden)),
+        "blockers": [blocker_data(resource, finding, events) for finding in state.blockers],
+        "causes": [],
+        "warnings": [_explained(resource, finding) for finding in _notable_warnings(resource, state)],
+        "forbidden": [],
     }
 
 
@@ -108,11 +120,13 @@ def blocker_data(resource: Cluster, finding: Finding, events: Events) -> Data:
 
 
 def _is_run(resource: Cluster) -> bool:
-    return resource.kind not in resource.application.clusters
+    return resource.kind not in (*resource.application.clusters, resource.application.user)
 
 
 def _explained(resource: Cluster, finding: Finding) -> Data:
-    explanation = reasons.explain(resource.application.package, finding.reason, of_run=_is_run(resource))
+    application = resource.application
+    is_user = resource.kind == application.user
+    explanation = reasons.explain(application.package, finding.reason, of_run=_is_run(resource), of_user=is_user)
     return {"reason": finding.reason, "message": finding.message, **known(explanation._asdict())}
 
 

@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
+from common.cli.clusters import all_kinds
 from common.cli.status.overview import Data
 from common.cli.status.values import seconds, value
 from common.cli.terminal import MIN_PROSE_WIDTH, Line, Part, Styled, plain, table
@@ -67,6 +68,9 @@ def detail_lines(data: Data, now: float) -> list[Line]:
             [],
             *table([title for title, _ in columns.values()], rows, optional=("NODE", "VOLUME", "RESTARTS", "VERSION")),
         ]
+    if users := data.get("users"):
+        cells = ((user["name"], user["namespace"], _state(user), user.get("reason", "-")) for user in users)
+        lines += [[], *table(("USER", "NAMESPACE", "STATE", "REASON"), cells)]
     if data["operations"]:
         lines += [[], [Styled("Operations", "bold")], *map(_operation, data["operations"])]
     if data["blockers"]:
@@ -79,7 +83,8 @@ def detail_lines(data: Data, now: float) -> list[Line]:
 
 def why_lines(data: Data, now: float) -> list[Line]:
     """Return the explanation of what blocks a resource."""
-    if not data["blockers"] and not data["causes"]:
+    is_cluster = any(kind.key == data["kind"] for _, kind in all_kinds())  # `triad status` takes no other kind
+    if not data["blockers"] and not data["causes"] and (is_cluster or not data["warnings"]):
         also = ", ".join(warning["reason"] for warning in data["warnings"])
         rest = f" It has warnings ({also}), which `triad status {_argument(data)}` shows." if also else ""
         state = "has " if data["state"] == "Succeeded" else "is "

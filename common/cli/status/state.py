@@ -1,4 +1,4 @@
-"""The state of a cluster, snapshot or restore, and the conditions that block it. Pure.
+"""The state of a cluster, snapshot, restore or user, and the conditions that block it. Pure.
 
 The state comes from the conditions that every release writes. `Ready` can only add a blocker.
 """
@@ -22,6 +22,7 @@ StateName = Literal[
 NOT_RECONCILED, EDIT_PENDING, PODS_DISAGREE = "NeverReconciled", "EditNotReconciled", "PodsContradictStatus"
 _AT_REST = frozenset({"Settled", "Running", MAINTENANCE_PENDING})
 """The reasons of Progressing=False with nothing to do now."""
+_USER_WAITS = frozenset({"Provisioning", "ClusterNotFound", "ClusterStopped"})
 _FAILED = "ReconcileFailed"
 
 
@@ -103,6 +104,19 @@ def run_state(run: Cluster) -> State:
     if periodic or value(run.object, str, "status", "phase") == "Scheduled":
         return State("Scheduled", settled=True)
     return State("Progressing", (result,) if result.type else ())
+
+
+def user_state(user: Cluster) -> State:
+    """Return the state of a user resource."""
+    by_type = conditions(user)
+    if (stale := _not_current(user, by_type)) is not None:
+        return stale
+    if (accepted := by_type.get("Accepted", _TRUE)).status == "False":
+        return State("Rejected", (accepted,))
+    ready = by_type.get("Ready", Finding("NotObserved", "The status has no Ready condition"))
+    if ready.status == "True":
+        return State("Ready", settled=True)
+    return State("Progressing" if ready.reason in _USER_WAITS else "Degraded", (ready,))
 
 
 def warnings(cluster: Cluster, state: State) -> list[Finding]:

@@ -29,6 +29,9 @@ LABEL_FIELDS = _names("labels matchLabels nodeSelector selector hard used")
 OPAQUE_FIELDS = _names("endpointParams headers httpHeaders options params volumeAttributes")
 """Maps and lists that carry credentials under any name."""
 
+BINDING_KEYS = _names("type provider host port uri uris endpoints")
+"""The entries of a user's Secret that are ordinary words and addresses, which other text may contain."""
+
 ANNOTATIONS = re.compile(
     r"triad\.dev/(allow-full-access|assigned-uids|default-memory|drained|es-tls|inherited|inventory"
     r"|etcd-(default-quota|image|learner-guard|release|tls|trust|version)"

@@ -56,7 +56,10 @@ class Redactor:
         metadata = secret["metadata"]
         generated = metadata.get("labels", {}).get(MANAGED_BY, "").endswith("-operator")
         self._names.add(metadata["namespace"])
+        is_binding = generated and secret.get("type", "").startswith("servicebinding.io/")
         for key, encoded in secret.get("data", {}).items():
+            if is_binding and key in allowlists.BINDING_KEYS:
+                continue
             raw = base64.b64decode(encoded or "")
             with suppress(zlib.error):
                 raw = inflate(raw)

@@ -13,8 +13,7 @@ from common.cli.clusters import Cluster
 from common.cli.doctor.permissions import Permission, permissions
 from common.cli.doctor.survey import Survey, fields, inflate
 from common.kube import resource as kinds
-from common.kube.json_types import JsonDict
-from common.sdk import Resource
+from common.sdk import JsonDict, Resource
 from common.workload.pod_template import as_mapping, as_mappings
 from prom_operator.server.names import BY_KIND
 

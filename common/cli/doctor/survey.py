@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import zlib
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -19,6 +18,7 @@ from common.cli.status import explain as why
 from common.cli.status.overview import Data
 from common.kube.errors import ApiError, Forbidden, Unauthorized, Unreachable
 from common.kube.resource import CORE_EVENT, CRON_JOB, DEPLOYMENT, JOB, NAMESPACE, POD, SECRET, STATEFUL_SET, Resource
+from common.limits.compression import decompress
 from common.workload.job_defaults import JobDefaults
 from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
 
@@ -235,8 +235,4 @@ def fields(value: object) -> Iterator[tuple[str, Any]]:
 
 def inflate(compressed: bytes) -> bytes:
     """Decompress gzip or zlib data. Raises zlib.error, also beyond MAX_INFLATED_BYTES."""
-    stream = zlib.decompressobj(wbits=zlib.MAX_WBITS | 32)
-    data = stream.decompress(compressed, MAX_INFLATED_BYTES)
-    if not stream.eof:
-        raise zlib.error("truncated or too large")
-    return data
+    return decompress(compressed, MAX_INFLATED_BYTES)

@@ -73,7 +73,8 @@ def _server_gaps(server: Server, cluster: Cluster, needs: Sequence[Need]) -> lis
     found: list[Finding] = []
     for need in needs:
         by_candidate = (_collected(gaps(server, cluster, need, candidate)) for candidate in need.candidates)
-        found += min(by_candidate, key=_distance, default=[])
+        closest = min(by_candidate, key=_distance, default=None)
+        found += closest or ()
     return [*found, *_collected(server.state_gaps()), *_collected(server.delivery_gaps())]
 
 

@@ -52,7 +52,8 @@ def in_source(package: str) -> set[str]:
 
 def findings() -> set[str]:
     """The names that `triad status` may report as a reason of its own."""
-    return set(literals(ast.parse((ROOT / "common/cli/status/state.py").read_bytes())))
+    files = (ROOT / "common/cli/status" / name for name in ("state.py", "crashes.py"))
+    return {name for file in files for name in literals(ast.parse(file.read_bytes()))}
 
 
 @cache

@@ -105,5 +105,22 @@ def test_an_operator_without_a_pod_or_a_permission_fails(triad, kubeconfig, name
     assert f"failed: Deployment {namespace}/etcd-operator has no available pod" in found["Operators"]
 
 
+def test_an_operator_with_a_role_that_lacks_only_the_user_kind_gets_a_warning(triad, namespace, apply):
+    shipped = {found["kind"]: found for found in manifests_of(ROOT / "deploy/etcd/deployment.yaml")}
+    rules = [
+        rule | {"resources": kept}
+        for rule in shipped["ClusterRole"]["rules"]
+        if (kept := [name for name in rule["resources"] if not name.startswith("etcdusers")])
+    ]
+    subject = {"kind": "ServiceAccount", "name": "etcd-operator", "namespace": namespace}
+    reference = {"apiGroup": RBAC, "kind": "Role", "name": "operator"}
+    apply(
+        manifest(f"{RBAC}/v1", "Role", "operator", rules=rules),
+        manifest(f"{RBAC}/v1", "RoleBinding", "operator", roleRef=reference, subjects=[subject]),
+    )
+    lacking = f"warning: ServiceAccount {namespace}/etcd-operator may not list/watch/patch etcdusers"
+    assert lacking in results(triad)["Operator RBAC"]
+
+
 def test_a_misspelled_namespace_does_not_pass_as_an_empty_one(kubeconfig):
     assert "Namespace no-such does not exist" in Triad(kubeconfig)("doctor", "-n", "no-such", code=1).stderr

@@ -85,6 +85,9 @@ class Server:
             yield MONITORING.warning(f"{self} is {verdict['state']}: {verdict['blockers'][0]['reason']}", why)
         elif kinds.POD.qualified_name in verdict["forbidden"]:
             raise Unreadable(f"You may not list the pods of {self}")
+        if any(warning["reason"] == "ReloadFailed" for warning in verdict["warnings"]):
+            remedy = f"Run `triad status {self.cluster.argument}`."
+            yield MONITORING.warning(f"{self} failed to load its current configuration", remedy)
         if self.spec.shards > 1:
             yield MONITORING.warning(
                 f"Each shard of {self} evaluates the rules on only a part of the targets",

@@ -95,8 +95,8 @@ def _all_nodes_excluded(observed: Observation) -> Reason | None:
     return Reason(
         "AllNodesExcluded",
         f"No shard can be allocated, so new indices reject writes: every data node is excluded by {names}. Correct "
-        "it in the ElasticsearchConfig or spec.config that has it. Otherwise, or if the health is already red, set "
-        "it to an empty string with PUT _cluster/settings.",
+        "it in the ElasticsearchConfig that has it. Otherwise, set it to an empty string with PUT _cluster/settings, "
+        "and remove it from spec.config.",
     )
 
 

@@ -31,6 +31,7 @@ from common.kube.client import Client
 from common.kube.errors import ApiError, Unauthorized
 from common.kube.lookup import LookupForbidden
 from common.kube.resource import CONFIG_MAP, POD, SECRET, Resource
+from common.limits.errors import ResponseTooLarge
 
 
 def preview_edit(session: Session, resource: Resource, live: Object, edited: Object) -> Preview:
@@ -110,7 +111,7 @@ class _Planner:
             raise
         except LookupForbidden as error:
             forecast = Forecast(unknown=(f"You may not read {error}, so the effects are not known.",))
-        except (ApiError, OSError, msgspec.ValidationError) as error:
+        except (ApiError, OSError, ResponseTooLarge, msgspec.ValidationError) as error:
             forecast = Forecast(unknown=(f"The effects are not known: {getattr(error, 'message', error)}",))
         preview = self._previews[key]
         self._previews[key] = replace(preview, forecast=forecast)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 
-from common.sdk import Plan, Step, format_names, step, wait
+from common.sdk import Plan, Step, format_names, wait
 from common.workload.volume_refresh import schedule_refreshes
 from es_operator.objects.security_config import REQUIRED_DOCUMENTS
 from es_operator.observation.auth import SECURITY_INDEX, LoadUsers
@@ -70,7 +70,8 @@ def load_users(observed: Observation) -> Plan | None:
     ):
         return None
     why = "Loading the users and roles" if complete else "Recreating the lost security index"
-    return step(LoadUsers(observed.layout.secrets.users), why=why, requeue_after=PASSWORD_POLL_SECONDS, quiet=complete)
+    load = Step(LoadUsers(observed.layout.secrets.users), why, alone=True, quiet=complete, healing=True)
+    return Plan((load,), requeue_after=PASSWORD_POLL_SECONDS)
 
 
 def await_password(observed: Observation) -> Plan | None:

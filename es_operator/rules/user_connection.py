@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from common.certificates.spec import dns_names, matches_hostname
 from common.kube.json_types import JsonMapping
 from common.sdk import Reason
@@ -14,7 +12,7 @@ from es_operator.observation.cluster import Observation
 NAMESPACE_LABEL = "kubernetes.io/metadata.name"
 
 
-def certified_host(observed: Observation, namespace: str, certified: Sequence[str]) -> str | None:
+def certified_host(observed: Observation, namespace: str, certified: tuple[str, ...]) -> str | None:
     """Return a name of a client Service that resolves in this namespace and is among the certificate's names."""
     candidates = []
     for service in client_services(observed):

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control.verdict import failing, findings
-from common.sdk import Plan, Reason, SpecFinding, format_names, step
+from common.sdk import Plan, Reason, SpecFinding, Step, format_names
 from common.users.identity import is_generated
 from common.workload.manifests import json_digest
 from es_operator.observation.auth import LoadUsers
@@ -27,7 +27,7 @@ def invalidate_credentials(observed: Observation) -> Plan | None:
     if call is None:
         return None
     why = f"Invalidating the API keys and tokens of {format_names(_owners(call))}"
-    return step(call, why=why, quiet=not _stale_key_owners(observed))
+    return Plan((Step(call, why, alone=True, quiet=not _stale_key_owners(observed), healing=True),))
 
 
 def _due_invalidation(observed: Observation) -> InvalidateCredentials | None:

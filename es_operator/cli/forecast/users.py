@@ -4,13 +4,10 @@ from __future__ import annotations
 
 from common.cli.preview.forecast import Forecast
 from common.sdk import CustomResource
-from es_operator.api.v1_user import ElasticsearchUserSpec
 from es_operator.rules.user_policy import first_excess
 
-_User = CustomResource[ElasticsearchUserSpec]
 
-
-def predict_user(before: _User | None, after: _User) -> Forecast:
+def predict_user(before: CustomResource | None, after: CustomResource) -> Forecast:
     """Return the effects of a new or edited user. It never restarts a pod."""
     if before is None or before.spec is None or not first_excess(before.spec.permissions, after.spec.permissions):
         return Forecast()

@@ -48,6 +48,7 @@ Needs the permission to create its kind, which edit has:
 The owner of the cluster decides which namespaces it admits:
   EtcdUser ElasticsearchUser: clusterNamespace
   EtcdCluster ElasticsearchCluster: auth.allowedNamespaces
+  EtcdRestore ElasticsearchRestore: template.auth.allowedNamespaces
 A credential in a kind that view cannot read:
   ElasticsearchCluster.enterprises.upmc.com: >
     snapshot.authentication.password snapshot.repo-authentication.access-key snapshot.repo-authentication.secret-key

@@ -2,6 +2,8 @@ import pytest
 from msgspec.structs import replace
 
 from es_operator.analyze import analyze
+from es_operator.objects.security_config import REQUIRED_DOCUMENTS
+from es_operator.observation.auth import LoadUsers, SecurityIndex
 from es_operator.observation.calls import WriteUsers
 from es_operator.observation.users import InvalidateCredentials, IssuedCredentials
 from tests.support.es.observations import resource, spec_of
@@ -83,3 +85,13 @@ async def test_removed_namespace_is_revoked_during_hibernation():
         await apply_user(play)
         play.edit(spec_of(hibernated=True))
         assert any(isinstance(step.action, WriteUsers) for step in (await plan_with(play)).steps)
+
+
+async def test_rejected_stateful_set_holds_up_no_revocation():
+    async with shared_cluster() as play:
+        plan = await plan_with(play, oldest_keys={RESTORED: 1.0})
+        assert [step.healing for step in plan.steps if isinstance(step.action, InvalidateCredentials)] == [True]
+        observed = await play.see()
+        index = SecurityIndex(versions=dict.fromkeys(REQUIRED_DOCUMENTS, 1))
+        plan = analyze(replace(observed, auth=replace(observed.auth, index=index)))
+        assert [step.healing for step in plan.steps if isinstance(step.action, LoadUsers)] == [True]

@@ -331,10 +331,10 @@ class CronJobStatus(Struct, rename="camel", frozen=True):
 
 
 class ManagedFieldsEntry(Struct, frozen=True):
-    """When a field manager last changed an object or its subresource."""
+    """When and how a field manager last changed an object."""
 
     time: str = ""
-    subresource: str = ""
+    operation: str = ""
 
 
 class CronJobMeta(ObjectMeta, frozen=True, kw_only=True):

@@ -21,7 +21,7 @@ class CronTimes(Struct, frozen=True, kw_only=True):
     """What the API server has recorded of a CronJob. Times are seconds since the epoch, or 0 for never."""
 
     changed: float = 0.0
-    """When it was created, edited, suspended or resumed."""
+    """When the operator created, edited, suspended or resumed it."""
     scheduled: float = 0.0
     succeeded: float = 0.0
     running: bool = False
@@ -37,7 +37,8 @@ def cron_times(cron_job: RawObject) -> CronTimes:
     """Return the times of a CronJob. An operator that caches them without their status has none."""
     if not isinstance(cron_job, CronJob):
         return CronTimes()
-    writes = (entry.time for entry in cron_job.metadata.managed_fields if not entry.subresource)
+    # Patches do not count: they write the status, and make the controller retry a Job that was rejected.
+    writes = (entry.time for entry in cron_job.metadata.managed_fields if entry.operation == "Apply")
     return CronTimes(
         changed=epoch(max(writes, default=cron_job.metadata.creation_timestamp)),
         scheduled=epoch(cron_job.status.last_schedule_time),

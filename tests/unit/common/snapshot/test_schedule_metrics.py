@@ -75,10 +75,10 @@ async def test_a_schedule_that_never_succeeded_fails_on_its_own():
     assert "schedule_failing/snapshot/off" not in metrics
 
 
-async def test_a_write_of_the_status_does_not_move_the_deadline_of_a_copy():
+async def test_a_patch_of_the_cron_job_does_not_move_the_deadline_of_a_copy():
     there, key, manifests = await scheduled(HOURLY | {"copy": {"schedule": "@daily", "destination": {"bucket": "two"}}})
     manifest = manifests["db-copy-hourly"]
-    writes = [{"time": march("02T10:00")}, {"time": march("09T10:00"), "subresource": "status"}]
+    writes = [{"time": march("02T10:00"), "operation": "Apply"}, {"time": march("09T10:00"), "operation": "Update"}]
     manifest["metadata"]["managedFields"] = writes
     there.world.store(CRON_JOB).put(msgspec.json.decode(json.dumps(manifest), type=CronJob))
     assert (await there.plan(key)).metrics[f"{DEADLINE}/copy/hourly"] == epoch(march("03T06:00"))

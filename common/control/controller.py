@@ -184,7 +184,7 @@ class Controller:
             # During a deletion with --cascade=orphan, restoring the owner reference would get the object collected.
             await self._confirm(resource)
         self._set_blocked(key, with_failures(plan, self._failures.reported(key)))
-        metrics.CLUSTER_METRICS.report(key, plan)
+        metrics.CLUSTER_METRICS.report(key, plan, is_new=not resource.condition("Available"))
         self._operator.instrumentation.planned(key, plan)
         record_plan_events(self._recorder, resource, plan)
         try:

@@ -14,6 +14,7 @@ from prometheus_client.registry import Collector
 from common.control.admission import OperationType
 from common.control.key import Key
 from common.control.plan import Plan
+from common.control.verdict import STANDBY
 from common.kube.resource import Resource
 
 REGISTRY = CollectorRegistry()
@@ -71,6 +72,16 @@ _AGE_OF = {
 """Ages change without a reconcile, so they are computed from these timestamps at scrape time."""
 
 
+def _is_starting(plan: Plan, *, has_not_served: bool) -> bool:
+    """The operations outlast a restart of the operator, but they can end before the cluster serves."""
+    available = next((condition for condition in plan.conditions if condition.type == "Available"), None)
+    if available is None or available.status == "True" or available.reason == STANDBY:
+        return False
+    if "cluster_hibernated" in plan.metrics:
+        return False
+    return has_not_served or any(one.type in (OperationType.CREATE, OperationType.RESUME) for one in plan.operations)
+
+
 class ClusterMetrics(Collector):
     """Exports the per-cluster gauges that plans report."""
 
@@ -89,13 +100,16 @@ class ClusterMetrics(Collector):
         else:
             self._known.pop(key, None)
 
-    def report(self, key: Key, plan: Plan) -> None:
+    def report(self, key: Key, plan: Plan, *, is_new: bool = False) -> None:
         """Export the gauges of a plan. A refusal keeps the previous values of those that it has not observed."""
+        previous = self._known.get(key, {})
+        has_not_served = is_new or "cluster_starting" in previous or "cluster_hibernated" in previous
         if plan.refused:
-            self.update(key, {**self._known.get(key, {}), **plan.metrics})
-            return
-        starting = any(one.type in (OperationType.CREATE, OperationType.RESUME) for one in plan.operations)
-        self.update(key, {**plan.metrics, "cluster_starting": 1.0} if starting else plan.metrics)
+            self.update(key, {**previous, **plan.metrics})
+        elif _is_starting(plan, has_not_served=has_not_served):
+            self.update(key, {**plan.metrics, "cluster_starting": 1.0})
+        else:
+            self.update(key, plan.metrics)
 
     def collect(self) -> Iterator[GaugeMetricFamily]:
         """Yield each gauge that has a value for at least one cluster."""

@@ -118,6 +118,7 @@ spec:
             unless count_values by (namespace, name) ("continuous_backups",
               count by (namespace, name) (max by (namespace, name, schedule) (triad_etcd_stream_up) == 1)
             )
+            unless on (namespace, name) label_join(triad:etcd_not_started, "name", "", "etcd_cluster")
           for: 10m
           labels:
             severity: warning

@@ -200,6 +200,10 @@ spec:
               unless triad:condition{type=~"EarlierBackupsIgnored|MaintenancePending", status="True"}
               unless on (kind, namespace, name, reason) triad:degraded
               unless (
+                triad:condition{reason="BackupSearchFailed"}
+                and on (kind, namespace, name) ALERTS{alertstate="firing", alertname="BackupFailing"}
+              )
+              unless (
                 triad:condition{type="ContinuousBackupHealthy"}
                 and on (kind, namespace, name) triad:application_alert{alert=~"etcdContinuousBackup(Down|Behind)"}
               )

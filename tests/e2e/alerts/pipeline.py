@@ -106,7 +106,7 @@ def listening_pager(address):
         def do_POST(self):
             notification = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
             for alert in notification["alerts"]:
-                print(alert["startsAt"], alert["labels"], alert["annotations"]["summary"], flush=True)
+                print(alert["startsAt"], alert["labels"]["prometheus"], alert["annotations"]["summary"], flush=True)
                 pager.alerts.append(alert["labels"])
             self.send_response_only(200)
             self.end_headers()

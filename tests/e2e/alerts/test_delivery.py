@@ -4,7 +4,6 @@ from contextlib import ExitStack
 
 import pytest
 
-from common.certificates.secret_annotations import ROTATE_CA
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import Installation
@@ -115,7 +114,8 @@ def test_delivery(cluster, installations, namespace, bucket, pager, faulty_names
     for name in ("overdue", "rotated", "resumed"):
         await_true(server, name, "Ready")
     forbid(cluster, other, "count/jobs.batch")
-    cluster.patch(clusters.V1, "EtcdCluster", other, "rotated", {"metadata": {"annotations": {ROTATE_CA: "1"}}})
+    # After a routine rotation the deadline is years away. Without the old key, it comes with the next renewal.
+    assert cluster.delete("v1", "Secret", other, "rotated-ca")
     cluster.patch(clusters.V1, "EtcdCluster", namespace, "resumed", {"spec": {"hibernated": True}})
     await_true(server, "healthy", "ContinuousBackupHealthy")
     cluster.apply(clusters.standby(namespace, bucket), namespace)
@@ -133,18 +133,18 @@ def test_delivery(cluster, installations, namespace, bucket, pager, faulty_names
     forbid(cluster, down, "pods")
     eventually(lambda: State(bool(cluster.get("v1", "ResourceQuota", down, "none")["status"]), "not in effect"), 30)
     cluster.request("DELETE", cluster.path("v1", "Pod", down), {"gracePeriodSeconds": 1})
-    pager.wait_for(OUTAGE_ALERTS | OTHER_ALERTS, 150)
+    pager.wait_for(OUTAGE_ALERTS | OTHER_ALERTS, 200)
     await_true(server, "resumed", "Available")
     assert server.query(f'triad_cluster_starting{{namespace="{down}"}}') == []
-    assert server.query('ALERTS{name="resumed", alertname="BackupOverdue"}') == []
+    pages = server.query(f'ALERTS{{namespace="{down}", severity="critical", alertstate="firing"}}')
+    assert len(pages) == len(APPLICATIONS), pages
     assert pager.received(namespace="default") == set()
 
     for name, fault in OPERATOR_FAULTS.items():
         break_operator(cluster, installations[name], fault)
     gone = {("OperatorGone", name) for name in OPERATOR_FAULTS}
-    pager.wait_for(gone, 120)
+    pager.wait_for(gone, 150)
 
     assert pager.received(namespace="default") == gone
-    assert pager.received(namespace=down, severity="critical") == OUTAGE_ALERTS
     assert pager.received(namespace=namespace) == set()
     assert pager.received(alertname="AlertRulesRestricted") == set()

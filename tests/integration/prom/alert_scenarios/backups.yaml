@@ -1,5 +1,6 @@
 - name: a schedule that never succeeded, beside one that works
   series:
+    triad_resource_condition{$etcd, type="EarlierBackupsIgnored", reason="BackupSearchFailed", problem="true"}: 1x60
     triad_resource_condition{$etcd, type="SnapshotsSucceed", status="False", problem="true"}: 1x60
     triad_schedule_failing{$etcd, task="snapshot", schedule="hourly"}: 1x60
     triad_schedule_deadline_timestamp_seconds{$etcd, task="snapshot", schedule="hourly"}: 600x60

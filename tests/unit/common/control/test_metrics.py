@@ -1,8 +1,10 @@
 """The gauges that plans report."""
 
+import pytest
+
 from common.control.admission import OperationStatus
 from common.control.metrics import ClusterMetrics
-from common.control.plan import Plan
+from common.control.plan import Condition, Plan
 
 
 def test_an_application_gauge_is_exported_once_its_operator_adds_it():
@@ -32,7 +34,21 @@ def test_a_refused_plan_updates_the_gauges_that_it_has_and_keeps_the_others():
     assert samples["triad_copy_failing"].value == 1
 
 
-def test_a_cluster_is_starting_until_its_resume_has_ended():
-    resuming = Plan(operations=(OperationStatus(type="Resume", state="Running"),))
-    assert list(samples_after(resuming)) == ["triad_cluster_starting"]
-    assert samples_after(resuming, Plan()) == {}
+DOWN = Plan(conditions=(Condition("Available", "False", "NoLeader"),))
+SERVING = Plan(conditions=(Condition("Available", "True", "Serving"),))
+
+
+@pytest.mark.parametrize(
+    "before",
+    [
+        Plan(conditions=DOWN.conditions, operations=(OperationStatus(type="Create", state="Running"),)),
+        Plan(conditions=DOWN.conditions, metrics={"cluster_hibernated": 1.0}),
+    ],
+)
+def test_a_cluster_is_starting_until_it_first_serves(before):
+    assert list(samples_after(before, DOWN, DOWN)) == ["triad_cluster_starting"]
+    assert samples_after(before, DOWN, SERVING, DOWN) == {}
+
+
+def test_an_outage_that_a_new_leader_finds_is_no_start():
+    assert samples_after(DOWN) == {}

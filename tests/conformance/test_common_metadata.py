@@ -151,3 +151,20 @@ def test_an_edit_waits_for_a_lasting_state(adapter, state):
             assert all(adapter is Prometheus and "CronJob" in name for name in lacking(scenario, "shop"))
         scenario.finish()
         assert lacking(scenario, "search") == []
+
+
+@each_application
+def test_a_recreated_stateful_set_gets_the_entries_in_its_claim_templates(adapter):
+    with open_scenario(adapter) as scenario:
+        start(scenario)
+        set_team(scenario, "shop")
+        scenario.wait(4)
+        scenario.settle()
+        api = scenario.kubernetes.api
+        name = name_of(api.all(kinds.STATEFUL_SET)[0])
+        path = ("spec", "volumeClaimTemplates", 0, "metadata", "labels", "team")
+        assert at(api.require(kinds.STATEFUL_SET, name), *path) is None
+        api.delete(kinds.STATEFUL_SET, name, "Orphan")
+        scenario.wait(30)
+        scenario.finish()
+        assert at(api.require(kinds.STATEFUL_SET, name), *path) == "shop"

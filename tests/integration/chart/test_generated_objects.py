@@ -108,6 +108,14 @@ def test_every_object_has_the_entries_from_its_creation_until_their_removal(rele
         apply(applications, team="shop", cost="1")
         applications.await_recovery()
         applications.eventually(lambda: {kind for kind, _ in generated(applications)} == set(KINDS))
+        user = {
+            "apiVersion": V1,
+            "kind": "ElasticsearchUser",
+            "metadata": {"name": "cart"},
+            "spec": {"clusterName": "logs"},
+        }
+        applications.cluster.apply(user, applications.namespace)
+        release.wait_for("v1", "Secret", applications.namespace, "cart-elasticsearch")
         await_entry(applications, "cost", "1")
 
         apply(applications, team="search", tier="gold")

@@ -104,3 +104,7 @@ def test_names_are_short_and_unique():
     names = {stream_name(*pair) for pair in pairs}
     assert len(names) == len(pairs)
     assert max(map(len, names)) <= MAX_CRON_JOB_NAME_LENGTH
+
+
+def test_the_pod_has_the_common_labels():
+    assert pod(streaming(commonMetadata={"labels": {"team": "shop"}}))["metadata"]["labels"]["team"] == "shop"

@@ -232,6 +232,7 @@ def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
         *companions.key_steps(observed),
         *delete_unused_objects(observed),
         *_secret_owner_steps(observed),
+        *tls.publication_steps(observed),
     )
 
 

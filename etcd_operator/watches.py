@@ -82,6 +82,7 @@ def secret_references(key: Key, resource: CustomResource) -> SecretReferences:
     passwords = desired_auth(key.name, spec.auth).users.values() if spec.auth is not None else ()
     read = {
         *desired_tls_config(key.name, spec.tls).secrets,
+        *filter(None, [spec.tls.issuer_secret]),
         *(u.password.name for u in passwords if u.password is not None),
         *snapshot_secrets(spec),
     }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.certificates.secret_keys import CA_BUNDLE
 from common.control.plan import Call
 
 
@@ -65,3 +66,11 @@ class Trust(TlsCall, frozen=True):
     secrets: tuple[str, ...]
     parts: tuple[str, ...]
     trust: int
+
+
+class PublishAuthority(Call, frozen=True):
+    """Copy the CA bundle that clients must trust from a key of a Secret to a ConfigMap."""
+
+    config_map: str
+    secret: str
+    key: str = CA_BUNDLE

@@ -7,6 +7,7 @@ from datetime import UTC, datetime, timedelta
 from ipaddress import ip_address
 from typing import TYPE_CHECKING
 
+from common.certificates.parse import as_pem, find_extension
 from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject, is_ip_address
 
 if TYPE_CHECKING:
@@ -30,10 +31,40 @@ def issue_certificate(ca: KeyPair, subject: Subject, now: float, lifetime: float
     extensions: list[x509.ExtensionType] = [x509.ExtendedKeyUsage(uses)]
     if names := [x509.IPAddress(ip_address(n)) if is_ip_address(n) else x509.DNSName(n) for n in subject.names]:
         extensions.append(x509.SubjectAlternativeName(names))
-    issuer_key_id = issuer.extensions.get_extension_for_class(x509.SubjectKeyIdentifier).value
-    extensions.append(x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(issuer_key_id))
+    extensions.append(_authority_key_id(issuer))
     until = min(now + lifetime, issuer.not_valid_after_utc.timestamp())
     return _generate(subject, now, until, ca, extensions)
+
+
+def cross_sign(ca: bytes, by: KeyPair, now: float, until: float) -> bytes:
+    """Return a certificate that makes a generated CA an intermediate of another, for server certificates only."""
+    from cryptography import x509
+    from cryptography.hazmat.primitives.hashes import SHA256
+    from cryptography.hazmat.primitives.serialization import load_pem_private_key
+    from cryptography.x509.oid import ExtendedKeyUsageOID
+
+    original = x509.load_pem_x509_certificate(ca)
+    issuer = x509.load_pem_x509_certificate(by.certificate)
+    builder = (
+        x509.CertificateBuilder(extensions=list(original.extensions))
+        .subject_name(original.subject)
+        .issuer_name(issuer.subject)
+        .public_key(original.public_key())
+        .serial_number(x509.random_serial_number())
+        .not_valid_before(datetime.fromtimestamp(now - BACKDATE_SECONDS, UTC))
+        .not_valid_after(datetime.fromtimestamp(until, UTC))
+        .add_extension(x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH]), critical=False)
+        .add_extension(_authority_key_id(issuer), critical=False)
+    )
+    return as_pem([builder.sign(load_pem_private_key(by.key, None), SHA256())])  # type: ignore[arg-type]
+
+
+def _authority_key_id(issuer: x509.Certificate) -> x509.AuthorityKeyIdentifier:
+    from cryptography import x509
+
+    if (key_id := find_extension(issuer, x509.SubjectKeyIdentifier)) is not None:
+        return x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(key_id)
+    return x509.AuthorityKeyIdentifier.from_issuer_public_key(issuer.public_key())  # type: ignore[arg-type]
 
 
 def _generate(

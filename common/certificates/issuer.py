@@ -22,9 +22,11 @@ from common.certificates.calls import (
     TlsCall,
     Trust,
 )
-from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.company_ca import CompanyCA, read_company_ca
+from common.certificates.generate import cross_sign, generate_ca, issue_certificate
 from common.certificates.observation import ObservedCA, PreviousCA
 from common.certificates.parse import (
+    InvalidCertificate,
     as_pem,
     as_pkcs8,
     filter_bundle,
@@ -100,7 +102,7 @@ class Issuer:
         leaves = await asyncio.gather(
             *(self._read(name) for name in self._desired.secrets.values() if self._is_cached(name))
         )
-        trusted = [s.data[CA_BUNDLE] for s in leaves if s is not None and s.data.get(CA_BUNDLE)]
+        trusted = [s.data[CA_BUNDLE] for s in leaves if s is not None and self._verifies_peers(s)]
         pair = await asyncio.to_thread(generate_ca, self._desired.common_name, self._world.now)
         bundle = merge_bundles([*trusted, pair.certificate])
         annotations = self._resource.metadata.annotations
@@ -110,6 +112,13 @@ class Issuer:
         has_clients = any(previous.serves_until for previous in state.previous)
         spent = overlap.spent_removal(annotations, "" if has_clients else request)
         await self._write_ca(None, [pair], bundle, replace(state, spent_removal=spent))
+
+    def _verifies_peers(self, leaf: Secret) -> bool:
+        """Whether a Secret's CAs may admit pods. Those copied with a user's server certificate can be public."""
+        part = next(part for part, name in self._desired.secrets.items() if name == leaf.metadata.name)
+        subject = self._desired.subjects[part]
+        is_issued = secret_annotations.parse_leaf(leaf.metadata.annotations).subject == subject.digest
+        return bool(leaf.data.get(CA_BUNDLE)) and (is_issued or subject.client)
 
     async def _restore_annotations(self, present: Secret, call: MakeAuthority) -> None:
         """Handle an existing CA Secret that was cached after the plan was made, or whose annotations were removed."""
@@ -221,10 +230,26 @@ class Issuer:
             raise _conflict(name)
         pair = await asyncio.to_thread(issue_certificate, signer, subject, self._world.now, self._desired.life)
         data = {CERTIFICATE: pair.certificate, KEY: pair.key, CA_BUNDLE: ca.data[CA_BUNDLE]}
-        annotations = secret_annotations.leaf_annotations(
-            parse_certificate(pair.certificate), subject.digest, _state(ca).trust
-        )
+        info = parse_certificate(pair.certificate)
+        annotations = secret_annotations.leaf_annotations(info, subject.digest, _state(ca).trust)
+        if (company := await self._cross_signer(part)) is not None:
+            link = await asyncio.to_thread(
+                cross_sign, signer.certificate, company.signer, self._world.now, info.not_after
+            )
+            data[CERTIFICATE] += link + company.intermediates
+            annotations[secret_annotations.CROSS_SIGNER] = company.digest
+        elif before is not None and secret_annotations.CROSS_SIGNER in before.metadata.annotations:
+            annotations[secret_annotations.CROSS_SIGNER] = ""  # an apply does not remove what a create has set
         await self._write(name, before, data, annotations)
+
+    async def _cross_signer(self, part: str) -> CompanyCA | None:
+        """An unusable Secret is reported, and must not keep a certificate from being renewed."""
+        name = self._desired.cross_signer
+        secret = await self._read(name) if name and part in self._desired.client_facing else None
+        try:
+            return None if secret is None else read_company_ca(secret, self._world.now, signs_ca=True)
+        except InvalidCertificate:
+            return None
 
     async def _update_trust(self, ca: Secret, name: str) -> None:
         before = await self._read(name)

@@ -76,6 +76,8 @@ class ObservedCertificate(Struct, frozen=True, kw_only=True):
     """Subject.digest of a certificate that the operator issued."""
     trust: str = ""
     """Identifies the Secret's CA bundle: the trust revision, or the bundle's digest for a user-provided Secret."""
+    cross_signer: str = ""
+    """Identifies the user's CA that the certificate also leads to."""
 
 
 class ObservedCertificates(Struct, frozen=True, kw_only=True):
@@ -87,6 +89,10 @@ class ObservedCertificates(Struct, frozen=True, kw_only=True):
     """Pods that serve an outdated certificate or are unreachable. Checked only while a CA is added or removed."""
     removal_due: bool = False
     """Whether a previous CA is due for removal, so that `stale` has to be checked."""
+    cross_signer: ObservedCertificate | None = None
+    """The user's CA that the client-facing certificates must also lead to, if it is usable."""
+    unpublished: bool = False
+    """Whether the ConfigMap with the CA bundle is missing or outdated."""
 
     @property
     def rotating(self) -> bool:
@@ -109,7 +115,7 @@ class ObservedCertificates(Struct, frozen=True, kw_only=True):
         return any(now >= warning_time(begin, end) for begin, end in self._validity_periods())
 
     def _validity_periods(self) -> Iterator[tuple[float, float]]:
-        certificates = (*self.leaves.values(), self.authority)
+        certificates = (*self.leaves.values(), self.authority, self.cross_signer)
         return ((c.not_before, c.not_after) for c in certificates if c is not None and c.not_after)
 
 

@@ -10,9 +10,11 @@ from common.certificates.observation import CertificateInfo
 
 if TYPE_CHECKING:
     from cryptography import x509
-    from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
+    from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes, PublicKeyTypes
 
 E = TypeVar("E", bound="x509.ExtensionType")
+_MAX_CACHED_KEYS = 1024
+_public_keys: dict[bytes, PublicKeyTypes] = {}
 
 
 class InvalidCertificate(ValueError):
@@ -57,7 +59,7 @@ def check_key_pair(certificate: bytes, key: bytes) -> None:
     from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
     form = (Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
-    public_key = _load_key(key).public_key().public_bytes(*form)
+    public_key = public_key_of(key).public_bytes(*form)
     if public_key != load_certificates(certificate)[0].public_key().public_bytes(*form):
         raise InvalidCertificate("the key does not match the certificate")
 
@@ -67,6 +69,19 @@ def as_pkcs8(key: bytes) -> bytes:
     from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
     return _load_key(key).private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+
+
+def public_key_of(key: bytes) -> PublicKeyTypes:
+    """Return the public half of a private key. Raises InvalidCertificate.
+
+    The result is cached, because loading an RSA key is too slow for every reconcile.
+    """
+    digest = hashlib.sha256(key).digest()
+    if digest not in _public_keys:
+        if len(_public_keys) >= _MAX_CACHED_KEYS:
+            _public_keys.clear()
+        _public_keys[digest] = _load_key(key).public_key()
+    return _public_keys[digest]
 
 
 def _load_key(key: bytes) -> PrivateKeyTypes:

@@ -14,11 +14,12 @@ from common.certificates.calls import (
     CompleteRotation,
     DropAuthority,
     MakeAuthority,
+    PublishAuthority,
     RotateAuthority,
     ScheduleOverlap,
     Trust,
 )
-from common.certificates.observation import ObservedCA, ObservedCertificates, RotationContext
+from common.certificates.observation import ObservedCA, ObservedCertificate, ObservedCertificates, RotationContext
 from common.certificates.spec import DesiredCertificates, renewal_time
 from common.control.plan import Step
 
@@ -45,6 +46,12 @@ def certificate_steps(
     if observed.rotating and _pods_have_followed(desired, observed, ca, context):
         return (*leaf_steps, Step(CompleteRotation(desired.authority, ca.key_id), "Every pod trusts the new CA"))
     return leaf_steps
+
+
+def publication_steps(call: PublishAuthority, observed: ObservedCertificates) -> tuple[Step, ...]:
+    """Return the step that updates the published CA bundle, if it is outdated."""
+    step = Step(call, f"Publishing the CA in ConfigMap {call.config_map}", quiet=True)
+    return (step,) if observed.unpublished else ()
 
 
 def deferred_ca_change(desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext) -> str:
@@ -169,11 +176,22 @@ def _issue_reason(
         return _MISSING
     if leaf.subject != desired.subjects[part].digest:
         return "Reissuing certificates whose names changed"
+    if part in desired.client_facing and _cross_signer_changed(desired, observed, leaf):
+        return "Reissuing certificates whose company CA changed"
     # A certificate cannot outlive its CA, so one that expires with it would be renewed in a loop.
     limit = next((one.not_after for one in ca.previous if one.key_id == signer and now < one.not_after), ca.not_after)
     if now >= renewal_time(leaf.not_before, leaf.not_after) and not 0 < limit <= leaf.not_after:
         return "Renewing certificates after two thirds of their lifetime"
     return ""
+
+
+def _cross_signer_changed(
+    desired: DesiredCertificates, observed: ObservedCertificates, leaf: ObservedCertificate
+) -> bool:
+    """While the user's Secret is unusable, the certificate stays until its renewal."""
+    if not desired.cross_signer:
+        return bool(leaf.cross_signer)
+    return observed.cross_signer is not None and observed.cross_signer.fingerprint != leaf.cross_signer
 
 
 def _trust_is_outdated(observed: ObservedCertificates, part: str) -> bool:

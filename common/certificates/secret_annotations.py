@@ -20,7 +20,8 @@ ISSUING_KEY_ID = f"{PREFIX}issuing-key-id"
 """The newest CA that every pod is known to trust."""
 PREVIOUS_CAS = f"{PREFIX}previous-authorities"
 SPENT_REMOVAL = f"{PREFIX}spent-drop-request"
-LEAF_ANNOTATIONS = frozenset({NOT_BEFORE, NOT_AFTER, ISSUER, FINGERPRINT, SUBJECT})
+CROSS_SIGNER = f"{PREFIX}cross-signer"
+LEAF_ANNOTATIONS = frozenset({NOT_BEFORE, NOT_AFTER, ISSUER, FINGERPRINT, SUBJECT, CROSS_SIGNER})
 """Annotations that describe the certificate itself and are kept when only the CA bundle changes."""
 ROTATE_CA = f"{PREFIX}rotate-authority"
 """Annotation on the custom resource. Each new value requests a CA rotation."""
@@ -86,6 +87,7 @@ def parse_leaf(annotations: Mapping[str, str]) -> ObservedCertificate:
         fingerprint=annotations.get(FINGERPRINT, ""),
         subject=annotations.get(SUBJECT, ""),
         trust=annotations.get(TRUST_REVISION, ""),
+        cross_signer=annotations.get(CROSS_SIGNER, ""),
     )
 
 

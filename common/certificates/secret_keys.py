@@ -8,6 +8,8 @@ from msgspec import Struct
 
 CERTIFICATE, KEY, CA_BUNDLE = "tls.crt", "tls.key", "ca.crt"
 """File names inside the container, regardless of the keys in the Secret."""
+CA_KEY = "ca.key"
+"""The private key of a CA that the user provides."""
 
 
 class SecretKeys(Struct, frozen=True):

@@ -64,6 +64,13 @@ class DesiredCertificates(Struct, frozen=True, kw_only=True):
     """Lifetime of a leaf certificate in seconds."""
     client_facing: tuple[str, ...] = ()
     """The purposes of the certificates that clients verify. After a rotation, the previous CA keeps signing them."""
+    cross_signer: str = ""
+    """Name of a user's Secret with a CA that the client-facing certificates also lead to."""
+
+
+def bundle_config_map_name(ca_secret: str) -> str:
+    """Return the name of the ConfigMap with the CAs that clients must trust."""
+    return f"{ca_secret}-bundle"
 
 
 BACKDATE_SECONDS = 300.0  # tolerates clock skew, since peers reject a certificate that is not yet valid

@@ -31,10 +31,10 @@ def untrusted_issuer(chain: bytes, bundle: bytes) -> str:
     leaf, *intermediates = load_certificates(chain)[:MAX_CHAIN_LENGTH]
     anchors, reached = load_certificates(bundle), [leaf]
     for certificate in reached:
-        if certificate in anchors or any(_is_issued_by(certificate, anchor) for anchor in anchors):
+        if certificate in anchors or any(is_issued_by(certificate, anchor) for anchor in anchors):
             return ""
-        reached += [ca for ca in intermediates if ca not in reached and _is_issued_by(certificate, ca)]
-    if _is_issued_by(leaf, leaf):
+        reached += [ca for ca in intermediates if ca not in reached and is_issued_by(certificate, ca)]
+    if is_issued_by(leaf, leaf):
         return "it is self-signed"
     return f"its chain ends at the issuer {reached[-1].issuer.rfc4514_string()[:MAX_NAME_LENGTH]!r}"
 
@@ -48,7 +48,8 @@ def missing_usage(chain: bytes, *needed: Usage) -> Usage | None:
     return next((usage for usage in needed if allowed.isdisjoint({_USAGE_OIDS[usage], _ANY_USAGE_OID})), None)
 
 
-def _is_issued_by(certificate: x509.Certificate, issuer: x509.Certificate) -> bool:
+def is_issued_by(certificate: x509.Certificate, issuer: x509.Certificate) -> bool:
+    """Whether the issuer signed the certificate."""
     from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 
     if certificate.issuer != issuer.subject:

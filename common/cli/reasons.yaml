@@ -229,6 +229,7 @@
   entries:
     MakeAuthority: The operator creates the CA of the cluster (step).
     RotateAuthority: The operator creates a new CA. Both CAs are trusted during the rotation (step).
+    PublishAuthority: The operator writes the CAs that clients must trust to a ConfigMap (step).
     ScheduleOverlap: The operator records how long the previous CA stays in use (step).
     CompleteRotation: The operator records that every pod trusts the new CA (step).
     ClientRestartRequired: A condition type. Clients that read `ca.crt` only at startup depend on a previous CA. | Restart

@@ -81,8 +81,9 @@ def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[P
     steps += apply_all(extras, objects.APPLYING) + _schedule_steps(app, observed)
     workload = _workload_steps(app, observed)
     cleanup = _cleanup_steps(app, observed, extras) + recovery.cleanup_steps(observed)
+    publication = certificates.publish_steps(observed, extras)
     if operations.is_stopping(observed):
-        return Plan(hibernation.stopped_steps(steps + workload + cleanup), requeue_after=POLL_SECONDS), ()
+        return Plan(hibernation.stopped_steps(steps + workload + cleanup + publication), requeue_after=POLL_SECONDS), ()
     if observed.operations.hibernation.stopped:
         return Plan(steps + workload, requeue_after=POLL_SECONDS), ()
     plan, deferred = _run_rules(app, observed)
@@ -91,7 +92,7 @@ def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[P
     expansion = volumes.grow(app, observed) or Plan()
     marks = tuple(Step(call, objects.APPLYING, quiet=True) for call in origin.missing_marks(app, observed))
     # A rule's steps are remediation: a rejected Service or CronJob must not block them.
-    plan = replace(plan, steps=remediation_steps(plan) + cleanup + marks)
+    plan = replace(plan, steps=remediation_steps(plan) + cleanup + marks + publication)
     return merge_plans([Plan(steps, requeue_after=POLL_SECONDS), expansion, plan]), deferred
 
 

@@ -2,13 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from msgspec.structs import replace
 
+from common.certificates.calls import PublishAuthority
 from common.certificates.observation import RotationContext
 from common.certificates.report import with_deadlines
-from common.certificates.rules import certificate_steps, deferred_ca_change
+from common.certificates.rules import certificate_steps, deferred_ca_change, publication_steps
+from common.certificates.spec import bundle_config_map_name
 from common.control.admission import Exemption, Operation, OperationType
-from common.control.plan import Plan, Step
+from common.control.key import Key
+from common.control.plan import Manifest, Plan, Step
+from common.kube.resource import CONFIG_MAP
 from common.replicated import objects, rollout
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import CORE, ClusterObservation, core_operation
@@ -48,3 +54,17 @@ def with_status(observed: ClusterObservation, plan: Plan) -> Plan:
     desired = objects.desired_certificates(observed.key)
     annotations = observed.resource.metadata.annotations
     return with_deadlines(plan, desired, observed.certificates, annotations, observed.now)
+
+
+def publication(key: Key) -> PublishAuthority:
+    """Return the call that publishes the cluster's CAs."""
+    desired = objects.desired_certificates(key)
+    return PublishAuthority(bundle_config_map_name(desired.authority), desired.secrets["admin"])
+
+
+def publish_steps(observed: ClusterObservation, extras: Sequence[Manifest]) -> tuple[Step, ...]:
+    """Return the step that publishes the CAs, unless the application has its own ConfigMap of that name."""
+    call = publication(observed.key)
+    if any(extra["kind"] == CONFIG_MAP.kind and extra["metadata"]["name"] == call.config_map for extra in extras):
+        return ()
+    return publication_steps(call, observed.certificates)

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from common.certificates.observation import ObservedCertificates
 from common.certificates.observe import observe_managed
+from common.certificates.publication import is_unpublished
 from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.key import Key
 from common.control.operator import World
@@ -27,6 +28,7 @@ from common.operations.observe import observe_operations
 from common.replicated import extra_objects, objects, volume_record
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
 from common.replicated.application import ClusterContext, Connection, ReplicatedApplication
+from common.replicated.certificates import publication
 from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
 from common.resources.kind import CustomResource
 from common.snapshot import observe as snapshots
@@ -151,8 +153,10 @@ async def observe(
     pod = CopyPod(app.package, objects.labels(app, key, "snapshot"), inherited, resource.spec.jobs)
     stored = with_copies(observed.snapshots, resource, world, resource.spec.snapshots, pod)
     stored = await snapshots.with_destinations(stored, key.namespace, destinations, world)
+    unpublished = await is_unpublished(publication(key), resource, world)
     observed = replace(
         observed,
+        certificates=replace(observed.certificates, unpublished=unpublished),
         members=tuple(members),
         fixed_classes=frozenset(fixed),
         snapshots=stored,

@@ -7,8 +7,9 @@ from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import NoReturn
 
-from common.certificates.calls import TlsCall
+from common.certificates.calls import PublishAuthority, TlsCall
 from common.certificates.issuer import Issuer
+from common.certificates.publication import publish
 from common.control import cli
 from common.control.admission import Admission, Operation
 from common.control.key import Key, owner_key
@@ -127,6 +128,8 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
             desired = objects.desired_certificates(key)
             build = partial(_secret, app, resource)
             await Issuer(app.operator_name, key, resource, desired, build, world, client).do(call)
+        case PublishAuthority():
+            await publish(call, app.operator_name, _resource(key, world), objects.labels(app, key), world, client)
         case GrowClaim():
             await expand_pvc(client, world.store(kinds.PVC), key.namespace, call.claim, call.uid, call.size)
         case CreateCluster():

@@ -6,7 +6,7 @@ import asyncio
 import json
 from contextlib import suppress
 
-from common.certificates.calls import DropAuthority, TlsCall
+from common.certificates.calls import DropAuthority, PublishAuthority, TlsCall
 from common.control.executor import execute_delete
 from common.control.storage import GrowClaim, orphan_stateful_set
 from common.kube.client import annotate_pod
@@ -27,7 +27,7 @@ from es_operator.act.rollout import (
 from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record, write_initial_restore
 from es_operator.act.takeover import adopt_client_objects, adopt_nodes
-from es_operator.act.tls import certificate_issuer, copy_certificate
+from es_operator.act.tls import certificate_issuer, copy_certificate, publish_ca
 from es_operator.act.users import invalidate_credentials
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
 from es_operator.api.v1_restore import KIND as RESTORE
@@ -147,7 +147,9 @@ async def _call_elasticsearch(client: Client, call: Call) -> None:
             raise TypeError(f"Unknown call: {call!r}")
 
 
-SecurityCall = TlsCall | calls.CopyCertificate | calls.WriteUsers | calls.TellPods | calls.CreateKibanaKeys
+SecurityCall = (
+    TlsCall | PublishAuthority | calls.CopyCertificate | calls.WriteUsers | calls.TellPods | calls.CreateKibanaKeys
+)
 
 
 async def _act_on_security(
@@ -166,6 +168,8 @@ async def _act_on_security(
             await FileRealmWriter(key, resource, observed.layout, world, kubernetes).write(call)
         case calls.CreateKibanaKeys(secret=name):
             await FileRealmWriter(key, resource, observed.layout, world, kubernetes).create_kibana_keys(name)
+        case PublishAuthority():
+            await publish_ca(call, observed, resource, world, kubernetes)
         case TlsCall():
             if isinstance(call, DropAuthority) and not can_remove_previous_ca(await observe(key, resource, world)):
                 raise Conflict(409, "Changed", "The previous CA is still in use")

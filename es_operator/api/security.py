@@ -29,7 +29,11 @@ class TLS(Struct, rename="camel", frozen=True, kw_only=True):
         ),
     ] = None
     http_secret: Annotated[
-        ObjectName | None, doc("Secret with the HTTP tls.crt, tls.key and ca.crt, for mode Secrets.")
+        ObjectName | None,
+        doc(
+            "Secret with the HTTP tls.crt, tls.key and ca.crt, for mode Secrets. A publicly trusted certificate needs "
+            "no ca.crt. With only ca.crt and ca.key, the operator issues the certificate from that CA."
+        ),
     ] = None
     transport_secret: Annotated[
         ObjectName | None,

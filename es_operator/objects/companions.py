@@ -54,8 +54,11 @@ def _customized_objects(observed: Observation) -> Iterator[Manifest]:
 def _render(observed: Observation, companion: Companion) -> list[JsonDict]:
     values = {**_template_values(observed, companion), **_application_values(observed, companion)}
     objects = TEMPLATES.render_all(companion.kind, **values)
+    (spec,) = (found["spec"] for found in objects if found["kind"] == "Deployment")
+    if observed.tls.public_host and observed.tls.service_address:  # a public certificate names no Service
+        alias = {"ip": observed.tls.service_address, "hostnames": [observed.tls.public_host]}
+        spec["template"] = merge_pod_template(spec["template"], {"spec": {"hostAliases": [alias]}})
     if has_assigned_uids(observed.hub.node_sets[0].pod_template):
-        (spec,) = (found["spec"] for found in objects if found["kind"] == "Deployment")
         spec["template"] = merge_pod_template(spec["template"], without_fixed_ids({}))
     return objects
 

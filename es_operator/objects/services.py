@@ -49,11 +49,11 @@ def _extra_service(observed: Observation, service: ExtraService) -> Manifest:
 
 
 def verifiable_host(observed: Observation) -> str | None:
-    """Return a name of a client Service that is in the HTTP certificate. A user's certificate may have none."""
+    """Return a name in the HTTP certificate that companions can connect to. A user's certificate may have none."""
     if not observed.tls.config.http:
         return observed.layout.http_service
     names = (name for service in client_services(observed) for name in dns_names(service, observed.key.namespace))
-    return next((name for name in names if matches_hostname(name, observed.tls.http_names)), None)
+    return next((name for name in names if matches_hostname(name, observed.tls.http_names)), observed.tls.public_host)
 
 
 def client_services(observed: Observation) -> list[str]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from common.certificates.calls import PublishAuthority
 from common.certificates.secret_keys import (
     CA_BUNDLE,
     CERTIFICATE,
@@ -16,7 +17,13 @@ from common.certificates.secret_keys import (
     certificate_volume,
     find_keys,
 )
-from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, dns_names
+from common.certificates.spec import (
+    MAX_COMMON_NAME_LENGTH,
+    DesiredCertificates,
+    Subject,
+    bundle_config_map_name,
+    dns_names,
+)
 from common.resources.fields import duration_seconds
 from common.sdk import JsonDict, Key
 from es_operator.api.security import TLS
@@ -72,6 +79,11 @@ def desired_certificates(key: Key, layout: Layout, tls: TLS, config: TlsConfig) 
         life=duration_seconds(tls.validity) or 0.0,
         client_facing=tuple(part for part in own if part != ADMIN),  # remote clusters verify the transport certificate
     )
+
+
+def publication(layout: Layout) -> PublishAuthority:
+    """Return the call that publishes the CAs of the HTTP certificate."""
+    return PublishAuthority(bundle_config_map_name(layout.secrets.ca), layout.secrets.http)
 
 
 def service_name(key: Key, layout: Layout) -> str:

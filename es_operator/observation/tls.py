@@ -7,11 +7,14 @@ from collections.abc import Mapping
 from msgspec import field
 
 from common.certificates.handshake_error import HandshakeError
+from common.certificates.spec import is_ip_address
 from common.sdk import ObservedCertificates
 from es_operator.observation.state import TLS_OFF, TlsConfig
 
 HTTP, TRANSPORT, LEGACY = "http", "transport", "known"
 """The purposes of certificates: clients, other nodes, and the companions of a legacy cluster."""
+PUBLIC_TRUST_PREFIX = "public-"
+"""Marks the `trust` of a certificate whose CAs come from the system's trust store."""
 
 
 class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
@@ -30,6 +33,15 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
     """During a CA rotation, the pods that do not trust the new CA yet or could not be probed."""
     handshake_errors: Mapping[str, HandshakeError] = field(default_factory=dict)
     """The pods with which the operator's TLS handshake failed."""
+    service_address: str = ""
+    """The IP address of the HTTP Service. Read together with `http_names`."""
+
+    @property
+    def public_host(self) -> str | None:
+        """A DNS name in a publicly trusted HTTP certificate, whose CA alone proves nothing."""
+        if HTTP not in self.leaves or not self.leaves[HTTP].trust.startswith(PUBLIC_TRUST_PREFIX):
+            return None
+        return next((name.replace("*", "any", 1).lower() for name in self.http_names if not is_ip_address(name)), None)
 
 
 NO_TLS = TlsObservation()

@@ -30,7 +30,7 @@ from es_operator.observation.takeover import (
 )
 from es_operator.observation.tls import TRANSPORT
 from es_operator.observation.workloads import Pod
-from es_operator.observe.tls import validate_certificate
+from es_operator.observe.tls_sources import validate_certificate
 from es_operator.observe.workloads import parse_pod, parse_stateful_set
 
 ECK_RESOURCE = Resource("elasticsearch.k8s.elastic.co", "v1", "Elasticsearch", "elasticsearches")

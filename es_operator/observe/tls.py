@@ -5,33 +5,32 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Mapping, Sequence
 
+import msgspec
 from msgspec.structs import replace
 
 from common.certificates.generate import issue_certificate
 from common.certificates.handshake import served_fingerprint
 from common.certificates.handshake_error import HandshakeError
-from common.certificates.observe import observe_managed, observe_provided
+from common.certificates.observe import observe_managed
 from common.certificates.overlap import due_for_removal
-from common.certificates.parse import InvalidCertificate, load_certificates, parse_certificate
-from common.certificates.secret_keys import CERTIFICATE, KEY, missing_keys
-from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject
-from common.certificates.verify import Usage, missing_usage, untrusted_issuer
-from common.kube.secrets import secret_version
-from common.sdk import SECRET, CustomResource, Key, Secret, World
+from common.certificates.parse import InvalidCertificate, parse_certificate
+from common.certificates.publication import is_unpublished
+from common.certificates.secret_keys import CERTIFICATE, KEY
+from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject, is_ip_address
+from common.sdk import SERVICE, CustomResource, Key, ObservedCertificate, World
 from es_operator.api.security import TLS
 from es_operator.objects.names import cluster_labels
-from es_operator.objects.tls import ACCEPTED_SECRET_KEYS, certificate_keys, desired_certificates
+from es_operator.objects.tls import desired_certificates, publication
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
 from es_operator.observation.state import TlsConfig
 from es_operator.observation.tls import HTTP, TRANSPORT, TlsObservation
+from es_operator.observe.tls_sources import source_state
 
 PORTS: Mapping[str, int] = {HTTP: 9200, TRANSPORT: 9300}
 PROPAGATION_SECONDS = 15.0
 """The time for new files to reach the nodes. An earlier probe would make them log an untrusted client."""
 PROBE_VALIDITY_SECONDS = 3600.0
-USAGES: Mapping[str, tuple[Usage, ...]] = {HTTP: ("server auth",), TRANSPORT: ("server auth", "client auth")}
-KEY_ALGORITHM_OIDS = frozenset({"1.2.840.113549.1.1.1", "1.2.840.10045.2.1", "1.2.840.10040.4.1"})  # RSA, EC, DSA
 
 
 async def observe_tls(
@@ -49,9 +48,9 @@ async def observe_tls(
     found = observe_managed(key, resource, every, cluster_labels(key, layout), world)
     states, problems = {}, []
     for part, source in sources.items():
-        copied = found.leaves[part].subject if part in found.leaves else ""
+        copied = found.leaves.get(part, ObservedCertificate())
         try:
-            states[part] = await _user_secret_state(key, part, source, copied, world)
+            states[part] = await source_state(key, part, source, needed.subjects[part], copied, world)
         except InvalidCertificate as error:
             problems.append(f"Secret {source} for the {part} certificate {error}")
     served = await world.secret(key.namespace, layout.secrets.http) if config.http and layout.companions else None
@@ -63,51 +62,18 @@ async def observe_tls(
         taken=found.taken,
         user_secrets=states,
         problems=tuple(problems),
+        unpublished=config.https and await is_unpublished(publication(layout), resource, world),
+        service_address=_cluster_ip(key, layout, world) if served else "",
     )
     return replace(observed, removal_due=bool(due_for_removal(observed, resource.metadata.annotations, world.now)))
 
 
-async def _user_secret_state(key: Key, part: str, name: str, copied: str, world: World) -> str:
-    """Return the version of a user's Secret. Its data is validated only if it has changed since it was copied."""
-    observed = world.store(SECRET).get(key.namespace, name)
-    if observed is not None and secret_version(observed.metadata) == copied:
-        return copied
-    secret = await world.secret(key.namespace, name)
-    if secret is None:
-        raise InvalidCertificate("does not exist: create it")
-    validate_certificate(secret, world.now, part)
-    return secret_version(secret.metadata)
-
-
-def validate_certificate(secret: Secret, now: float, part: str = HTTP) -> None:
-    """Raise InvalidCertificate if nodes could not load the certificate or clients would reject it."""
-    keys = certificate_keys(secret.data)
-    if keys is None:
-        raise InvalidCertificate(f"lacks {missing_keys(ACCEPTED_SECRET_KEYS, secret.data)}: add it")
-    try:
-        leaf = observe_provided(secret, keys)
-    except InvalidCertificate as error:
-        raise InvalidCertificate(f"cannot be used: {error}") from None
-    if leaf.not_after <= now:
-        raise InvalidCertificate("contains an expired certificate: renew it")
-    chain, bundle = secret.data[keys.certificate], secret.data[keys.authorities]
-    _check_java_can_load(chain, bundle)
-    if issuer := untrusted_issuer(chain, bundle):
-        raise InvalidCertificate(
-            f"does not lead to a CA in its {keys.authorities} ({issuer}): add its CA there, or its intermediate CAs "
-            f"to {keys.certificate}"
-        )
-    if usage := missing_usage(chain, *USAGES[part]):
-        raise InvalidCertificate(f"lacks the extended key usage {usage!r}: issue it with that")
-
-
-def _check_java_can_load(chain: bytes, bundle: bytes) -> None:
-    """Reject what cert-manager can issue but stops a node. Source: Elasticsearch's PemUtils, the JDK's X509CertInfo."""
-    certificates = (*load_certificates(chain), *load_certificates(bundle))
-    if certificates[0].public_key_algorithm_oid.dotted_string not in KEY_ALGORITHM_OIDS:
-        raise InvalidCertificate("has a type of key that nodes cannot load: use RSA or ECDSA")
-    if any(not certificate.issuer.rdns for certificate in certificates):
-        raise InvalidCertificate("has an empty issuer name, which Java rejects: give it or its CA a common name")
+def _cluster_ip(key: Key, layout: Layout, world: World) -> str:
+    service = world.store(SERVICE).get(key.namespace, layout.http_service)
+    if service is None or not isinstance(service.spec, msgspec.Raw):
+        return ""
+    address: str = msgspec.json.decode(service.spec).get("clusterIP", "")
+    return address if is_ip_address(address) else ""
 
 
 def with_handshake_errors(observed: Observation, errors: Mapping[str, HandshakeError]) -> Observation:

@@ -14,7 +14,7 @@ from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_hands
 from common.certificates.observation import RotationContext
 from common.certificates.report import with_deadlines
 from common.sdk import Plan, Reason, Refused, Step, format_names, wait
-from es_operator.objects.tls import desired_certificates
+from es_operator.objects.tls import desired_certificates, publication
 from es_operator.observation.calls import CopyCertificate
 from es_operator.observation.cluster import Observation
 from es_operator.observation.tls import HTTP, TRANSPORT
@@ -51,6 +51,11 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     return (*steps, *_copy_steps(observed))
 
 
+def publication_steps(observed: Observation) -> tuple[Step, ...]:
+    """Return the step that publishes the CA, if it is due."""
+    return rules.publication_steps(publication(observed.layout), observed.tls)
+
+
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
     """Renew certificates despite an invalid spec, or the nodes would reject each other after some weeks.
 
@@ -63,7 +68,10 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
             check(observed)
     except Refused:
         return None
-    return Plan(steps=certificate_steps(observed), requeue_after=rules.RENEWAL_CHECK_SECONDS)
+    steps = certificate_steps(observed)
+    if observed.tls.authority is not None and observed.tls.authority.trust > int(rules.FIRST_TRUST_REVISION):
+        steps += publication_steps(observed)  # a rotation also goes on, and clients must get its CA
+    return Plan(steps=steps, requeue_after=rules.RENEWAL_CHECK_SECONDS)
 
 
 def can_remove_previous_ca(observed: Observation) -> bool:
@@ -120,9 +128,7 @@ def _copy_steps(observed: Observation) -> tuple[Step, ...]:
     sources = {HTTP: (observed.tls.config.http, observed.layout.secrets.http),
                TRANSPORT: (observed.tls.config.transport, observed.layout.secrets.transport)}  # fmt: skip
     return tuple(
-        Step(
-            CopyCertificate(part, *sources[part], state), f"Copying the new certificate from Secret {sources[part][0]}"
-        )
+        Step(CopyCertificate(part, *sources[part], state), f"Updating the certificate from Secret {sources[part][0]}")
         for part, state in observed.tls.user_secrets.items()
         if part not in observed.tls.leaves or observed.tls.leaves[part].subject != state
     )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from common.certificates.calls import TlsCall
+from common.certificates.calls import PublishAuthority, TlsCall
 from common.control.ownership import set_secret_owner
 from common.control.storage import AnnotateClaim, GrowClaim
 from common.sdk import POD, PVC, Call, Client, Key, PersistentVolumeClaim, Pod, World
@@ -12,7 +12,7 @@ from common.workload.pvc_annotations import annotate_pvc
 from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
-from etcd_operator.act.tls import act_tls, act_tls_switch
+from etcd_operator.act.tls import act_tls, act_tls_switch, publish_ca
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation import calls
@@ -40,6 +40,9 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         raise PreconditionError(f"{key} no longer exists")
     if isinstance(call, TlsCall):
         await act_tls(call, key, resource, world, client)
+        return
+    if isinstance(call, PublishAuthority):
+        await publish_ca(call, key, resource, world, client)
         return
     if isinstance(call, calls.SetSecretOwner):
         await set_secret_owner(call.secret, call.resource_version, resource, world, client, owned=call.owned)

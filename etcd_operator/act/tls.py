@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from functools import partial
 
-from common.certificates.calls import DropAuthority, TlsCall
+from common.certificates.calls import DropAuthority, PublishAuthority, TlsCall
 from common.certificates.issuer import Issuer
+from common.certificates.publication import publish
 from common.sdk import PVC, Client, CustomResource, Key, World
 from etcd_operator.act.preconditions import PreconditionError
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.cluster import session
-from etcd_operator.objects.names import OPERATOR
+from etcd_operator.objects.names import OPERATOR, object_labels
 from etcd_operator.objects.secrets import generated_secret
 from etcd_operator.objects.tls import desired_certificates
 from etcd_operator.observation.calls import RecordPeerTls, TlsSwitchCall, UpdatePeerUrls
@@ -26,6 +27,11 @@ async def act_tls(call: TlsCall, key: Key, resource: CustomResource, world: Worl
     if isinstance(call, DropAuthority) and not can_drop_previous_ca(await observe_live(key, resource, world, client)):
         raise PreconditionError("the previous CA is still in use")
     await certificate_issuer(key, resource, world, client).do(call)
+
+
+async def publish_ca(call: PublishAuthority, key: Key, resource: CustomResource, world: World, client: Client) -> None:
+    """Write the ConfigMap with the cluster's CA."""
+    await publish(call, OPERATOR, resource, object_labels(key), world, client)
 
 
 def certificate_issuer(key: Key, resource: CustomResource, world: World, client: Client) -> Issuer:

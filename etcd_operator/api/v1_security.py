@@ -50,6 +50,13 @@ class TLS(Struct, rename="camel", frozen=True, kw_only=True):
         ),
     ] = None
     issuer_ref: Annotated[IssuerReference | None, doc("The cert-manager issuer for mode CertManager.")] = None
+    issuer_secret: Annotated[
+        ObjectName | None,
+        doc(
+            "Secret with the ca.crt and ca.key of your CA, for mode Own. The server certificate then also leads to "
+            "that CA. Members never accept a client or a peer because of it."
+        ),
+    ] = None
     validity: Annotated[Period, doc("Lifetime of issued certificates, such as 365d. Defaults to 2160h (90d).")] = (
         "2160h"
     )

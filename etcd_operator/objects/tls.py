@@ -5,8 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from common.certificates import secret_keys
+from common.certificates.calls import PublishAuthority
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
-from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, dns_names, is_ip_address
+from common.certificates.spec import (
+    MAX_COMMON_NAME_LENGTH,
+    DesiredCertificates,
+    Subject,
+    bundle_config_map_name,
+    dns_names,
+    is_ip_address,
+)
 from common.sdk import Key
 from common.snapshot.arguments import without_empty
 from etcd_operator.api.ports import CLIENT_PORT
@@ -49,6 +57,16 @@ def desired_certificates(key: Key, spec: EtcdClusterSpec) -> DesiredCertificates
         subjects=certificate_subjects(key, spec),
         life=milliseconds(spec.tls.validity) / 1000,
         client_facing=("server",),
+        cross_signer=spec.tls.issuer_secret or "",
+    )
+
+
+def publication(key: Key, observed: TlsObservation) -> PublishAuthority:
+    """Return the call that publishes the bundle with which the operator verifies the members."""
+    config = observed.config.target
+    keys = observed.keys_of("client" if config.client else "server")
+    return PublishAuthority(
+        bundle_config_map_name(ca_secret_name(key.name)), config.client or config.server, keys.authorities
     )
 
 

@@ -183,6 +183,8 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
     """The Secret keys of each certificate, if they are not the standard ones."""
     problems: tuple[str, ...] = ()
     """Problems with user-provided Secrets that require manual action."""
+    issuer_problem: str = ""
+    """Why `spec.tls.issuerSecret` is unusable. The members do not depend on it."""
     pending: tuple[str, ...] = ()
     """Secrets that cert-manager has not issued yet, or must issue again for the current spec."""
     taken: tuple[str, ...] = ()

@@ -7,11 +7,13 @@ from collections.abc import Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.certificates.company_ca import read_company_ca
 from common.certificates.handshake import pods_with_stale_certificates
 from common.certificates.observe import observe_managed, observe_provided
 from common.certificates.overlap import due_for_removal
 from common.certificates.parse import InvalidCertificate
-from common.certificates.secret_keys import SecretKeys
+from common.certificates.publication import is_unpublished
+from common.certificates.secret_keys import CA_KEY, SecretKeys
 from common.certificates.spec import matches_hostname
 from common.kube.resource import CRD
 from common.sdk import CustomResource, Key, ObservedCertificate, Secret, World
@@ -28,6 +30,7 @@ from etcd_operator.objects.tls import (
     dns_domain,
     first_member_host,
     headless_service_host,
+    publication,
 )
 from etcd_operator.observation.tls import Credentials, PeerCredentials, TlsConfig, TlsObservation
 from etcd_operator.observation.tls_keys import (
@@ -65,8 +68,17 @@ async def observe_tls(
         return TlsAccess(TlsObservation(config=tls_config))
     if world.secrets is None:
         return TlsAccess(_observe_offline(resource, tls_config, deployed_trust))
-    if tls_config.target.mode != "Own":
-        return await _observe_provided(key, spec, tls_config, deployed_trust, world)
+    if tls_config.target.mode == "Own":
+        access = await _observe_own(key, resource, spec, tls_config, deployed_trust, world)
+    else:
+        access = await _observe_provided(key, spec, tls_config, deployed_trust, world)
+    unpublished = await is_unpublished(publication(key, access.certificates), resource, world)
+    return replace(access, certificates=replace(access.certificates, unpublished=unpublished))
+
+
+async def _observe_own(
+    key: Key, resource: CustomResource, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
+) -> TlsAccess:
     owned = labels(OPERATOR, APPLICATION, key.kind, key.name)
     found = observe_managed(key, resource, desired_certificates(key, spec), owned, world)
     observed = TlsObservation(
@@ -77,7 +89,21 @@ async def observe_tls(
         deployed_trust=deployed_trust,
     )
     observed = replace(observed, removal_due=bool(due_for_removal(observed, resource.metadata.annotations, world.now)))
+    if spec.tls.issuer_secret:
+        observed = await _with_company_ca(observed, key.namespace, spec.tls.issuer_secret, world)
     return TlsAccess(observed, await _credentials(key, spec, observed, world))
+
+
+async def _with_company_ca(observed: TlsObservation, namespace: str, name: str, world: World) -> TlsObservation:
+    secret = await world.secret(namespace, name)
+    if secret is None:
+        return replace(observed, issuer_problem=f"spec.tls.issuerSecret: Secret {name} does not exist; create it")
+    try:
+        ca = read_company_ca(secret, world.now, signs_ca=True)
+    except InvalidCertificate as error:
+        return replace(observed, issuer_problem=f"spec.tls.issuerSecret: Secret {name}: {error}")
+    found = ObservedCertificate(not_before=ca.not_before, not_after=ca.not_after, fingerprint=ca.digest)
+    return replace(observed, cross_signer=found)
 
 
 async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, str]) -> TlsObservation:
@@ -125,6 +151,8 @@ async def _observe_provided(
         elif (under := find_secret_keys(role, secret.data)) is None:
             missing = describe_missing_keys(role, secret.data)
             remedy = "use an issuer that provides its CA, such as a CA or Vault issuer" if requested else "add it"
+            if CA_KEY in secret.data:
+                remedy += ", or set the Secret as spec.tls.issuerSecret in mode Own"
             unusable.append(f"Secret {name} lacks {missing} for the {role} certificate; {remedy}")
         else:
             keys[role] = under

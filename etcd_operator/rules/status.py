@@ -209,6 +209,10 @@ def _risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
     field = "spec.baseImage" if observed.resource == coreos_v1beta1.KIND.resource else "spec.repository"
     if warning := schema_1_warning(observed.spec, field):
         risks.append(("ImageFormatRemoved", warning))
+    if problem := observed.tls.issuer_problem:
+        risks.append(
+            ("CertificateUnusable", f"{problem}. Until then, a new server certificate does not lead to that CA")
+        )
     if observed.tls.expires_soon(observed.now):
         risks.append(("CertificateExpires", f"Renew the certificate that expires at {timestamp(observed.tls.expires)}"))
     return risks

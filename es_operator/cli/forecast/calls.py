@@ -33,6 +33,7 @@ InertCall = (
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
     | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding
     | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.Trust
+    | tls.PublishAuthority
 )  # fmt: skip
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

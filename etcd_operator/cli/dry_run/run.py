@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.certificates.calls import TlsCall
+from common.certificates.calls import PublishAuthority, TlsCall
 from common.cli.preview.forecast import Forecast, unknown_effect
 from common.control.plan import refused_plan
 from common.control.storage import AnnotateClaim
@@ -85,7 +85,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
 
 def _is_postponed(action: Action, observed: Observation) -> bool:
     """Whether `act` refuses a call."""
-    metadata = calls.SetSecretOwner | calls.SetServing | AnnotateClaim
+    metadata = calls.SetSecretOwner | calls.SetServing | AnnotateClaim | PublishAuthority
     unchecked = TlsCall | TlsSwitchCall | metadata | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
 

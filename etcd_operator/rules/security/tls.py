@@ -54,6 +54,8 @@ def validate_tls_spec(observed: Observation) -> None:
         raise Refused("InvalidSpec", "spec.tls: mode Secrets requires peerSecret, or serverSecret and clientSecret")
     if tls.mode == "Secrets" and tls.server_secret and tls.client_authentication and not tls.client_secret:
         raise Refused("InvalidSpec", "spec.tls.clientSecret is required when members verify client certificates")
+    if tls.issuer_secret and tls_config.mode != "Own":
+        raise Refused("InvalidSpec", f"spec.tls.issuerSecret requires mode Own, not {tls_config.mode}; remove it")
     if tls.mode == "CertManager":
         _validate_certificate_request(tls)
     for name in tls.names:
@@ -125,6 +127,8 @@ def validate_certificates(observed: Observation) -> None:
         )
     if observed.tls.problems:
         raise Refused("CertificateUnusable", f"spec.tls: {observed.tls.problems[0]}")
+    if observed.tls.issuer_problem and observed.is_new:
+        raise Refused("CertificateUnusable", observed.tls.issuer_problem)
     if (
         not observed.tls.cert_manager_installed
         and observed.tls.config.target.mode == "CertManager"
@@ -194,6 +198,11 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     return rules.certificate_steps(desired, certificates, replace(context, defers_restarts=waits))
 
 
+def publication_steps(observed: Observation) -> tuple[Step, ...]:
+    """Return the step that publishes the CA, if it is due."""
+    return rules.publication_steps(tls_objects.publication(observed.key, observed.tls), observed.tls)
+
+
 def ca_operation(observed: Observation) -> Operation | None:
     """Return the change of the CA that is due or under way. There is none while both CAs are merely trusted."""
     ca = observed.tls.authority
@@ -228,7 +237,10 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
             check(observed)
     except Refused:
         return None
-    return Plan(steps=certificate_steps(observed), requeue_after=rules.RENEWAL_CHECK_SECONDS)
+    steps = certificate_steps(observed)
+    if observed.tls.authority is not None and observed.tls.authority.trust > int(rules.FIRST_TRUST_REVISION):
+        steps += publication_steps(observed)  # a rotation also goes on, and clients must get its CA
+    return Plan(steps=steps, requeue_after=rules.RENEWAL_CHECK_SECONDS)
 
 
 def await_ca_rotation(observed: Observation) -> Plan | None:

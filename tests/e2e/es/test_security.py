@@ -15,10 +15,12 @@ from common.certificates import secret_annotations
 from common.certificates.generate import issue_certificate
 from common.certificates.parse import parse_certificate, parse_chain
 from common.certificates.spec import KeyPair, Subject
+from common.certificates.verify import untrusted_issuer
 from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import KIND, V1, Search
 from tests.e2e.installed import Installed
+from tests.support import certificates
 
 SPREADS_WITHIN = 60  # seconds for all nodes to load a change; the kubelet's periodic sync alone takes 90
 ODD = "a\"b'c\n$x"
@@ -86,9 +88,10 @@ def test_no_request_fails_while_passwords_certificates_and_the_ca_rotate(search:
         search.cluster.delete("v1", "Secret", search.namespace, "find-es-operator-user")
         annotate(search, rotate_authority="once")
         wait_for(lambda: len(trusted(search)) == 2, "the new CA")
+        wait_for(lambda: search.condition("ClientRestartRequired").get("reason") == "AuthorityRotated", "rotation")
     assert load.result["failed_and_retried"] == 0, load.result
 
-    with search.written_to("later") as load:  # the client trusts both CAs, as all clients do after a day
+    with search.written_to("later") as load:  # the client trusts both CAs, because it started after the rotation
         annotate(search, drop_former_authority="once")
         wait_for(lambda: old not in trusted(search), "removal of the previous CA")
         search.settle()
@@ -99,6 +102,18 @@ def test_no_request_fails_while_passwords_certificates_and_the_ca_rotate(search:
     wait_for(lambda: search.login() is not None and search.answers()[0] == "green", "elastic's new password")
     wait_for(lambda: outcome(search, "elastic", password) == "unknown", "elastic's old password")
     assert {name: pod["metadata"]["uid"] for name, pod in search.pods().items()} == pods, "no node was restarted"
+
+
+@pytest.mark.long
+def test_nodes_serve_a_certificate_from_a_company_ca(search: Search) -> None:
+    root = certificates.ca("company")
+    issuing = certificates.ca("issuing", root)
+    bundle = (issuing.certificate + root.certificate).decode()
+    put_secret(search, "company", **{"ca.crt": bundle, "ca.key": issuing.key.decode()})
+    search.create({"name": "all", "count": 1}, tls={"mode": "Secrets", "httpSecret": "company"})
+    chain = secret_value(search, "find-es-http-tls", "tls.crt")
+    assert served_fingerprint(search) == parse_certificate(chain).fingerprint
+    assert not untrusted_issuer(chain, root.certificate)
 
 
 def expire(search: Search, name: str) -> str:

@@ -133,11 +133,15 @@ def test_no_request_fails_during_ca_rotation(etcd: Etcd, operator: Installed | L
         eventually(lambda: State(len(trusted(etcd)) == 2, "only one CA is trusted"), 60)
         operator.kill()
 
-        def all_certified() -> State:
-            issuers = {parse_certificate(read_secret(etcd, name)["tls.crt"]).issuer_key_id for name in LEAVES}
-            return State(issuers.isdisjoint({old}), f"{issuers}; {etcd.condition('Progressing').get('message')}")
+        def rotated() -> State:
+            found = etcd.condition("ClientRestartRequired")
+            return State(found.get("reason") == "AuthorityRotated", f"{found}; {etcd.condition('Progressing')}")
 
-        eventually(all_certified, 300)
+        eventually(rotated, 400)
+        issuers = {name: parse_certificate(read_secret(etcd, name)["tls.crt"]).issuer_key_id for name in LEAVES}
+        assert [name for name in LEAVES if issuers[name] == old] == ["db-server-tls"]
+        published = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, "db-ca-bundle")
+        assert published["data"] == {"ca.crt": read_secret(etcd, CLIENT)["ca.crt"].decode()}
         annotate(etcd, drop_former_authority="once")
         eventually(lambda: State(old not in trusted(etcd), str(etcd.condition("Progressing").get("message"))), 300)
         etcd.settle(3, lambda: not any(_trust(pod) != "3" for pod in etcd.pods().values()))

@@ -142,6 +142,7 @@ nav:
           - Combine operations: operations.md
           - Set a maintenance window: maintenance-windows.md
           - Hibernate a cluster: hibernation.md
+          - Share and rotate a cluster's CA: certificate-authority.md
           - Let volumes grow: volume-growth.md
           - Move volumes: volume-moves.md
           - Rebalance pods: rebalancing.md

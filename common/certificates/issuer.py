@@ -150,7 +150,10 @@ class Issuer:
         observed = _state(secret)
         if observed.lacks_schedule:
             spent = overlap.spent_removal(self._resource.metadata.annotations, observed.rotation)
-            state = self._with_schedules(replace(observed, spent_removal=spent), key_pairs(secret))
+            has_switched = any(leaf.key_id == observed.key_id for leaf in self._schedules_without_key())
+            # An upgrade of the operator must restart no pod, which a return to the previous CA could.
+            may_serve = self._desired.reloads_certificates or not has_switched
+            state = self._with_schedules(replace(observed, spent_removal=spent), key_pairs(secret) if may_serve else {})
             await self._annotate_ca(secret, state)
 
     def _with_schedules(self, state: ObservedCA, pairs: Mapping[str, KeyPair]) -> ObservedCA:

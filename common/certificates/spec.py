@@ -66,6 +66,8 @@ class DesiredCertificates(Struct, frozen=True, kw_only=True):
     """The purposes of the certificates that clients verify. After a rotation, the previous CA keeps signing them."""
     cross_signer: str = ""
     """Name of a user's Secret with a CA that the client-facing certificates also lead to."""
+    reloads_certificates: bool = False
+    """Whether it is certain that no pod restarts for a reissued certificate."""
 
 
 def bundle_config_map_name(ca_secret: str) -> str:

@@ -57,6 +57,7 @@ def desired_certificates(key: Key, spec: EtcdClusterSpec) -> DesiredCertificates
         subjects=certificate_subjects(key, spec),
         life=milliseconds(spec.tls.validity) / 1000,
         client_facing=("server",),
+        reloads_certificates=True,
         cross_signer=spec.tls.issuer_secret or "",
     )
 

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
 from common.certificates.generate import generate_ca, issue_certificate
 from common.certificates.parse import parse_certificate, parse_chain
+from common.certificates.secret_annotations import ISSUING_KEY_ID, PREVIOUS_CAS, SPENT_REMOVAL
 from common.certificates.spec import KeyPair, Subject
 from common.control.plan import Refused
-from common.sdk import OperationType
+from common.sdk import SECRET, OperationType
 from es_operator.analyze import analyze
 from es_operator.observe.auth import read_credentials
 from es_operator.rules.operations import cluster_gate
@@ -119,6 +122,23 @@ async def test_ca_rotation_adds_trust_then_waits_for_clients_and_removes_the_pre
         play.unfollowed = {"stale": ("c-es-all-0",)}
         assert not can_remove_previous_ca(await play.see()), "a node still serves the previous certificate"
         play.unfollowed = {}
+        assert can_remove_previous_ca(await play.see())
+
+
+async def test_upgrade_during_a_rotation_reissues_no_certificate() -> None:
+    """A reissue would restart Kibana, and OpenSearch before 2.19.1."""
+    async with stage() as play:
+        await play.start()
+        play.edit(spec_of(), rotate_authority="a", drop_former_authority="a")
+        assert await play.turn() == ["RotateAuthority"]
+        assert await play.turn() == ["Certify http transport"]
+        stored = play.api.objects["secrets"]["ns", AUTHORITY]
+        for name in (PREVIOUS_CAS, ISSUING_KEY_ID, SPENT_REMOVAL):  # the releases did not write them
+            del stored["metadata"]["annotations"][name]
+        play.world.remember(SECRET, json.dumps(await play.api.put("secrets", stored)).encode())
+        play.edit(spec_of(), rotate_authority="a", drop_former_authority="")
+        assert [await play.turn() for _ in range(3)] == [["ScheduleOverlap"], ["CompleteRotation"], []]
+        play.now += DAY
         assert can_remove_previous_ca(await play.see())
 
 

@@ -102,6 +102,13 @@ class NamespacePermissions(AllowedNamespace, rename="camel", frozen=True, kw_onl
         return Permissions(self.cluster, self.indices, self.roles)
 
 
+class ClientAddress(Struct, rename="camel", frozen=True, kw_only=True):
+    """The address in the Secrets of ElasticsearchUser resources, in place of the Service. You route it to the nodes."""
+
+    host: Annotated[ObjectName, doc("A name in the HTTP certificate, such as search.example.com.")]
+    port: Annotated[int, doc("Port. Defaults to 9200."), Meta(ge=1, le=65535)] = 9200
+
+
 class Auth(Struct, rename="camel", frozen=True, kw_only=True):
     """Users and roles. They are stored in the file realm of Elasticsearch, or the security index of OpenSearch."""
 
@@ -120,6 +127,7 @@ class Auth(Struct, rename="camel", frozen=True, kw_only=True):
         keyed("name"),
         Meta(max_length=128),
     ] = []
+    client_address: ClientAddress | None = None
 
 
 class NetworkPolicy(Struct, rename="camel", frozen=True, kw_only=True):

@@ -213,8 +213,8 @@
   text: These are reasons of an [ElasticsearchUser](../elasticsearch/users.md), and of its cluster's `UsersAsAsked`.
   entries:
     RoleNotFound: A role in the user's `spec.roles` does not exist. | Correct the name, or create the role.
-    ServiceNotInCertificate: The certificate in `spec.tls.httpSecret` names no Service of the cluster, so the user gets
-      no Secret. | Add the name in the message to the certificate.
+    ServiceNotInCertificate: The HTTP certificate lacks the name that clients would connect to, so the user gets no
+      Secret. | Add the name in the message to the certificate, or set `spec.auth.clientAddress`.
     NamespaceNotInPolicy: The cluster's NetworkPolicy may keep the user's namespace out. | Select the namespace by its
       name in `spec.networkPolicy.http`.
     RealmFull: The Secret with all users and roles has no room for a user's permissions. | Delete users, or let them

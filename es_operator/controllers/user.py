@@ -15,9 +15,10 @@ from common.users.identity import password_of
 from common.users.observation import Account
 from common.users.reconciler import user_reconciler
 from common.users.rules import PROVISIONING
+from es_operator.api.security import ClientAddress
 from es_operator.api.security_plugin import ROLE_ALIASES
 from es_operator.api.v1_user import ElasticsearchUserSpec
-from es_operator.client.cluster import PORT, Client, RequestFailed, Unauthorized, Unreachable, connect
+from es_operator.client.cluster import Client, RequestFailed, Unauthorized, Unreachable, connect
 from es_operator.client.credentials import Credentials
 from es_operator.client.users import own_index_patterns, own_roles, role_exists
 from es_operator.objects.auth import desired_realm
@@ -30,7 +31,7 @@ from es_operator.observation.users import RealmAccount
 from es_operator.observe.cache import observe_cached
 from es_operator.observe.cluster import current_credentials, current_tls_config, ready_addresses
 from es_operator.observe.users import observe_user_resources, parse_ledger
-from es_operator.rules.user_connection import certified_host, network_warning
+from es_operator.rules.user_connection import certified_host, declared_address, network_warning
 from es_operator.rules.user_policy import POLICY
 
 _Account = Account[ElasticsearchUserSpec]
@@ -46,10 +47,10 @@ async def connection(cluster: CustomResource, account: _Account, world: World) -
             f"Cluster {observed.key.name} runs without TLS and passwords, so it has no users. Connect without a login, "
             "or restore a snapshot into a new cluster with spec.tls.mode: Own.",
         )
-    service = service_name(observed.key, observed.layout)
+    address = declared_address(observed) or ClientAddress(host=service_name(observed.key, observed.layout))
     warning = network_warning(observed, account.key.namespace)
     if not config.https:
-        return Connection(entries=_address("http", service), warning=warning)
+        return Connection(entries=_address("http", address.host, address.port), warning=warning)
     served = await world.secret(observed.key.namespace, observed.layout.secrets.http)
     if served is None or not {CERTIFICATE, CA_BUNDLE} <= served.data.keys():
         return Reason(PROVISIONING, "Waiting for the cluster's HTTP certificate")
@@ -60,16 +61,17 @@ async def connection(cluster: CustomResource, account: _Account, world: World) -
     if host is None:
         return Reason(
             "ServiceNotInCertificate",
-            "Clients would reject the certificate in the cluster's spec.tls.httpSecret, which names none of its "
-            f"Services. Ask the cluster's owner to add the name {service}.",
+            f"Clients would reject the cluster's HTTP certificate, which lacks the name {address.host}. Ask its owner "
+            "to add that name, or to set spec.auth.clientAddress to one that the certificate has.",
         )
-    return Connection(entries={**_address("https", host), CA_BUNDLE: served.data[CA_BUNDLE]}, warning=warning)
+    entries = _address("https", host, address.port)
+    return Connection(entries={**entries, CA_BUNDLE: served.data[CA_BUNDLE]}, warning=warning)
 
 
-def _address(scheme: str, host: str) -> dict[str, str]:
+def _address(scheme: str, host: str, port: int) -> dict[str, str]:
     """Spring Cloud Bindings reads `uris`."""
-    uri = f"{scheme}://{host}:{PORT}"
-    return {"host": host, "port": str(PORT), "uri": uri, "uris": uri}
+    uri = f"{scheme}://{host}:{port}"
+    return {"host": host, "port": str(port), "uri": uri, "uris": uri}
 
 
 async def verify(cluster: CustomResource, account: _Account, secret: Secret, world: World) -> Reason | None:

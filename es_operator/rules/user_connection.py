@@ -6,14 +6,22 @@ from common.certificates.spec import dns_names, matches_hostname
 from common.kube.json_types import JsonMapping
 from common.sdk import Reason
 from common.workload.pod_template import as_mappings
+from es_operator.api.security import ClientAddress
 from es_operator.objects.services import client_services
 from es_operator.observation.cluster import Observation
 
 NAMESPACE_LABEL = "kubernetes.io/metadata.name"
 
 
+def declared_address(observed: Observation) -> ClientAddress | None:
+    """Return the address that the cluster's owner has chosen for its users."""
+    return None if observed.hub.auth is None else observed.hub.auth.client_address
+
+
 def certified_host(observed: Observation, namespace: str, certified: tuple[str, ...]) -> str | None:
-    """Return a name of a client Service that resolves in this namespace and is among the certificate's names."""
+    """Return the declared host, or a Service's name that resolves in this namespace, if the certificate has it."""
+    if (address := declared_address(observed)) is not None:
+        return address.host if matches_hostname(address.host, certified) else None
     candidates = []
     for service in client_services(observed):
         short, with_namespace, *qualified = dns_names(service, observed.key.namespace)

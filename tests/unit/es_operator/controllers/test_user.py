@@ -50,6 +50,19 @@ async def test_host_is_in_the_provided_certificate_and_resolves_in_the_namespace
         assert (secret and secret["host"]) == host
 
 
+@pytest.mark.parametrize(("host", "uri"), [("a.example.com", "https://a.example.com:443"), ("a.example.org", None)])
+async def test_declared_address_is_used_if_the_certificate_has_it(host, uri):
+    ca = generate_ca("public", 1_800_000_000.0)
+    subject = Subject(common_name="search", names=("*.example.com",), server=True)
+    pair = issue_certificate(ca, subject, 1_800_000_000.0, 86400)
+    provided = {"mine": {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": ca.certificate}}
+    auth = {"clientAddress": {"host": host, "port": 443}}
+    async with shared_cluster(provided, tls={"mode": "Secrets", "httpSecret": "mine"}, auth=auth) as play:
+        assert ("ServiceNotInCertificate" in reasons(await reconcile_user(play, namespace="ns"))) == (uri is None)
+        secret = await binding(play, namespace="ns")
+        assert (secret and secret["uri"]) == uri
+
+
 @pytest.mark.parametrize(
     ("selector", "warns"),
     [

@@ -58,3 +58,6 @@ A credential that the policy inline-tokens warns about:
   Prometheus: remoteRead[].bearerToken
 The ID of a key whose secret part is in a Secret:
   ScrapeConfig: scalewaySDConfigs[].accessKey
+A Secret in the author's own namespace:
+  EtcdCluster: tls.issuerSecret
+  EtcdRestore: template.tls.issuerSecret

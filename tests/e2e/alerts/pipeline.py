@@ -60,10 +60,10 @@ def servers(webhook_url):
     config = yaml.safe_dump({"route": route, "receivers": [receiver]})
     yield manifest("v1", "Secret", "alertmanager-main", stringData={"alertmanager.yaml": config})
     yield manifest(MONITORING, "Alertmanager", "main", spec={"replicas": 1})
-    documented = re.search(r"```yaml\n(enforcedNamespaceLabel.*?)```", (ROOT / "docs/monitoring.md").read_text(), re.S)
+    documented = re.search(r"```yaml\n(.*?)```", (ROOT / "docs/monitoring.md").read_text(), re.S)
     spec = {
         **STACK_SELECTORS,
-        **yaml.safe_load(documented[1]),
+        **yaml.safe_load(documented[1])["spec"],
         "serviceAccountName": "prometheus",
         "scrapeInterval": "5s",
         "evaluationInterval": "2s",

@@ -137,6 +137,7 @@ nav:
       - Troubleshoot: troubleshooting.md
       - Install alerts and dashboards: monitoring.md
       - Respond to an alert: runbooks.md
+      - Respond to an application's alert: application-runbooks.md
       - Keep data safe: data-safety.md
       - Maintain:
           - Combine operations: operations.md

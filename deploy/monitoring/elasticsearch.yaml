@@ -1,7 +1,7 @@
 # Alerts for Elasticsearch clusters, based on the health metrics that the operator exports.
 # elasticsearch_exporter uses the same names, without the label `kind`. The alerts on nodes need spec.exporter, whose
 # PodMonitor adds the label `managed_by`.
-# docs/runbooks.md has a runbook for each alert.
+# docs/application-runbooks.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

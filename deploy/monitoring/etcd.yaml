@@ -1,5 +1,5 @@
 # Alerts for etcd clusters. Members are scraped through the PodMonitors that the operator creates.
-# docs/runbooks.md has a runbook for each alert.
+# docs/application-runbooks.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

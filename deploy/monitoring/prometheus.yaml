@@ -1,5 +1,5 @@
 # Alerts for Prometheus and Alertmanager, under their customary names.
-# docs/runbooks.md has a runbook for each alert.
+# docs/application-runbooks.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

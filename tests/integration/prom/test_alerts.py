@@ -17,7 +17,7 @@ from tests.integration.prom.test_promtool import promtool  # noqa: F401 - a fixt
 
 MONITORING = Path(__file__).parents[3] / "deploy" / "monitoring"
 PLAYED = Path(__file__).parent / "alerts"
-DOCUMENTED = Path(__file__).parents[3] / "docs" / "runbooks.md"
+RUNBOOKS = "".join(page.read_text() for page in (Path(__file__).parents[3] / "docs").glob("*runbooks.md"))
 
 pytestmark = pytest.mark.timeout(1500)  # without a cache, promtool is built first
 
@@ -51,5 +51,5 @@ def test_every_alert_fires_in_a_test_and_has_a_runbook() -> None:
     }
     fired |= {alert for scenario in SCENARIOS for alerts in scenario["firing"].values() for alert in alerts}
     assert fired == {alert for file in MONITORING.glob("*.yaml") for alert in alerts_of(file)}
-    undocumented = {alert for alert in fired if f"### {alert}\n" not in DOCUMENTED.read_text()}
+    undocumented = {alert for alert in fired if f"### {alert}\n" not in RUNBOOKS}
     assert not undocumented

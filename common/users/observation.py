@@ -71,9 +71,11 @@ class UserObservation(Struct, frozen=True, kw_only=True):
     certificate_validity: tuple[float, float] | None = None
     """When the certificate in the Secret became valid and when it expires, as Unix timestamps."""
     cluster_found: bool = True
+    awaits_resume: bool = False
+    """Whether the Secret is up to date, and the login was not checked because the cluster is hibernated."""
     rejection: Reason | None = None
     warning: Reason | None = None
     outdated: str = ""
     """Why the Secret must be written, or an empty string."""
     problem: Reason | None = None
-    """Why the user cannot log in yet. None, with a Secret that is up to date, means that a login has succeeded."""
+    """Why the user cannot log in yet."""

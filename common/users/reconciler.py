@@ -81,6 +81,8 @@ async def _check(
         return replace(observed, problem=Reason("CertificateUnusable", message))
     if observed.outdated or secret is None:
         return observed
+    if cluster.condition(HIBERNATED).get("status") == "True":
+        return replace(observed, awaits_resume=True)
     account = await observe_account(app.policy, observed.resource, world)
     return replace(observed, problem=await app.verify(cluster, account, secret, world))
 

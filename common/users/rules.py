@@ -36,10 +36,17 @@ def _plan_admitted(observed: UserObservation) -> Plan:
         return _write_secret(observed)
     if observed.problem is not None:
         return _wait(observed, observed.problem)
+    if observed.awaits_resume:  # otherwise Flux and Helm would time out and roll the hibernation back
+        message = f"Secret {observed.secret_name} is up to date. The login is not checked until the cluster resumes"
+        return _synced(observed, Reason(CLUSTER_STOPPED, message), _status(observed))
     message = f"The cluster accepts the credentials in Secret {observed.secret_name}"
     status = replace(_status(observed), rotation=identity.rotation_of(observed.resource, observed.secret))
+    return _synced(observed, Reason("LoginVerified", message), status)
+
+
+def _synced(observed: UserObservation, reason: Reason, status: UserStatus) -> Plan:
     return Plan(
-        conditions=(Condition(SYNCED, "True", "LoginVerified", message), *_warnings(observed)),
+        conditions=(Condition(SYNCED, "True", reason.code, reason.message), *_warnings(observed)),
         status=to_unstructured(status),
         requeue_after=CHECK_SECONDS,
     )

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from common.certificates.spec import dns_names, matches_hostname
-from common.kube.json_types import JsonMapping
-from common.sdk import Reason
+from common.sdk import JsonMapping, Reason
 from common.workload.pod_template import as_mappings
 from es_operator.api.security import ClientAddress
 from es_operator.objects.services import client_services

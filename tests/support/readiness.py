@@ -13,12 +13,15 @@ from common.control.planner import compute_plan
 from common.control.status import build_status, unobserved_status
 from common.resources.decode import decode
 from common.resources.kind import DEFAULT_STATUS
+from common.users.observation import UserObservation
+from common.users.rules import analyze as analyze_user
 from es_operator.analyze import analyze as analyze_es
 from es_operator.api import enterprises_v1
 from es_operator.api import v1 as es_v1
 from es_operator.api import v1_config as es_config
 from es_operator.api import v1_restore as es_restore
 from es_operator.api import v1_snapshot as es_snapshot
+from es_operator.api import v1_user as es_user
 from es_operator.observation.config import PIPELINE, ConfigObservation, Item
 from es_operator.observation.config import Stored as StoredItem
 from es_operator.operator import OPERATOR as ES
@@ -28,6 +31,7 @@ from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, coreos_v1beta2_bac
 from etcd_operator.api import v1 as etcd_v1
 from etcd_operator.api import v1_restore as etcd_restore
 from etcd_operator.api import v1_snapshot as etcd_snapshot
+from etcd_operator.api import v1_user as etcd_user
 from etcd_operator.operator import OPERATOR as ETCD
 from prom_operator.api import v1 as prom_v1
 from prom_operator.api import v1_restore as prom_restore
@@ -105,7 +109,7 @@ class Case(NamedTuple):
 
 def cases():
     """Return the cases by name, which is valid as the name of a resource."""
-    rows = (*_etcd_clusters(), *_elasticsearch_clusters(), *_configs(), *_runs())
+    rows = (*_etcd_clusters(), *_elasticsearch_clusters(), *_configs(), *_users(), *_runs())
     return {name: Case(*rest) for name, *rest in rows}
 
 
@@ -190,6 +194,25 @@ def _configs():
     yield "config-applying", config.reported(analyze_config(new)), "False Applying Reconciling", *working
     yield "config-synced", config.reported(analyze_config(empty)), "True Settled", "Current", "Healthy"
     yield "config-taken", config.reported(analyze_config(taken)), "False NameTaken Stalled", "Failed", "Degraded"
+
+
+def _users():
+    for name, kind, permissions in (
+        ("etcd-user", etcd_user.KIND, {"permissions": [{"key": "/app"}]}),
+        ("es-user", es_user.KIND, {"cluster": ["monitor"]}),
+    ):
+        user = Stored(kind, {"clusterName": "db", **permissions})
+        denied = _user_seeing(user, rejection=Reason("NamespaceNotAllowed", "Ask the cluster's owner"))
+        yield f"{name}-waiting", user.reconciled(), "False ClusterNotFound Reconciling", "InProgress", "Progressing"
+        yield f"{name}-ready", _user_seeing(user), "True LoginVerified", "Current", "Healthy"
+        yield f"{name}-hibernated", _user_seeing(user, awaits_resume=True), "True ClusterStopped", "Current", "Healthy"
+        yield f"{name}-denied", denied, "False NamespaceNotAllowed Stalled", "Failed", "Degraded"
+
+
+def _user_seeing(user, **facts):
+    key = Key(user.kind.key, "default", "db")
+    observed = UserObservation(key=key, resource=user.resource, now=NOW, secret_name="db", **facts)
+    return user.reported(analyze_user(observed))
 
 
 def _runs():

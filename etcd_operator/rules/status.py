@@ -43,6 +43,10 @@ from etcd_operator.rules.state.volume_space import warn_quota_exceeds_volume, wa
 from etcd_operator.rules.storage.growth import volume_usages
 
 NEWEST_KNOWN_MINOR = (3, 7)
+_RISKS_WITHOUT_ALERT = frozenset(
+    {"EphemeralStorage", "EvenSize", "OwnershipUnknown", "PlaintextAllowed", "QuotaExceedsVolume", "UnknownVersion"}
+)
+"""These come last, because alerts see only the first reason of AtRisk."""
 _FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})
 _BLOCKED_REASONS = frozenset(
     {
@@ -166,7 +170,7 @@ def _warnings(observed: Observation, plan: Plan) -> list[Condition]:
     found = [Condition(r.code, "True", r.code, r.message) for r in plan.reasons if r.code in _FAILED_REASONS]
     if (failure := handshake_failure(observed)) is not None:
         found.append(Condition(failure.code, "True", failure.code, failure.message))
-    risks = _risks(observed, plan)
+    risks = sorted(_risks(observed, plan), key=lambda risk: risk[0] in _RISKS_WITHOUT_ALERT)
     if risks:
         each = tuple(SpecFinding(reason, message, error=False) for reason, message in risks)
         found.append(Condition("AtRisk", "True", risks[0][0], "; ".join(message for _, message in risks), each))

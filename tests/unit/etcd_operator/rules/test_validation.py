@@ -61,6 +61,10 @@ def test_even_size_is_a_risk() -> None:
     assert condition(new(size=3), "AtRisk") is None
 
 
+def test_a_choice_in_the_spec_does_not_hide_a_risk_that_alerts() -> None:
+    assert condition(new(size=4, version="3.5.1"), "AtRisk").reason == "DataAtRisk"
+
+
 def test_untested_version_is_a_risk() -> None:
     assert condition(new(version="3.9.0"), "AtRisk").reason == "UnknownVersion"
 

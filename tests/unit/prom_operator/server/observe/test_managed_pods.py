@@ -1,5 +1,6 @@
 """The metric that limits the shipped alerts to triad's own servers."""
 
+import re
 from pathlib import Path
 
 import yaml
@@ -33,5 +34,7 @@ def test_adopted_pod_is_exported_for_as_long_as_its_server_is_reconciled():
 def test_operator_alerts_select_the_names_that_the_operators_export():
     rules = yaml.safe_load((Path(__file__).parents[5] / "deploy/monitoring/operators.yaml").read_text())
     prefixes = "|".join(operator.name.removesuffix("-operator") for operator in (ETCD, ES, Cluster().operator))
-    shared = [rule["expr"] for rule in rules["spec"]["groups"][0]["rules"] if "triad_" not in rule["expr"]]
+    expressions = [rule["expr"] for rule in rules["spec"]["groups"][0]["rules"]]
+    shared = [found for found in expressions if "controller_runtime" in found or not re.search("triad[_:]", found)]
+    assert shared
     assert all(f'=~"({prefixes})-operator"' in expression for expression in shared)

@@ -7,9 +7,8 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
-from common.kube.errors import ApiError
 from common.kube.resource import CERTIFICATE
-from common.sdk import SECRET, Client, CustomResource, Object, World
+from common.sdk import SECRET, ApiError, Client, CustomResource, Object, World
 from common.users.accounts import confirm_revocation, read_password
 from etcd_operator.objects.users import user_certificate_name
 from etcd_operator.observation.auth import EtcdAccounts

@@ -88,9 +88,6 @@ from common.replicated.api import ClusterSpec as ClusterSpec
 from common.replicated.api import ClusterStatus as ClusterStatus
 from common.replicated.api import Storage as Storage
 from common.replicated.api import cluster_kind as cluster_kind
-from common.workload.client_service import ClientService as ClientService
-from common.workload.client_service import ServiceSettings as ServiceSettings
-from common.workload.common_metadata import CommonMetadata as CommonMetadata
 from common.replicated.application import DATA_DIRECTORY as DATA_DIRECTORY
 from common.replicated.application import TLS_DIRECTORY as TLS_DIRECTORY
 from common.replicated.application import Backups as Backups
@@ -106,6 +103,9 @@ from common.replicated.observation import when_admitted as when_admitted
 from common.replicated.operator import build_operator as build_operator
 from common.replicated.operator import run_application as run_application
 from common.snapshot.failure import Failure as Failure
+from common.workload.client_service import ClientService as ClientService
+from common.workload.client_service import ServiceSettings as ServiceSettings
+from common.workload.common_metadata import CommonMetadata as CommonMetadata
 
 # isort: split
 # Tests

@@ -26,9 +26,9 @@ def test_a_resource_becomes_a_cluster(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     sets = _there(clusters, "c-es-all")
     assert sets["c-es-all"].spec.replicas == 3
-    eventually(lambda: len(clusters.owned("c")) == 5)
+    eventually(lambda: len(clusters.owned("c")) == 6)
     kinds = sorted(o.__class__.__name__ for o in clusters.owned("c"))
-    assert kinds == ["V1ConfigMap", "V1PodDisruptionBudget", "V1Service", "V1Service", "V1StatefulSet"]
+    assert kinds == ["V1ConfigMap", "V1ConfigMap", "V1PodDisruptionBudget", "V1Service", "V1Service", "V1StatefulSet"]
     assert all(not o.metadata.finalizers for o in clusters.owned("c"))
     eventually(lambda: clusters.read("c").get("status", {}).get("phase") == "Creating")
     eventually(lambda: "Applied" in clusters.reasons("c"), lambda: clusters.reasons("c"))
@@ -112,9 +112,9 @@ def test_scale_down_never_skips_draining(clusters: Clusters) -> None:
 def test_manually_deleted_objects_are_recreated(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     _there(clusters, "c-es-all")
-    eventually(lambda: len(clusters.owned("c")) == 5)
+    eventually(lambda: len(clusters.owned("c")) == 6)
     clusters.core.delete_namespaced_service("c-es", clusters.namespace)
-    eventually(lambda: len(clusters.owned("c")) == 5)
+    eventually(lambda: len(clusters.owned("c")) == 6)
 
 
 def test_legacy_example_is_created_where_its_zones_and_storage_classes_do_not_exist(clusters: Clusters) -> None:

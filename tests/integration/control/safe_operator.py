@@ -1,5 +1,7 @@
 """An operator with users, whose database is a fake: a ConfigMap that lists the accounts."""
 
+from dataclasses import replace
+
 from msgspec import Struct
 
 from common.certificates.spec import Subject
@@ -52,9 +54,10 @@ class Observation(Struct):
 
 
 SAFE = Kind(Resource(GROUP, "v1", "Safe", "safes"), SafeSpec, None, "safe")
+USER = user_kind(Resource(GROUP, "v1", "SafeUser", "safeusers"), SafeUserSpec, "A user of a Safe.")
 POLICY = UserPolicy(
     application="safe",
-    kind=user_kind(Resource(GROUP, "v1", "SafeUser", "safeusers"), SafeUserSpec, "A user of a Safe."),
+    kind=replace(USER, categories=()),  # its CRD stays installed, and other tests list the category triad
     cluster_kinds=(SAFE,),
     allowed_namespaces=lambda safe: safe.spec.allowed,
     validate=lambda spec, safe: None,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import re
 from collections.abc import Collection, Iterable
 from typing import TYPE_CHECKING, TypeVar
 
@@ -13,6 +14,7 @@ if TYPE_CHECKING:
     from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes, PublicKeyTypes
 
 E = TypeVar("E", bound="x509.ExtensionType")
+_CERTIFICATE = re.compile(rb"-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----")
 _MAX_CACHED_KEYS = 1024
 _public_keys: dict[bytes, PublicKeyTypes] = {}
 
@@ -34,6 +36,11 @@ def parse_chain(pem: bytes) -> tuple[CertificateInfo, ...]:
 def merge_bundles(pems: Iterable[bytes]) -> bytes:
     """Concatenate PEM bundles in order, without duplicates."""
     return as_pem(dict.fromkeys(certificate for pem in pems for certificate in load_certificates(pem)))
+
+
+def only_certificates(pem: bytes) -> bytes:
+    """Return the part of a bundle that may be handed out. A user's file can also contain a private key."""
+    return b"".join(block + b"\n" for block in _CERTIFICATE.findall(pem))
 
 
 def filter_bundle(pem: bytes, key_ids: Collection[str]) -> bytes:

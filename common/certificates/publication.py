@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 
 import msgspec
 
 from common.certificates.calls import PublishAuthority
+from common.certificates.parse import only_certificates
 from common.certificates.secret_keys import CA_BUNDLE
 from common.control.operator import World
 from common.control.ownership import write_object
@@ -17,8 +17,6 @@ from common.kube.errors import ApiError
 from common.kube.resource import CONFIG_MAP
 from common.resources.kind import CustomResource
 from common.workload.manifests import object_metadata, owner_reference
-
-_CERTIFICATE = re.compile(rb"-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----")
 
 
 async def is_unpublished(call: PublishAuthority, resource: CustomResource, world: World) -> bool:
@@ -50,7 +48,5 @@ async def publish(
 
 
 async def _read_bundle(call: PublishAuthority, resource: CustomResource, world: World) -> str:
-    """Return only the certificates: a user's file can also contain a private key."""
     secret = await world.secret(resource.metadata.namespace, call.secret)
-    blocks = [] if secret is None else _CERTIFICATE.findall(secret.data.get(call.key, b""))
-    return "".join(f"{block.decode()}\n" for block in blocks)
+    return "" if secret is None else only_certificates(secret.data.get(call.key, b"")).decode()

@@ -10,8 +10,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from common.certificates.generate import issue_certificate
-from common.certificates.parse import InvalidCertificate, check_key_pair, parse_certificate
-from common.certificates.secret_keys import CERTIFICATE, KEY
+from common.certificates.parse import InvalidCertificate, check_key_pair, only_certificates, parse_certificate
+from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
 from common.certificates.signers import client_signer
 from common.kube.compare import with_applied_hash
 from common.kube.json_types import JsonDict
@@ -90,7 +90,10 @@ class Binding:
             is_copy = isinstance(self.connection.certificate, CopiedCertificate)
             source = self.certificate_source if is_copy else self.current
             entries |= {key: _value(source, key) for key in (CERTIFICATE, KEY)}
-        return {key: value.encode() if isinstance(value, str) else value for key, value in entries.items()}
+        data = {key: value.encode() if isinstance(value, str) else value for key, value in entries.items()}
+        if CA_BUNDLE in data:
+            data[CA_BUNDLE] = only_certificates(data[CA_BUNDLE])
+        return data
 
     def _annotations(self, data: Mapping[str, bytes]) -> dict[str, str]:
         previous = identity.rotation_of(self.user, None if self.current is None else self.current.metadata)

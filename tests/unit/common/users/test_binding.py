@@ -38,7 +38,7 @@ def first(certificate=None):
         type="safe",
         identity="one",
         has_password=True,
-        connection=Connection(entries={"ca.crt": "first"}, certificate=certificate),
+        connection=Connection(entries={"ca.crt": generate_ca("first", NOW).certificate}, certificate=certificate),
         certificate_source=ca_secret(),
         current=None,
         now=NOW,
@@ -62,8 +62,14 @@ def test_another_ca_signs_a_new_certificate():
 
 def test_a_new_bundle_keeps_the_credentials():
     before = first()
-    connection = msgspec.structs.replace(before.connection, entries={"ca.crt": "both"})
+    connection = msgspec.structs.replace(before.connection, entries={"ca.crt": generate_ca("new", NOW).certificate})
     assert changed_keys(before, connection=connection) == {"ca.crt"}
+
+
+def test_a_private_key_in_the_owners_bundle_is_not_handed_out():
+    ca = generate_ca("company", NOW)
+    after = written(replace(first(), connection=Connection(entries={"ca.crt": ca.certificate + ca.key})))
+    assert after.current.data["ca.crt"] == ca.certificate
 
 
 def test_a_copy_follows_its_source():

@@ -10,6 +10,7 @@ import msgspec
 
 from common.certificates.observation import CertificateInfo, ObservedCA, ObservedCertificate, PreviousCA
 from common.control.condition import timestamp
+from common.workload.manifests import decode_or_none
 
 PREFIX = "triad.dev/"
 NOT_BEFORE, NOT_AFTER = f"{PREFIX}not-before", f"{PREFIX}not-after"
@@ -92,9 +93,7 @@ def parse_leaf(annotations: Mapping[str, str]) -> ObservedCertificate:
 
 
 def _parse_previous(annotations: Mapping[str, str]) -> list[PreviousCA]:
-    with contextlib.suppress(msgspec.DecodeError):
-        return msgspec.json.decode(annotations.get(PREVIOUS_CAS, "[]"), type=list[PreviousCA])
-    return []
+    return decode_or_none(annotations.get(PREVIOUS_CAS, "[]"), list[PreviousCA]) or []
 
 
 def _validity(info: CertificateInfo) -> dict[str, str]:

@@ -19,6 +19,7 @@ from common.sdk import Key
 from common.snapshot.arguments import without_empty
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.v1_security import IssuerReference
 from etcd_operator.api.versions import Version
 from etcd_operator.objects.flags import milliseconds
 from etcd_operator.objects.names import member_domain
@@ -178,10 +179,8 @@ def cert_manager_certificates(
     issuer = spec.tls.issuer_ref
     if issuer is None:
         return
-    seconds = milliseconds(spec.tls.validity) // 1000
     for role, name in tls_config.secrets_by_role.items():
         subject = certificate_subjects(key, spec)[role]
-        usages = ["digital signature", *["server auth"] * subject.server, *["client auth"] * subject.client]
         yield {
             "apiVersion": "cert-manager.io/v1",
             "kind": "Certificate",
@@ -191,10 +190,18 @@ def cert_manager_certificates(
                 "commonName": subject.common_name,
                 **without_empty({"dnsNames": [n for n in subject.names if not is_ip_address(n)]}),
                 **without_empty({"ipAddresses": [n for n in subject.names if is_ip_address(n)]}),
-                "duration": f"{seconds}s",
-                "renewBefore": f"{seconds // 3}s",
-                "privateKey": {"algorithm": "ECDSA", "size": 256, "rotationPolicy": "Always"},
-                "usages": usages,
-                "issuerRef": {"name": issuer.name, "kind": issuer.kind, "group": issuer.group},
+                **issuance_fields(subject, spec.tls.validity, issuer),
             },
         }
+
+
+def issuance_fields(subject: Subject, validity: str, issuer: IssuerReference) -> dict[str, object]:
+    """Return the fields of a Certificate's spec that do not name its holder."""
+    seconds = milliseconds(validity) // 1000
+    return {
+        "duration": f"{seconds}s",
+        "renewBefore": f"{seconds // 3}s",
+        "privateKey": {"algorithm": "ECDSA", "size": 256, "rotationPolicy": "Always"},
+        "usages": ["digital signature", *["server auth"] * subject.server, *["client auth"] * subject.client],
+        "issuerRef": {"name": issuer.name, "kind": issuer.kind, "group": issuer.group},
+    }

@@ -5,8 +5,8 @@ from __future__ import annotations
 from common.certificates.spec import Subject
 from common.workload.manifests import object_metadata
 from etcd_operator.api.v1_security import IssuerReference
-from etcd_operator.objects.flags import milliseconds
 from etcd_operator.objects.names import Manifest, object_labels
+from etcd_operator.objects.tls import issuance_fields
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.users import EtcdAccount
 
@@ -27,7 +27,6 @@ def user_certificate(observed: Observation, account: EtcdAccount, issuer: Issuer
     """Return the cert-manager Certificate. The labels of its Secret requeue the users after a renewal."""
     name = user_certificate_name(observed.key.name, account.username)
     labels = object_labels(observed.key)
-    seconds = milliseconds(observed.spec.tls.validity) // 1000
     subject = user_subject(account)
     identity: Manifest = {"commonName": subject.common_name}
     if not subject.common_name:  # cert-manager then requires an alternative name
@@ -40,10 +39,6 @@ def user_certificate(observed: Observation, account: EtcdAccount, issuer: Issuer
             **identity,
             "secretName": name,
             "secretTemplate": {"labels": labels},
-            "duration": f"{seconds}s",
-            "renewBefore": f"{seconds // 3}s",
-            "privateKey": {"algorithm": "ECDSA", "size": 256, "rotationPolicy": "Always"},
-            "usages": ["digital signature", "client auth"],
-            "issuerRef": {"name": issuer.name, "kind": issuer.kind, "group": issuer.group},
+            **issuance_fields(subject, observed.spec.tls.validity, issuer),
         },
     }

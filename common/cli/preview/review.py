@@ -6,8 +6,11 @@ Source: GitHub, "Workflow commands for GitHub Actions"; the GitHub Flavored Mark
 from __future__ import annotations
 
 import re
+from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote
+
+from msgspec.structs import replace
 
 from common.cli.preview import render
 from common.cli.preview.result import Preview, Report, matched_gates
@@ -19,6 +22,8 @@ MARKER = "<!-- triad plan -->"
 """Lets a job find the comment that it posted earlier."""
 MAX_COMMENT_LENGTH = 60_000  # GitHub refuses a comment of more than 65,536 characters
 _MAX_LINE_LENGTH = 2000
+_MAX_SECTION_LENGTH = 15_000  # in a shortened comment, so that one section cannot displace the others
+_COUNTS_LENGTH = 500  # reserved for the sentences that count what is omitted
 
 
 def markdown(report: Report) -> str:
@@ -26,21 +31,75 @@ def markdown(report: Report) -> str:
     parts = [MARKER, f"### triad plan {'failed' if report.exit_code else 'passed'}"]
     summary = [render.summary_text(report.previews)] if report.previews else []
     parts.append(_code([*filter(None, [report.failure]), *summary] or ["The input is not valid."], "text"))
-    problems = [f"{'- error' if f.error else '  warning'}: {f}" for f in report.findings]
-    previews = sorted(filter(render.is_notable, report.previews), key=lambda p: not _needs_attention(p, report))
-    blocks = [problems] if problems else []
-    blocks += ([_diff_line(plain(line)) for line in render.preview_lines(preview)] for preview in previews)
-    room = MAX_COMMENT_LENGTH - sum(map(len, parts))
-    for index, lines in enumerate(blocks):
-        if (room := room - len(block := _code(lines, "diff")) - 2) < 0:
-            parts.append(f"{len(blocks) - index} more sections do not fit in a comment. `triad plan` prints them all.")
-            break
-        parts.append(block)
-    return "\n\n".join(parts) + "\n"
+    previews = sorted(filter(render.is_notable, report.previews), key=lambda preview: _priority(preview, report))
+    findings = sorted(report.findings, key=lambda finding: not finding.error)
+    sections = [_loss_lines(previews), list(map(_finding_line, findings)), *map(_paragraph, previews)]
+    blocks = [_code(lines, "diff") for lines in sections if lines]
+    room = MAX_COMMENT_LENGTH - _length(parts)
+    if _length(blocks) > room:
+        blocks = _shortened(previews, findings, room - _COUNTS_LENGTH)
+    return "\n\n".join([*parts, *blocks]) + "\n"
 
 
-def _needs_attention(preview: Preview, report: Report) -> bool:
-    return preview.failed or bool(matched_gates([preview], report.gates))
+def _shortened(previews: Sequence[Preview], findings: Sequence[Finding], room: int) -> list[str]:
+    """Return the data loss, the first errors, and as many other sections as fit."""
+    errors = [_finding_line(finding) for finding in findings if finding.error]
+    errors += (f"- error: {preview}: {f}" for preview in previews for f in _findings(preview) if f.error)
+    blocks = _first(_loss_lines(previews), room - _MAX_SECTION_LENGTH, "losses of data")
+    blocks += _first(errors, _MAX_SECTION_LENGTH, "errors")
+    sections = [_paragraph(_without_errors(preview)) for preview in previews if not preview.rejection]
+    if warnings := [_finding_line(finding) for finding in findings if not finding.error]:
+        sections.append(warnings)
+    for index, lines in enumerate(sections):
+        section = _first(lines, _MAX_SECTION_LENGTH, "lines")
+        if _length(blocks) + _length(section) > room:
+            return [*blocks, _omitted(len(sections) - index, "sections")]
+        blocks += section
+    return blocks
+
+
+def _first(lines: Sequence[str], room: int, noun: str) -> list[str]:
+    """Return a block of the first lines that fit, and a sentence that counts the others."""
+    count = bisect_right(range(len(lines)), room, key=lambda last: len(_code(lines[: last + 1], "diff")))
+    blocks = [_code(lines[:count], "diff")] if count else []
+    return blocks if count == len(lines) else [*blocks, _omitted(len(lines) - count, noun)]
+
+
+def _omitted(count: int, noun: str) -> str:
+    return f"{count} more {noun} do not fit in a comment. `triad plan` prints them all."
+
+
+def _length(blocks: Sequence[str]) -> int:
+    return sum(len(block) + len("\n\n") for block in blocks)
+
+
+def _priority(preview: Preview, report: Report) -> tuple[bool, bool]:
+    return not matched_gates([preview], report.gates), not preview.failed
+
+
+def _findings(preview: Preview) -> tuple[Finding, ...]:
+    return (preview.rejection.finding, *preview.findings) if preview.rejection else preview.findings
+
+
+def _without_errors(preview: Preview) -> Preview:
+    return replace(preview, findings=tuple(finding for finding in preview.findings if not finding.error))
+
+
+def _loss_lines(previews: Sequence[Preview]) -> list[str]:
+    return [
+        f"- data loss: {preview}: {loss.kind} {loss.name}: {loss.why}"
+        for preview in previews
+        for loss in preview.forecast.data_loss
+        if not loss.replicated
+    ]
+
+
+def _finding_line(finding: Finding) -> str:
+    return f"{'- error' if finding.error else '  warning'}: {finding}"
+
+
+def _paragraph(preview: Preview) -> list[str]:
+    return [_diff_line(plain(line)) for line in render.preview_lines(preview)]
 
 
 def _diff_line(line: str) -> str:
@@ -58,8 +117,7 @@ def workflow_commands(report: Report) -> Iterator[str]:
     """Yield a workflow command for each finding and effect. Errors come first, because GitHub shows only ten."""
     found = [(_level(finding), "triad plan", finding) for finding in report.findings]
     for preview in report.previews:
-        rejections = [preview.rejection.finding] if preview.rejection else []
-        found += ((_level(finding), str(preview), finding) for finding in (*rejections, *preview.findings))
+        found += ((_level(finding), str(preview), finding) for finding in _findings(preview))
         if effects := [plain(line).strip() for line in render.forecast_lines(preview.forecast)]:
             gated = preview.action == "unknown" or matched_gates([preview], report.gates)
             text, field = "\n".join(effects), preview.changes[0].field if preview.changes else ""

@@ -1,8 +1,11 @@
 """The output for pull requests."""
 
-from common.cli.preview.forecast import Forecast, Restart
-from common.cli.preview.result import Preview, Report
-from common.cli.preview.review import MARKER, markdown, workflow_commands
+import pytest
+from msgspec.structs import replace
+
+from common.cli.preview.forecast import DataLoss, Forecast, Restart
+from common.cli.preview.result import Preview, Rejection, Report
+from common.cli.preview.review import MARKER, MAX_COMMENT_LENGTH, markdown, workflow_commands
 from common.manifests.document import Finding
 
 BROKEN = """\
@@ -55,3 +58,33 @@ def test_long_comment_fits_and_starts_with_what_matches_the_gate():
     assert text.index("the plan matches restart") < text.index("team/last") < text.index("team/db0 ")
     assert "more sections do not fit" in text
     assert next(workflow_commands(report)) == "::error title=triad plan::--fail-on: the plan matches restart."
+
+
+ERRORS = tuple(Finding("db.yaml", line, "spec", "mistake " + "x" * 150) for line in range(1, 601))
+MANY_ERRORS = {
+    "in the files": Report(findings=ERRORS),
+    "in one resource": Report([replace(updated("db"), findings=ERRORS)]),
+    "in many resources": Report([replace(updated(f"db{e.line}"), findings=(e,)) for e in ERRORS]),
+    "rejections": Report([replace(updated(f"db{e.line}"), rejection=Rejection("operator", e)) for e in ERRORS]),
+}
+
+
+def with_losses(report, count):
+    losses = tuple(DataLoss("PersistentVolumeClaim", f"data-{number}", "scaled down") for number in range(count))
+    return replace(report, previews=[*report.previews, updated("last", data_loss=losses)])
+
+
+@pytest.mark.parametrize("where", MANY_ERRORS)
+def test_long_comment_has_all_data_loss_then_the_first_errors_and_counts_the_rest(where):
+    text = markdown(with_losses(MANY_ERRORS[where], 300))
+    assert len(text) <= MAX_COMMENT_LENGTH
+    assert text.count("- data loss:") == 300
+    assert text.rindex("- data loss:") < text.index("db.yaml:1:") < text.index("db.yaml:50:")
+    assert f"{600 - text.count('mistake')} more errors do not fit" in text
+
+
+def test_data_loss_that_cannot_fit_is_counted_and_leaves_room_for_errors():
+    text = markdown(with_losses(MANY_ERRORS["in the files"], 2000))
+    assert len(text) <= MAX_COMMENT_LENGTH
+    assert f"{2000 - text.count('- data loss:')} more losses of data" in text
+    assert "db.yaml:1:" in text

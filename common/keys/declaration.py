@@ -1,0 +1,80 @@
+"""How a label or an annotation is declared."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+PREFIX = "triad.dev/"
+
+
+class On(StrEnum):
+    """Groups of kinds. A single kind is given by its name."""
+
+    RESOURCES = "custom resources"
+    GENERATED = "generated objects"
+    CLUSTERS = "etcd, Elasticsearch and SDK clusters"
+    SERVERS = "Prometheus, PrometheusAgent, Alertmanager, ThanosRuler"
+    WITH_WINDOWS = "kinds with maintenance windows"
+    SNAPSHOTS = "snapshots"
+    RESTORES = "restores"
+    USERS = "users"
+
+
+class ValueType(StrEnum):
+    """The type of an annotation's value, unless that is one of a few words."""
+
+    TEXT = "text"
+    JSON = "JSON"
+    DIGEST = "digest"
+    NUMBER = "number"
+    SIZE = "size"
+    TIME = "time"
+    DATE = "date or time"
+    UID = "UID"
+    WINDOWS = "list of windows"
+    METADATA = "labels and annotations"
+
+
+Value = ValueType | tuple[str, ...]
+BOOLEAN = ("false", "true")
+
+
+@dataclass(frozen=True)
+class MetadataKey:
+    """A label or an annotation. List an application's own in `Kind.metadata_keys` to have them checked."""
+
+    key: str
+    value: ValueType | tuple[str, ...]
+    """A type, or the valid words."""
+    doc: str
+    on: tuple[str, ...] = (On.RESOURCES,)
+    """The kinds on which it has an effect."""
+    is_label: bool = False
+    set_by_user: bool = True
+    fields: tuple[str, ...] = ()
+    """The fields of the spec that do the same in other kinds."""
+
+
+DECLARED: dict[str, MetadataKey] = {}
+
+
+def setting(name: str, on: list[str], value: Value, doc: str, *, fields: tuple[str, ...] = ()) -> str:
+    """Declare an annotation that users set, and return its key."""
+    return _declare(MetadataKey(PREFIX + name, value, doc, tuple(on), fields=fields))
+
+
+def record(name: str, on: list[str], value: Value, doc: str) -> str:
+    """Declare an annotation that triad sets, and return its key."""
+    return _declare(MetadataKey(PREFIX + name, value, doc, tuple(on), set_by_user=False))
+
+
+def label(name: str, on: list[str], value: Value, doc: str) -> str:
+    """Declare a label that triad sets, and return its key."""
+    return _declare(MetadataKey(PREFIX + name, value, doc, tuple(on), is_label=True, set_by_user=False))
+
+
+def _declare(declared: MetadataKey) -> str:
+    if DECLARED.setdefault(declared.key, declared) != declared:
+        raise ValueError(f"{declared.key} is declared twice")
+    return declared.key

@@ -1,0 +1,24 @@
+"""The annotations that the etcd operator sets."""
+
+from common.keys.declaration import ValueType, record
+
+VERSION = record("etcd-version", ["StatefulSet"], ValueType.TEXT, "The deployed version.")
+IMAGE = record("etcd-image", ["StatefulSet"], ValueType.TEXT, "The deployed image.")
+RELEASE = record(
+    "etcd-release",
+    ["EtcdCluster", "Cluster"],
+    ValueType.TEXT,
+    "The deployed version and image, in case the StatefulSet is lost.",
+)
+CLAIM = record("etcd-claim", ["StatefulSet"], ValueType.TEXT, "The PVC spec that it was created for.")
+DEFAULT_QUOTA = record(
+    "etcd-default-quota",
+    ["StatefulSet", "PVC"],
+    ValueType.NUMBER,
+    "The quota in bytes that was derived from the volume size.",
+)
+TLS = record("etcd-tls", ["StatefulSet", "PVC"], ValueType.TEXT, "The TLS settings in effect.")
+TRUST = record("etcd-trust", ["Pod"], ValueType.TEXT, "The CAs that the member read at startup.")
+HISTORY = record("etcd-history", ["PVC"], ValueType.JSON, "Where the data came from.")
+LEARNER_GUARD = record("etcd-learner-guard", ["Pod"], ValueType.TEXT, "The pod template keeps learners from clients.")
+IMPORT = record("etcd-import", ["EtcdCluster"], ValueType.TEXT, "The progress of an import.")

@@ -1,0 +1,131 @@
+"""The annotations that users set."""
+
+from common.keys.declaration import BOOLEAN, On, ValueType, setting
+
+# Routine operations
+MAINTENANCE_WINDOWS = setting(
+    "maintenance-windows",
+    [On.SERVERS],
+    ValueType.WINDOWS,
+    "Restricts restarts and other disruptive steps to these times.",
+    fields=("maintenanceWindows",),
+)
+MAINTENANCE_UNTIL = setting(
+    "maintenance-until", [On.WITH_WINDOWS], ValueType.TIME, "Opens a maintenance window until this time."
+)
+HIBERNATED = setting(
+    "hibernated", [On.SERVERS], BOOLEAN, "Stops all pods and keeps the volumes.", fields=("hibernated",)
+)
+REBALANCING = setting(
+    "rebalancing",
+    [On.SERVERS],
+    ("Report", "Move"),
+    "Whether a pod is restarted to move it off a crowded node.",
+    fields=("rebalancing",),
+)
+STORAGE_MAX_SIZE = setting(
+    "storage-max-size",
+    ["Prometheus", "PrometheusAgent"],
+    ValueType.SIZE,
+    "Expands a nearly full volume up to this size.",
+    fields=("storage.maxSize", "nodeSets[].storage.maxSize"),
+)
+STATIC_VOLUME_MOVES = setting(
+    "static-volume-moves", [On.SERVERS], BOOLEAN, "Allows a volume move to existing PersistentVolumes."
+)
+DISRUPTION_BUDGET = setting(
+    "disruption-budget",
+    [On.SERVERS],
+    BOOLEAN,
+    "Creates a PodDisruptionBudget for each StatefulSet.",
+    fields=("podDisruptionBudget",),
+)
+COMMON_METADATA = setting(
+    "common-metadata",
+    [On.SERVERS, On.RESTORES],
+    ValueType.METADATA,
+    "Adds labels and annotations to the generated objects.",
+    fields=("commonMetadata",),
+)
+ASSIGNED_UIDS = setting(
+    "assigned-uids",
+    ["EtcdCluster", "Cluster", "EtcdBackup", "ElasticsearchCluster", On.SERVERS],
+    BOOLEAN,
+    "Whether the platform assigns the user IDs of the pods, which then have this annotation too.",
+)
+SKIP_RULES = setting(
+    "skip-rules",
+    ["ElasticsearchCluster"],
+    ValueType.TEXT,
+    "Names the rules, separated by commas, that do not block a restart or an upgrade.",
+)
+
+# Certificates and credentials
+ROTATE_AUTHORITY = setting("rotate-authority", [On.CLUSTERS], ValueType.TEXT, "Each new value rotates the CA.")
+DROP_FORMER_AUTHORITY = setting(
+    "drop-former-authority",
+    [On.CLUSTERS],
+    ValueType.TEXT,
+    "The value of `rotate-authority`, or a new one after the rotation, removes the previous CA.",
+)
+ROTATE_CREDENTIALS = setting(
+    "rotate-credentials",
+    [On.USERS],
+    ValueType.TEXT,
+    "Each new value replaces the credentials and revokes the previous ones.",
+)
+ALLOW_FULL_ACCESS = setting(
+    "allow-full-access",
+    ["EtcdCluster"],
+    BOOLEAN,
+    "Allows disabling authentication although EtcdUsers have certificates.",
+)
+
+# Backups and recovery
+RESTORE_FROM = setting(
+    "restore-from",
+    ["Prometheus"],
+    ("optional",),
+    "Restores a new server from its backups, if there are any.",
+    fields=("restoreFrom",),
+)
+SKIP_INITIAL_RESTORE = setting(
+    "skip-initial-restore",
+    [On.CLUSTERS, "Prometheus"],
+    ValueType.UID,
+    "The resource's own UID lets it start without its initial restore.",
+)
+IGNORE_EARLIER_BACKUPS = setting(
+    "ignore-earlier-backups",
+    [On.CLUSTERS, "Prometheus"],
+    BOOLEAN,
+    "Accepts that the cluster lacks the data of earlier backups.",
+)
+RECOVER_BRANCH = setting(
+    "recover-branch",
+    [On.CLUSTERS, "Prometheus"],
+    ValueType.TEXT,
+    "The ID of the branch to restore when backups have diverged.",
+)
+RELEASE_BACKUPS_UNTIL = setting(
+    "release-backups-until",
+    [On.CLUSTERS, "Prometheus", "PrometheusSnapshot"],
+    ValueType.DATE,
+    "Lets backups up to this time expire, even if no newer one has their data.",
+)
+IGNORE_PROMOTION = setting(
+    "ignore-promotion",
+    [On.CLUSTERS, "Prometheus"],
+    ValueType.DATE,
+    "Keeps using a cluster although its standby was promoted at this time.",
+)
+PROMOTE_AT_REVISION = setting(
+    "promote-at-revision",
+    ["EtcdCluster"],
+    ValueType.NUMBER,
+    "Promotes a standby at this revision, without the later writes.",
+)
+SKIP_SAFETY_SNAPSHOT = setting(
+    "skip-safety-snapshot", ["EtcdRestore"], BOOLEAN, "Restores in place without taking a snapshot first."
+)
+RUN = setting("run", [On.SNAPSHOTS, On.RESTORES], ValueType.TEXT, "A new value makes the same manifest a new run.")

@@ -14,7 +14,8 @@ from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.secret_references import referenced_secrets
 from es_operator.objects.names import OPERATOR
 from es_operator.objects.restore import RESTORE_LABEL
-from es_operator.observation.environment import CSI_DRIVER, zone_of
+from es_operator.observation.environment import CSI_DRIVER
+from es_operator.observation.node_labels import exposed_labels
 from es_operator.observe.cache import CLUSTER_KINDS, cluster_keys
 
 
@@ -33,7 +34,7 @@ def affected_keys(resource: Resource, old: Object | None, new: Object | None, wo
     if resource in (JOB, POD) and (name := meta.labels.get(RESTORE_LABEL)):
         return [Key(v1_restore.KIND.key, meta.namespace, name)]
     if resource == NODE:
-        before, after = (zone_of(node) if node is not None else None for node in (old, new))
+        before, after = (exposed_labels(node) if node is not None else {} for node in (old, new))
         return cluster_keys(world) if before != after else ()
     if resource in (CSI_DRIVER, STORAGE_CLASS) and (old is None or new is None):
         return cluster_keys(world)

@@ -11,6 +11,8 @@ CLUSTER_READINESS = Readiness(
             "FeatureMigrationFailed",
             "IndicesTooOld",
             "MoveImpossible",
+            "NodeLabelMissing",
+            "NodesUnreadable",
             "NothingToFormFrom",
             "RestoreFailed",
             "UpgradeRefused",

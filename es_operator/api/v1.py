@@ -31,6 +31,7 @@ from common.snapshot.api import CopyStatuses, DrillStatus, LastSnapshotTime
 from common.snapshot.job_settings import JOB_RESOURCES
 from es_operator.api.auxiliary import DisruptionBudget, Exporter, HttpService, Kibana, KibanaStatus
 from es_operator.api.distribution import DistributionName
+from es_operator.api.node_attributes import NodeAttribute
 from es_operator.api.readiness import CLUSTER_READINESS
 from es_operator.api.security import TLS, Auth, NetworkPolicy
 from es_operator.api.snapshots import IndexSchedule, InitialRestoreStatus, RestoreFrom, SnapshotSummary
@@ -102,6 +103,12 @@ class NodeSet(Struct, rename="camel", kw_only=True):
             "topology.kubernetes.io/zone label matches its zone."
         ),
     ] = "Required"
+    node_attributes: Annotated[
+        list[NodeAttribute],
+        doc("Attributes from the labels of each pod's Kubernetes node. Shard copies are spread across one named zone."),
+        keyed("name"),
+        Meta(max_length=8),
+    ] = []
     config: Annotated[Embedded, doc("elasticsearch.yml settings for this node set. They override spec.config.")] = {}
     heap: Annotated[
         Heap | None,
@@ -265,7 +272,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=18,
+    revision=19,
     operations="spec",
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",

@@ -12,6 +12,7 @@
     MasterLossSurvivable: Set to `False` when the cluster cannot survive the loss of one master-eligible node.
     VersionAsAsked: Set to `False` while a version change is blocked or waiting.
     VersionTested: Set to `False` when the version is older than the oldest tested one.
+    NodeAttributesAvailable: Set to `False` when nodes may not get an attribute in `nodeAttributes`.
     ZonesFound: Set to `False` when a zone has no Kubernetes node.
     StorageAsAsked: Reports that the requested StorageClass is not in use, or cannot be checked.
     VolumesAsAsked: Set to `False` when a volume cannot be expanded or moved as requested.
@@ -138,6 +139,14 @@
     ExcludedByHand: A node was manually excluded from allocation. | Remove the exclusion, or make room for its shards
       elsewhere.
     TooFewMasters: The cluster stops if one master-eligible node fails. | Run at least three.
+    NodeLabelMissing: A Kubernetes node lacks a label in `nodeAttributes`, so a pod could not start there. | Label the
+      node, or correct `nodeLabel`.
+    NodesUnreadable: The operator may not read the Nodes, whose labels `nodeAttributes` needs. | Grant it `list` and
+      `watch` on `nodes`, or use `zones`.
+    NodeLabelsNotChecked: A plan cannot tell whether the operator may read the labels in `nodeAttributes`. | Check the
+      condition `Accepted` after you apply the edit.
+    AwarenessAttributeMissing: Shard allocation awareness uses an attribute that some data nodes would not have. | Give
+      them the attribute, or remove it from the awareness setting first.
     NoMachineInZone: No Kubernetes node has the zone in its `topology.kubernetes.io/zone` label. | Correct the zones, or
       add nodes there.
     RuleUnknown: The annotation `triad.dev/skip-rules` has a name that no rule has. | Use the names in the message.

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from es_operator.objects.deferred_settings import kept_settings
 from es_operator.objects.metadata import metadata
 from es_operator.objects.names import settings_file
+from es_operator.objects.node_attributes import label_table
 from es_operator.objects.settings import bootstrap_settings, node_settings, render_settings, settings_hash
 from es_operator.objects.workloads import group_release, image_for_version, pod_defaults
 from es_operator.observation import state
@@ -37,6 +38,7 @@ def config_map(
         data[settings_file(group.name, settings_hash(static))] = render_settings({**static, **startup})
         if (kept := kept_settings(observed, group, effective.version)) is not None:
             kept_by_group[group.name] = replace(kept, config=settings_hash(static))
+    data |= label_table(observed, data.values())
     if kept_by_group:
         data[state.KEPT_SETTINGS_KEY] = msgspec.json.encode(kept_by_group).decode()
     if initial_masters:

@@ -11,6 +11,7 @@ from common.kube.quantity import to_bytes
 from es_operator.api.v1 import DefaultRoles, NodeSet
 from es_operator.api.versions import Version
 from es_operator.objects.deferred_settings import effective_settings
+from es_operator.objects.node_attributes import attribute_settings
 from es_operator.objects.repository_access import with_repository_paths
 from es_operator.objects.security_plugin import plugin_defaults, plugin_settings
 from es_operator.objects.tls import tls_settings
@@ -37,7 +38,7 @@ def node_settings(
     observed: Observation, group: NodeGroup, version: Version, *, old_defaults: bool = False
 ) -> dict[str, object]:
     """Return a group's settings, except for `bootstrap_settings`, whose changes must not restart nodes."""
-    zoned = all(g.zone for g in observed.layout.groups if g.node_set.data)  # awareness skips nodes without a zone
+    zoned = all(g.has_zone for g in observed.layout.groups if g.node_set.data)  # awareness skips nodes without one
     settings: dict[str, object] = {
         "cluster.name": observed.cluster_name,
         "node.name": "${POD_NAME}",
@@ -56,6 +57,7 @@ def node_settings(
         settings[f"node.attr.{NODE_ATTRIBUTE}"] = "${K8S_NODE_NAME}"
     if group.zone:
         settings["node.attr.zone"] = group.zone
+    settings |= attribute_settings(group.node_set)
     if zoned:
         settings[AWARENESS_SETTING] = "zone"
     settings |= flatten_settings(observed.hub.config) | flatten_settings(group.node_set.config)

@@ -32,6 +32,7 @@ from es_operator.objects.names import (
     cluster_labels,
     settings_file,
 )
+from es_operator.objects.node_attributes import with_label_affinity
 from es_operator.objects.repository_access import plugin_installer, with_repository_access
 from es_operator.objects.security_plugin import enable_security_plugin
 from es_operator.objects.settings import java_options, node_settings, settings_hash
@@ -154,6 +155,7 @@ def pod_template(
         pull_secrets=[{"name": name} for name in hub.image_pull_secrets],
         pull_policy=hub.image_pull_policy,
         cluster_selector=selector(observed),
+        node_attributes=bool(node_set.node_attributes),
         zone=group.zone,
         zone_required=node_set.zone_placement == "Required",
         image=release.image,
@@ -177,7 +179,8 @@ def pod_template(
     elif observed.tls.config.secured:
         mount_security_files(generated, layout)
     generated = with_repository_access(generated, observed, release, old_defaults=old_defaults)
-    return with_pod_metadata(merge_pod_template(generated, node_set.pod_template), hub)
+    merged = merge_pod_template(generated, node_set.pod_template)
+    return with_pod_metadata(with_label_affinity(merged, node_set), hub)
 
 
 def defers_settings(observed: Observation, group: NodeGroup) -> bool:

@@ -25,6 +25,7 @@ from es_operator.observation.backup import BackupObservation
 from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState, FullDisks, Health, Node
 from es_operator.observation.environment import AuxiliaryObject, Environment, LegacyOptions
 from es_operator.observation.layout import Layout, NodeGroup
+from es_operator.observation.node_labels import NodeLabels
 from es_operator.observation.repositories import RepositoryObservation
 from es_operator.observation.restore import RestoreReport
 from es_operator.observation.state import ClusterRecord, KeystoreState, TakeoverRecord
@@ -62,6 +63,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
     tls: TlsObservation = NO_TLS
     auth: AuthObservation = NO_AUTH
     environment: Environment = Environment()
+    node_labels: NodeLabels = NodeLabels()
     legacy_options: LegacyOptions = LegacyOptions()
     keystore: KeystoreState | None = None
     """None if the keystore Secret does not exist."""

@@ -32,6 +32,11 @@ class NodeGroup(Struct, frozen=True):
         return f"{self.name}-{ordinal}"
 
     @property
+    def has_zone(self) -> bool:
+        """Whether the operator gives the nodes the attribute `zone`, from the spec or from a label."""
+        return bool(self.zone) or any(attribute.name == "zone" for attribute in self.node_set.node_attributes)
+
+    @property
     def options(self) -> StatefulSetOptions:
         """The names that the spec gives the StatefulSet, if any."""
         return self.node_set.stateful_set or StatefulSetOptions()

@@ -19,6 +19,7 @@ ABANDONED_MASTERS_KEY = "given-up-masters"
 TAKEOVER_KEY = "takeover"
 KEPT_SETTINGS_KEY = "kept-settings"
 SUSPENDED_KEY, RESTART_KEY = "bootstrap-suspended", "bootstrap-restart"
+NODE_LABELS_KEY = "node-labels"
 CURRENT_UUID_KEY = "current-uuid"
 INITIAL_RESTORE_KEY = "initial-restore"
 INITIAL_RESTORE_ANNOTATION = "triad.dev/initial-restore"
@@ -130,6 +131,8 @@ class ClusterRecord(Struct, frozen=True):
     initial_restore: InitialRestore | None = None
     current_uuid: str = ""
     """Set only if the nodes have formed another cluster since, as after `elasticsearch-node unsafe-bootstrap`."""
+    node_labels: str | None = None
+    """The table from which pods take their node attributes, if any does."""
 
 
 def decode_kept_settings(data: Mapping[str, str]) -> dict[str, KeptSettings]:

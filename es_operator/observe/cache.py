@@ -55,6 +55,7 @@ from es_operator.observe.backup import (
     was_restored,
     with_scheduled_copies,
 )
+from es_operator.observe.node_labels import observe_node_labels
 from es_operator.observe.operations import is_restoring, observe_backup_operations
 from es_operator.observe.workloads import parse_companion, parse_deployment, parse_pod, parse_stateful_set
 
@@ -70,6 +71,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
     layout = with_extra_node(names.layout_of(key, resource, hub), decode_progress(resource.metadata.annotations))
     snapshots = observe_snapshot_jobs(key, resource, world, s3_secret_names(hub), SNAPSHOT_JOBS)
     snapshots = with_scheduled_copies(snapshots, resource, hub, world)
+    record = _parse_record(world.store(kinds.CONFIG_MAP).get(key.namespace, layout.config_map))
     return Observation(
         key=key,
         resource=resource.kind.resource,
@@ -81,12 +83,13 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         reported_nodes=resource.status.get("nodes") or 0,
         reported_degraded=resource.condition("Degraded").get("status") == "True",
         reported_full=resource.condition("DisksHaveRoom").get("reason") in ("VolumeFull", "FloodStage"),
-        record=_parse_record(world.store(kinds.CONFIG_MAP).get(key.namespace, layout.config_map)),
+        record=record,
         workloads=tuple(workloads),
         pods=tuple(map(parse_pod, node_pods(key, world))),
         claims=tuple(parse_pvc(c, layout.claim) for c in world.owned(key, kinds.PVC)),
         auxiliary_objects=tuple(_auxiliary_objects(key, hub, layout, world)),
         environment=_observe_environment(key, resource, hub, layout, world),
+        node_labels=observe_node_labels(hub, record, world),
         legacy_options=observe_legacy_options(resource, layout, world.store(kinds.STORAGE_CLASS)),
         keystore=_keystore_state(world.store(kinds.SECRET).get(key.namespace, layout.keystore)),
         s3_secrets=key_source_versions(key, (schedule.destination for schedule in hub.snapshots), world),
@@ -143,6 +146,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
         terms=state.decode_tls_config(data, state.TLS_KEY),
         bootstrap=state.BootstrapState(state.SUSPENDED_KEY in data, data.get(state.RESTART_KEY, "")),
         takeover=decode_or(data[state.TAKEOVER_KEY], state.TakeoverRecord()) if state.TAKEOVER_KEY in data else None,
+        node_labels=data.get(state.NODE_LABELS_KEY),
         kept_settings=state.decode_kept_settings(data),
         initial_restore=state.decode_initial_restore(data, state.INITIAL_RESTORE_KEY),
     )

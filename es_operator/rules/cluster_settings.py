@@ -183,7 +183,7 @@ def _awareness_blocker(observed: Observation, cluster: ClusterState) -> str:
     """Return why awareness must be off, or an empty string if it may be on."""
     data_groups = [group for group in observed.layout.groups if group.node_set.data]
     configs = (observed.hub.config, *(node_set.config for node_set in observed.hub.node_sets))
-    if all(group.zone for group in data_groups) or any(
+    if all(group.has_zone for group in data_groups) or any(
         AWARENESS_SETTING in flatten_settings(config) for config in configs
     ):
         return "the spec defines its own awareness attributes"

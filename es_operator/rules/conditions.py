@@ -20,6 +20,7 @@ from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.rules.bootstrap import initial_masters
 from es_operator.rules.disks import disk_condition
 from es_operator.rules.move_progress import move_problems
+from es_operator.rules.node_attributes import node_attributes_condition
 from es_operator.rules.restriction_warnings import restrictive_node_settings
 from es_operator.rules.restrictions import writable_condition
 from es_operator.rules.storage import unexpandable_pvc
@@ -45,6 +46,7 @@ def advisory_conditions(observed: Observation) -> Iterator[Condition]:
         too_few_masters,
         missing_hot_tier,
         unavailable_zones,
+        node_attributes_condition,
         unavailable_storage_class,
         disk_condition,
         writable_condition,

@@ -21,6 +21,7 @@ NEVER_SKIPPED = frozenset({
     "ClusterReadOnly", "DowngradeRefused", "DrainImpossible", "DrainStuck", "Draining", "IndicesTooOld", "LastMaster",
     "MaintenancePending", "MastersMissing", "NoMaster", "NodesStart", "OneAtATime", "OperationWaits", "PVCTerminating",
     "PodCannotEnd", "RestartUnderWay", "ShutdownStalled", "StatefulSetPending", "WaitingForPodToGo",
+    "NodeLabelMissing", "NodesUnreadable",
 })  # fmt: skip
 MAX_NAME_LENGTH = 40  # of an unknown name that a message repeats
 

@@ -19,7 +19,7 @@ ROLLOUT_POLL_SECONDS = 2.0  # no watch reports that a node has rejoined
 POLL_SECONDS_BY_REASON = {
     "Recovering": 4.0, "Red": 10.0, "LastShardCopy": 10.0, "SnapshotRuns": 10.0, "NodesMissing": 10.0,
     "ExcludedByHand": 10.0, "PodCannotEnd": 10.0, "PVCTerminating": 10.0, UPGRADE_WAITS: UPGRADE_POLL_SECONDS,
-    OPERATION_WAITS: 10.0,
+    OPERATION_WAITS: 10.0, "NodeLabelMissing": 10.0, "NodesUnreadable": 10.0,
 }  # fmt: skip
 """Requeue delays by the reason that blocks the restart."""
 

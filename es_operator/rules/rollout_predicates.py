@@ -19,6 +19,7 @@ from es_operator.observation.workloads import Pod
 from es_operator.rules.admission import base_gate, started_upgrade
 from es_operator.rules.drain import drain_blocker, drain_needs_restart, role_pending
 from es_operator.rules.maintenance import window_closed
+from es_operator.rules.node_attributes import node_label_unavailable
 from es_operator.rules.overrides import is_skipped, unless_skipped, with_hint
 from es_operator.rules.remediation import (
     describe_unassigned_primaries,
@@ -353,5 +354,5 @@ CLUSTER_PREDICATES: tuple[Callable[[Observation], Reason | None], ...] = (
 )  # fmt: skip
 POD_PREDICATES: tuple[Callable[[Observation, Pod], Reason | None], ...] = (
     node_draining, node_registered_for_removal, data_role_not_drained, upgrade_reverted, masters_go_last,
-    node_filtered_out, last_started_copy, quorum_at_risk,
+    node_filtered_out, last_started_copy, quorum_at_risk, node_label_unavailable,
 )  # fmt: skip

@@ -19,6 +19,7 @@ from es_operator.objects.settings import cluster_security_settings, is_reserved_
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
 from es_operator.rules.move_records import START_MOVE_ADVICE, desired_move
+from es_operator.rules.node_attributes import check_node_attributes
 from es_operator.rules.validation_names import NAME_CHECKS
 from es_operator.rules.validation_security import SECURITY_CHECKS, check_security_plugin
 
@@ -285,4 +286,5 @@ CHECKS: tuple[Callable[[Observation], None], ...] = (
     check_hibernated_nodes,
     *SECURITY_CHECKS,
     check_security_plugin,
+    check_node_attributes,
 )

@@ -113,7 +113,7 @@ RELEASE = (
     _e2e("es-recovery", "es", "recovery"),
     _e2e("es-takeover", "es", "takeover"),
     _e2e("es-clients", "clients", "elasticsearch"),
-    _e2e("es-config", "es", "config options"),
+    _e2e("es-config", "es", "config options node_attributes"),
     Stage(
         "es-releases", ".venv/bin/python -m pytest tests/integration/es_releases", ("tests/integration/es_releases",)
     ),

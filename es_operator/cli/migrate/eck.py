@@ -1,83 +1,132 @@
-"""Reads what ECK knows about a cluster. Source: elastic/cloud-on-k8s, pkg/controller/elasticsearch."""
+"""Reads ECK's resource. Source: elastic/cloud-on-k8s, pkg/apis/elasticsearch/v1."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
-
-import msgspec
-import yaml
 
 from common.cli.api import Object
 from common.cli.errors import CommandError
-from es_operator.api.security import ElasticsearchRole
-from es_operator.cli.migrate.source import Context, SourceNodes
-from es_operator.objects.auth import parse_users_file
-from es_operator.observation.settings import AWARENESS_SETTING, flatten_settings
+from common.cli.ledger import ANY, discard, take
+from common.sdk import SERVICE
+from es_operator.cli.migrate.eck_auth import convert_auth
+from es_operator.cli.migrate.eck_nodes import drop_generated
+from es_operator.cli.migrate.settings import as_text, parse_settings, read_setting_variables
+from es_operator.cli.migrate.source import Context, SourceNodes, is_true
+from es_operator.objects.settings import HTTP_TLS_SETTING
+from es_operator.observation.settings import flatten_settings
 from es_operator.observation.takeover import ECK_MANAGED_ANNOTATION
 from es_operator.observe.takeover import ECK_RESOURCE
 
-_OWN_VARIABLES = (
-    "POD_IP", "POD_NAME", "PROBE_PASSWORD_PATH", "PROBE_USERNAME", "READINESS_PROBE_PROTOCOL", "HEADLESS_SERVICE_NAME",
-    "NSS_SDB_USE_CACHE",
-)  # fmt: skip
-_OWN_VOLUMES = ("downward-api", "elasticsearch-logs", "file-settings-volume", "tmp-volume")
-_DEFAULTS = {"node.attr.k8s_node_name": "${NODE_NAME}", AWARENESS_SETTING: "k8s_node_name"}
+_STATE_ANNOTATIONS = (
+    ECK_MANAGED_ANNOTATION,
+    "common.k8s.elastic.co/controller-version",
+    "eck.k8s.elastic.co/orchestration-hints",
+    "eck.k8s.elastic.co/restart-trigger",
+    "elasticsearch.k8s.elastic.co/cluster-uuid",
+    "elasticsearch.k8s.elastic.co/initial-master-nodes",
+)
 _LOST_FIELDS = {
     "monitoring": "Stack Monitoring stops. Use spec.exporter.",
-    "remoteClusters": "The settings stay, but the CAs and API keys of the remote clusters are not mounted.",
-    "remoteClusterServer": "The port for remote clusters with API keys is closed.",
     "transport": "The nodes get the operator's transport certificates at the commit.",
     "updateStrategy": "Nodes restart one at a time, unless you set spec.maxUnavailable.",
     "podDisruptionBudget": "The operator's own budget replaces it. See spec.podDisruptionBudget.",
 }
+_BLOCKING_FIELDS = {
+    "remoteClusters": "The nodes would lack the CAs and API keys of the remote clusters. Add them to the manifest.",
+    "remoteClusterServer": "Nothing would issue its certificate. Mount one, and name it in config.",
+}
+_QUANTITIES = {"requests": ANY, "limits": ANY}
+"""The API server rewrites quantities, so those of the StatefulSet are used without a comparison."""
 
 
 def read(context: Context, sets: list[SourceNodes]) -> Object:
-    """Complete the node sets, and return the fields of the spec that only ECK has an equivalent for."""
+    """Complete the node sets, and return the users and roles."""
     name = sets[0].origin.name
     resource = context.api.get(ECK_RESOURCE, context.namespace, name)
     if resource is None:
         raise CommandError(f"ECK's resource {name} does not exist, and the settings of the nodes are in it.")
-    spec = resource["spec"]
+    rest = context.track(ECK_RESOURCE.kind, resource)
+    discard(rest, {"metadata": {"annotations": dict.fromkeys(_STATE_ANNOTATIONS, ANY)}})
+    spec = rest["spec"]
+    declared = {node_set.pop("name"): node_set for node_set in spec.pop("nodeSets")}
+    http_secret = _http_secret(context, name, spec)
+    secure_settings = list(_secure_settings(context, spec))
     for nodes in sets:
-        _read_nodes(context, nodes, name, spec)
-    for field, consequence in _LOST_FIELDS.items():
-        if any(flatten_settings(spec[field]).values()) if isinstance(spec.get(field), dict) else spec.get(field):
-            context.lose(f"spec.{field}: {consequence}")
+        nodes.name = nodes.stateful_set["metadata"]["name"].removeprefix(f"{name}-es-")
+        nodes.http_secret = http_secret
+        nodes.secure_settings = secure_settings
+        title = f"{ECK_RESOURCE.kind} {name}, node set {nodes.name}"
+        _read_nodes(context, nodes, resource, context.ledger.track(title, declared.pop(nodes.name, {})))
+    for missing in declared:
+        context.block(f"Node set {missing} has no StatefulSet. Let ECK finish, and migrate again.")
+    discard(spec, {"version": ANY, "image": sets[0].image, "volumeClaimDeletePolicy": ANY})
+    for part in ("http", "transport"):
+        service = context.api.get(SERVICE, context.namespace, f"{name}-es-{part}")
+        discard(spec, {part: {"service": service}})
+    for fields, report in ((_LOST_FIELDS, context.lose), (_BLOCKING_FIELDS, context.block)):
+        for field, consequence in fields.items():
+            if any(flatten_settings({field: spec.get(field)}).values()):
+                report(f"spec.{field}: {consequence}")
     context.lose("What a StackConfigPolicy or ECK's license has set stays in the cluster, but is no longer updated.")
     context.result.steps += _release_steps(
         resource, f"-n {context.namespace} {ECK_RESOURCE.plural}.{ECK_RESOURCE.group} {name}"
     )
-    return {"auth": _auth(context, name, spec.get("auth") or {})}
+    return convert_auth(context, name, spec.get("auth") or {})
 
 
-def _read_nodes(context: Context, nodes: SourceNodes, name: str, spec: Object) -> None:
-    stateful_set = nodes.stateful_set["metadata"]["name"]
-    nodes.name = stateful_set.removeprefix(f"{name}-es-")
-    config: Object = next((s.get("config") or {} for s in spec["nodeSets"] if s["name"] == nodes.name), {})
-    nodes.settings = {"cluster.name": name, **_DEFAULTS, **flatten_settings(config)}
-    nodes.version, nodes.image = spec["version"], nodes.container["image"]
-    tls = (spec.get("http") or {}).get("tls") or {}
-    own_secret = (tls.get("certificate") or {}).get("secretName")
-    nodes.secured, nodes.https = True, bool(own_secret) or not (tls.get("selfSignedCertificate") or {}).get("disabled")
-    nodes.password = {"name": f"{name}-es-elastic-user", "key": "elastic"}
-    has_leaf = own_secret and "tls.crt" in context.secret(own_secret)  # otherwise it is a CA, with which ECK signs
-    nodes.http_secret = str(own_secret) if has_leaf else f"{name}-es-http-certs-internal"
-    nodes.transport_secret = f"{stateful_set}-es-transport-certs"
+def _http_secret(context: Context, name: str, spec: Object) -> str:
+    own = take(spec, "http", "tls", "certificate", "secretName")
+    # The settings and the issued certificate show the effect of these.
+    issued = {"disabled": ANY, "subjectAltNames": [{"dns": ANY, "ip": ANY}]}
+    discard(spec, {"http": {"tls": {"selfSignedCertificate": issued}}})
+    has_leaf = own and "tls.crt" in context.secret(own)  # otherwise it is a CA, with which ECK signs
+    return str(own) if has_leaf else f"{name}-es-http-certs-internal"
+
+
+def _secure_settings(context: Context, spec: Object) -> Iterator[str]:
     for entry in spec.get("secureSettings") or ():
-        nodes.secure_settings.append(entry["secretName"])
+        secret = entry.pop("secretName")
         if entry.get("entries"):
-            context.block(f"Secure settings: all keys of Secret {entry['secretName']} would be added, by their names.")
-    if nodes.settings.get("xpack.security.transport.ssl.verification_mode") == "full":
-        context.block(
-            "The nodes verify each other's addresses. Set the transport verification_mode to certificate in ECK."
-        )
-    nodes.is_own_variable = _OWN_VARIABLES.__contains__
-    nodes.is_own_container = lambda container: (
-        container.startswith("elastic-internal-") or container in ("metricbeat", "filebeat")
-    )
-    nodes.is_own_volume = lambda volume: volume.startswith("elastic-internal-") or volume in _OWN_VOLUMES
+            context.block(f"Secure settings: all keys of Secret {secret} would be added, by their names.")
+        yield secret
+
+
+def _read_nodes(context: Context, nodes: SourceNodes, resource: Object, declared: Object) -> None:
+    stateful_set = nodes.stateful_set["metadata"]["name"]
+    nodes.version = resource["spec"]["version"]
+    nodes.image = nodes.original["image"]
+    _read_settings(context, nodes, declared)
+    nodes.secured = True
+    http = flatten_settings(resource["spec"].get("http") or {})
+    has_certificate = bool(http.get("tls.certificate.secretName")) or not http.get("tls.selfSignedCertificate.disabled")
+    nodes.https = has_certificate and is_true(nodes.settings.get(HTTP_TLS_SETTING))
+    nodes.password = {"name": f"{nodes.origin.name}-es-elastic-user", "key": "elastic"}
+    nodes.transport_secret = f"{stateful_set}-es-transport-certs"
+    _discard_applied(declared, nodes.stateful_set["spec"])
+    drop_generated(context, nodes)
+
+
+def _read_settings(context: Context, nodes: SourceNodes, declared: Object) -> None:
+    """The rendered file also has the settings that ECK derives from other fields, and those of a StackConfigPolicy."""
+    secret = f"{nodes.stateful_set['metadata']['name']}-es-config"
+    rendered = parse_settings(context, context.secret(secret).get("elasticsearch.yml"), f"Secret {secret}")
+    own = flatten_settings(declared.get("config") or {})
+    nodes.settings = own | {name: value for name, value in rendered.items() if value is not None}
+    declared["config"] = {name: value for name, value in own.items() if as_text(value) != as_text(nodes.settings[name])}
+    read_setting_variables(nodes)
+
+
+def _discard_applied(declared: Object, applied: Object) -> None:
+    """What ECK has put in the StatefulSet is converted from there."""
+    pod = (declared.get("podTemplate") or {}).get("spec") or {}
+    for part in (declared, *(pod.get("containers") or ()), *(pod.get("initContainers") or ())):
+        discard(part, {"resources": _QUANTITIES})
+    known = {
+        "count": applied.get("replicas", 1),
+        "podTemplate": applied["template"],
+        "volumeClaimTemplates": applied.get("volumeClaimTemplates"),
+    }
+    discard(declared, known)
 
 
 def _release_steps(resource: Object, target: str) -> Iterator[str]:
@@ -87,47 +136,3 @@ def _release_steps(resource: Object, target: str) -> Iterator[str]:
         yield f"kubectl patch {target} --type merge -p '{patch}'"
     if (resource["metadata"].get("annotations") or {}).get(ECK_MANAGED_ANNOTATION) != "false":
         yield f"kubectl annotate {target} {ECK_MANAGED_ANNOTATION}=false"
-
-
-def _auth(context: Context, name: str, auth: Object) -> Object:
-    """Convert the users that have a password in a Secret. Any other in ECK's file realm would be locked out."""
-    users = []
-    for secret in (entry["secretName"] for entry in auth.get("fileRealm") or ()):
-        if {"username", "password"} <= (data := context.secret(secret)).keys():
-            roles = [role.strip() for role in data.get("roles", b"").decode().split(",") if role.strip()]
-            password = {"name": secret, "key": "password"}
-            users.append({"name": data["username"].decode(), "passwordSecret": password, "roles": roles})
-    realm = context.secret(f"{name}-es-xpack-file-realm")
-    known = {"elastic", *(user["name"] for user in users)}
-    for user in parse_users_file(realm.get("users", b"")):
-        if user not in known and not user.startswith("elastic-internal"):
-            context.block(f"User {user} of the file realm would be locked out. Add it to spec.auth.users.")
-    for token in parse_users_file(realm.get("service_tokens", b"")):
-        context.block(f"Service token {token} would be rejected. Use spec.kibana, or give its owner a user.")
-    files = (context.secret(entry["secretName"]).get("roles.yml", b"") for entry in auth.get("roles") or ())
-    return {"users": users, "roles": [role for file in files for role in _roles(context, file)]}
-
-
-def _roles(context: Context, file: bytes) -> Iterator[Object]:
-    for name, body in (yaml.safe_load(file) or {}).items():
-        role = {"name": name, **_camel(body or {})}
-        try:
-            modelled = msgspec.to_builtins(msgspec.convert(role, ElasticsearchRole))
-        except msgspec.ValidationError:
-            modelled = {}
-        if _keys(role) <= _keys(modelled) | {"allowRestrictedIndices"}:
-            yield role
-        else:  # dropping a field such as `query` would grant more
-            context.block(f"Role {name} has fields that spec.auth.roles lacks. Create it with the role API instead.")
-
-
-def _camel(value: object) -> Any:
-    if isinstance(value, list):
-        return list(map(_camel, value))
-    names = {"run_as": "runAs", "allow_restricted_indices": "allowRestrictedIndices"}
-    return {names.get(key, key): _camel(part) for key, part in value.items()} if isinstance(value, dict) else value
-
-
-def _keys(value: object) -> set[str]:
-    parts = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
-    return set(value if isinstance(value, dict) else ()).union(*map(_keys, parts))

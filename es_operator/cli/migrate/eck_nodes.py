@@ -1,0 +1,103 @@
+"""What ECK adds to the pods and settings for itself. Source: elastic/cloud-on-k8s, pkg/controller/elasticsearch."""
+
+from __future__ import annotations
+
+import re
+
+from common.cli.ledger import ANY, matches
+from es_operator.cli.migrate.generated import drop_container, drop_mounts, drop_probes, drop_volume
+from es_operator.cli.migrate.settings import discard_settings
+from es_operator.cli.migrate.source import Context, SourceNodes
+
+_INTERNAL = "/mnt/elastic-internal"
+_SCRIPT = {"command": ["bash", "-c", re.compile(rf"{_INTERNAL}/scripts/[\w-]+\.sh")]}
+_READINESS = {"exec": _SCRIPT, "initialDelaySeconds": 10, "periodSeconds": 5, "timeoutSeconds": 5}
+_SETTINGS = {
+    "discovery.seed_providers": "file",
+    "discovery.seed_hosts": "",
+    "readiness.port": "8080",
+    "xpack.license.upload.types": "trial,enterprise",
+    "xpack.security.http.ssl.key": "http-certs/tls.key",
+    "xpack.security.http.ssl.certificate": "http-certs/tls.crt",
+    "xpack.security.http.ssl.certificate_authorities": "http-certs/ca.crt",
+    "xpack.security.transport.ssl.key": re.compile(
+        r"(transport-certs/\$\{POD_NAME}|node-transport-cert/transport)\.tls\.key"
+    ),
+    "xpack.security.transport.ssl.certificate": re.compile(
+        r"(transport-certs/\$\{POD_NAME}|node-transport-cert/transport)\.tls\.crt"
+    ),
+    "xpack.security.transport.ssl.certificate_authorities": re.compile(
+        r"transport-certs/ca\.crt(,transport-remote-certs/ca\.crt)?"
+    ),
+}
+_PROBE_VARIABLES = {
+    "PROBE_PASSWORD_PATH": re.compile(f"{_INTERNAL}/.*"),
+    "PROBE_USERNAME": "elastic-internal-probe",
+    "READINESS_PROBE_PROTOCOL": re.compile("https?"),
+    "NSS_SDB_USE_CACHE": "no",
+}
+_INIT_RESOURCES = {"cpu": re.compile("100m|500m"), "memory": re.compile("50Mi|196Mi")}
+_INIT_CONTAINER = {"command": ANY, "resources": {"requests": _INIT_RESOURCES, "limits": _INIT_RESOURCES}}
+_SHARED_VOLUMES = {
+    "elastic-internal-elasticsearch-config-local": "settings",
+    "elastic-internal-elasticsearch-plugins-local": "plugins",
+}
+"""The operator's volumes with the same purpose. Its init containers fill them before those of the user run."""
+_VOLUMES = (
+    *_SHARED_VOLUMES,
+    "downward-api",
+    "file-settings",
+    "elastic-internal-client-cert",
+    "elastic-internal-client-trust-bundle",
+    "elastic-internal-elasticsearch-bin-local",
+    "elastic-internal-elasticsearch-config",
+    "elastic-internal-http-certificates",
+    "elastic-internal-probe-user",
+    "elastic-internal-remote-certificate-authorities",
+    "elastic-internal-scripts",
+    "elastic-internal-secure-settings",
+    "elastic-internal-transport-certificates",
+    "elastic-internal-unicast-hosts",
+    "elastic-internal-xpack-file-realm",
+)
+
+
+def drop_generated(context: Context, nodes: SourceNodes) -> None:
+    """Remove ECK's parts, and give the user's containers the operator's config and plugins directories."""
+    discard_settings(nodes, _SETTINGS)
+    _drop_publish_host(context, nodes)
+    drop_probes(context, nodes, {"readinessProbe": _READINESS})
+    if matches(nodes.container.get("lifecycle", {}).get("preStop"), {"exec": _SCRIPT}):
+        del nodes.container["lifecycle"]["preStop"]
+    for name in ("init-filesystem", "init-keystore", "suspend"):
+        drop_container(context, nodes, f"elastic-internal-{name}", _INIT_CONTAINER)
+    _drop_monitoring(context, nodes)
+    variables = [{"name": name, "value": value} for name, value in _PROBE_VARIABLES.items()]
+    for container in nodes.containers:
+        container["env"] = [variable for variable in container["env"] if not matches([variable], variables)]
+    for mount in (mount for container in nodes.others for mount in container["volumeMounts"]):
+        mount["name"] = _SHARED_VOLUMES.get(mount["name"], mount["name"])
+    for name in _VOLUMES:
+        drop_volume(context, nodes, name)
+    nodes.gone.add(_INTERNAL)
+
+
+def _drop_publish_host(context: Context, nodes: SourceNodes) -> None:
+    """A node cannot start unless this name resolves, which would make it depend on a Service in extraServices."""
+    if nodes.settings.get("http.publish_host") == "${POD_NAME}.${HEADLESS_SERVICE_NAME}.${NAMESPACE}.svc":
+        del nodes.settings["http.publish_host"]
+        context.lose("The setting http.publish_host. Clients that sniff for nodes get pod addresses, not DNS names.")
+    if "HEADLESS_SERVICE_NAME" not in str(nodes.settings):
+        nodes.take_variable("HEADLESS_SERVICE_NAME")
+
+
+def _drop_monitoring(context: Context, nodes: SourceNodes) -> None:
+    """ECK's Beats log in as its own users. Without the annotation, containers with these names are the user's."""
+    annotations = nodes.stateful_set["spec"]["template"]["metadata"].get("annotations") or {}
+    if "elasticsearch.k8s.elastic.co/monitoring-config-hash" not in annotations:
+        return
+    for container in [found for found in nodes.pod["containers"] if found["name"] in ("metricbeat", "filebeat")]:
+        drop_mounts(context, nodes, container, lambda _: True)
+        nodes.pod["containers"].remove(container)
+        context.lose(f"Container {container['name']} of Stack Monitoring.")
+    nodes.take_variable("ES_LOG_STYLE")  # ECK has the node log to files for Filebeat

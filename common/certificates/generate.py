@@ -59,6 +59,29 @@ def cross_sign(ca: bytes, by: KeyPair, now: float, until: float) -> bytes:
     return as_pem([builder.sign(load_pem_private_key(by.key, None), SHA256())])  # type: ignore[arg-type]
 
 
+def extend_ca(ca: KeyPair, until: float) -> KeyPair:
+    """Return a root CA with a later expiry. Either certificate verifies what the key signs.
+
+    For an RSA key the result is always the same, so it need not be stored.
+    """
+    from cryptography import x509
+    from cryptography.hazmat.primitives.hashes import SHA256
+    from cryptography.hazmat.primitives.serialization import load_pem_private_key
+
+    original = x509.load_pem_x509_certificate(ca.certificate)
+    builder = (
+        x509.CertificateBuilder(extensions=list(original.extensions))
+        .subject_name(original.subject)
+        .issuer_name(original.subject)
+        .public_key(original.public_key())
+        .serial_number(int.from_bytes(original.fingerprint(SHA256())[:16]) + int(until))
+        .not_valid_before(original.not_valid_before_utc)
+        .not_valid_after(datetime.fromtimestamp(until, UTC))
+    )
+    extended = builder.sign(load_pem_private_key(ca.key, None), SHA256())  # type: ignore[arg-type]
+    return KeyPair(as_pem([extended]), ca.key)
+
+
 def _authority_key_id(issuer: x509.Certificate) -> x509.AuthorityKeyIdentifier:
     from cryptography import x509
 

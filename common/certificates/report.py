@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 
 from msgspec.structs import replace
@@ -24,12 +25,18 @@ def with_deadlines(
     """Add the expiry gauges, and the deadline for as long as a client may depend on a previous CA."""
     plan = replace(plan, metrics={**plan.metrics, **observed.metrics})
     deadlines = filter(None, (_deadline(observed, part, annotations, now) for part in desired.client_facing))
-    earliest = min(deadlines, key=lambda found: found[0], default=None)
-    if earliest is None:
+    for deadline, reason in deadlines:
+        plan = with_client_deadline(plan, deadline, reason)
+    return plan
+
+
+def with_client_deadline(plan: Plan, deadline: float, reason: Reason) -> Plan:
+    """Report by when clients must have loaded a CA, unless the plan has an earlier deadline."""
+    if plan.metrics.get(DEADLINE_METRIC, math.inf) <= deadline:
         return plan
-    deadline, reason = earliest
+    others = (condition for condition in plan.conditions if condition.type != CLIENT_RESTART_REQUIRED)
     condition = Condition(CLIENT_RESTART_REQUIRED, "True", reason.code, reason.message)
-    return replace(plan, conditions=(*plan.conditions, condition), metrics={**plan.metrics, DEADLINE_METRIC: deadline})
+    return replace(plan, conditions=(*others, condition), metrics={**plan.metrics, DEADLINE_METRIC: deadline})
 
 
 def _deadline(

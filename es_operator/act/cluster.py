@@ -27,7 +27,7 @@ from es_operator.act.rollout import (
 from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record, write_initial_restore
 from es_operator.act.takeover import adopt_client_objects, adopt_nodes
-from es_operator.act.tls import certificate_issuer, copy_certificate, publish_ca
+from es_operator.act.tls import certificate_issuer, copy_certificate, publish_ca, publish_certificate, renew_certificate
 from es_operator.act.users import invalidate_credentials
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
 from es_operator.api.v1_restore import KIND as RESTORE
@@ -37,6 +37,7 @@ from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
 from es_operator.observation import calls, settings
 from es_operator.observation.auth import LoadUsers
 from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes
+from es_operator.observation.tls import HTTP, PublishCertificate
 from es_operator.observation.users import InvalidateCredentials
 from es_operator.observe.cluster import current_credentials, observe, observe_security
 from es_operator.rules.tls import can_remove_previous_ca
@@ -148,7 +149,13 @@ async def _call_elasticsearch(client: Client, call: Call) -> None:
 
 
 SecurityCall = (
-    TlsCall | PublishAuthority | calls.CopyCertificate | calls.WriteUsers | calls.TellPods | calls.CreateKibanaKeys
+    TlsCall
+    | PublishAuthority
+    | PublishCertificate
+    | calls.CopyCertificate
+    | calls.WriteUsers
+    | calls.TellPods
+    | calls.CreateKibanaKeys
 )
 
 
@@ -162,6 +169,8 @@ async def _act_on_security(
         return
     observed = await observe_security(key, resource, world)
     match call:
+        case calls.CopyCertificate(part, source) if part == HTTP and source == observed.tls.issuer:
+            await renew_certificate(call, key, resource, observed.layout, world, kubernetes)
         case calls.CopyCertificate():
             await copy_certificate(call, key, resource, observed.layout, world, kubernetes)
         case calls.WriteUsers():
@@ -170,6 +179,8 @@ async def _act_on_security(
             await FileRealmWriter(key, resource, observed.layout, world, kubernetes).create_kibana_keys(name)
         case PublishAuthority():
             await publish_ca(call, observed, resource, world, kubernetes)
+        case PublishCertificate():
+            await publish_certificate(call, observed, world, kubernetes)
         case TlsCall():
             if isinstance(call, DropAuthority) and not can_remove_previous_ca(await observe(key, resource, world)):
                 raise Conflict(409, "Changed", "The previous CA is still in use")

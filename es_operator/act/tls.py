@@ -5,19 +5,22 @@ from __future__ import annotations
 import asyncio
 from functools import partial
 
+from msgspec.structs import replace
+
 from common.certificates import secret_annotations
 from common.certificates.calls import PublishAuthority
 from common.certificates.company_ca import CompanyCA
-from common.certificates.generate import issue_certificate
+from common.certificates.generate import extend_ca, issue_certificate
 from common.certificates.issuer import Issuer
 from common.certificates.parse import InvalidCertificate, as_pkcs8, bundle_digest, merge_bundles, parse_certificate
 from common.certificates.public_roots import public_roots
 from common.certificates.publication import publish
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS
-from common.certificates.spec import DesiredCertificates
+from common.certificates.spec import Subject
 from common.control.ownership import write_object
+from common.control.plan import Tolerated
 from common.kube.secrets import read_secret, secret_version
-from common.sdk import Client, Conflict, CustomResource, Key, Secret, World
+from common.sdk import SECRET, ApiError, Client, Conflict, CustomResource, Key, Secret, World
 from common.workload.manifests import encode_data
 from es_operator.objects.names import OPERATOR, cluster_labels
 from es_operator.objects.secrets import TLS_SECRET_TYPE, secret_manifest
@@ -26,7 +29,8 @@ from es_operator.observation.calls import CopyCertificate
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
 from es_operator.observation.state import TlsConfig
-from es_operator.observation.tls import HTTP, PUBLIC_TRUST_PREFIX
+from es_operator.observation.tls import HTTP, PUBLIC_TRUST_PREFIX, PublishCertificate
+from es_operator.observe.tls_renewal import Renewal, is_released_by_eck, public_files, read_renewal
 from es_operator.observe.tls_sources import find_company_ca, is_public, validate_certificate, with_public_roots
 
 
@@ -46,15 +50,34 @@ async def copy_certificate(
             files = await _copied_files(call, source, world)
         else:
             desired = desired_certificates(key, layout, resource.hub.tls, TlsConfig(secured=True))
-            files = await asyncio.to_thread(_issued_files, ca, desired, world.now)
+            files = await asyncio.to_thread(_issued_files, ca, desired.subjects[HTTP], desired.life, world.now)
     except InvalidCertificate as error:
         raise Conflict(409, "Changed", f"Secret {call.source} {error}") from None
     state = secret_version(source.metadata) if ca is None else call.state
-    annotations = secret_annotations.leaf_annotations(parse_certificate(files[CERTIFICATE]), state, 0)
     prefix = PUBLIC_TRUST_PREFIX if is_public(source, call.part) else ""
-    annotations[secret_annotations.TRUST_REVISION] = prefix + bundle_digest(files[CA_BUNDLE])
+    annotations = _annotations(files, state, prefix)
     manifest = secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, encode_data(files))
     await write_object(manifest, OPERATOR, world, client)
+
+
+async def renew_certificate(
+    call: CopyCertificate, key: Key, resource: CustomResource, layout: Layout, world: World, client: Client
+) -> None:
+    """Issue the HTTP certificate from spec.tls.issuerSecret. Raises Conflict if that has become unusable."""
+    try:
+        renewal = await read_renewal(resource, layout, world)
+    except InvalidCertificate as error:
+        raise Conflict(409, "Changed", f"Secret {call.source} {error}") from None
+    lifetime = desired_certificates(key, layout, resource.hub.tls, TlsConfig(secured=True)).life
+    files = await asyncio.to_thread(_renewed_files, renewal, lifetime, world.now)
+    annotations = _annotations(files, call.state)
+    manifest = secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, encode_data(files))
+    await write_object(manifest, OPERATOR, world, client)
+
+
+def _annotations(files: dict[str, bytes], state: str, trust_prefix: str = "") -> dict[str, str]:
+    annotations = secret_annotations.leaf_annotations(parse_certificate(files[CERTIFICATE]), state, 0)
+    return {**annotations, secret_annotations.TRUST_REVISION: trust_prefix + bundle_digest(files[CA_BUNDLE])}
 
 
 async def _copied_files(call: CopyCertificate, source: Secret, world: World) -> dict[str, bytes]:
@@ -71,8 +94,16 @@ async def _copied_files(call: CopyCertificate, source: Secret, world: World) -> 
     return {CERTIFICATE: source.data[keys.certificate], KEY: as_pkcs8(source.data[keys.key]), CA_BUNDLE: bundle}
 
 
-def _issued_files(ca: CompanyCA, desired: DesiredCertificates, now: float) -> dict[str, bytes]:
-    pair = issue_certificate(ca.signer, desired.subjects[HTTP], now, min(desired.life, ca.not_after - now))
+def _renewed_files(renewal: Renewal, lifetime: float, now: float) -> dict[str, bytes]:
+    ca = renewal.ca
+    if renewal.extends_ca:
+        signer = extend_ca(ca.signer, ca.not_after)
+        ca = replace(ca, signer=signer, bundle=signer.certificate, intermediates=ca.intermediates or signer.certificate)
+    return _issued_files(ca, renewal.subject, lifetime, now)
+
+
+def _issued_files(ca: CompanyCA, subject: Subject, lifetime: float, now: float) -> dict[str, bytes]:
+    pair = issue_certificate(ca.signer, subject, now, min(lifetime, ca.not_after - now))
     return {CERTIFICATE: pair.certificate + ca.intermediates, KEY: pair.key, CA_BUNDLE: ca.bundle}
 
 
@@ -81,6 +112,21 @@ async def publish_ca(
 ) -> None:
     """Write the ConfigMap with the cluster's CA."""
     await publish(call, OPERATOR, resource, cluster_labels(observed.key, observed.layout), world, client)
+
+
+async def publish_certificate(call: PublishCertificate, observed: Observation, world: World, client: Client) -> None:
+    """Update ECK's Secret for clients. No node needs it, so a failure raises Tolerated."""
+    namespace = observed.key.namespace
+    public = await world.secret(namespace, call.secret)
+    mounted = await world.secret(namespace, observed.layout.secrets.http)
+    if public is None or mounted is None or not is_released_by_eck(public):
+        return
+    precondition = {"resourceVersion": public.metadata.resource_version}
+    patch = {"metadata": precondition, "data": encode_data(public_files(mounted))}
+    try:
+        world.remember(SECRET, await client.merge_patch(SECRET, namespace, call.secret, patch))
+    except ApiError as error:
+        raise Tolerated from error
 
 
 def certificate_issuer(observed: Observation, resource: CustomResource, world: World, client: Client) -> Issuer:

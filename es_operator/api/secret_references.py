@@ -8,6 +8,7 @@ from es_operator.api.v1 import ElasticsearchClusterSpec
 def referenced_secrets(hub: ElasticsearchClusterSpec) -> tuple[str, ...]:
     """Return the names of all referenced Secrets, without duplicates."""
     named = [*pod_secrets(hub), *s3_secret_names(hub), hub.tls.http_secret, hub.tls.transport_secret]
+    named.append(hub.tls.issuer_secret)
     if hub.auth is not None:
         sources = [user.password_secret for user in hub.auth.users]
         named += [source.name for source in (*sources, hub.auth.elastic_password_secret) if source is not None]

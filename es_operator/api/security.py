@@ -35,6 +35,13 @@ class TLS(Struct, rename="camel", frozen=True, kw_only=True):
             "no ca.crt. With only ca.crt and ca.key, the operator issues the certificate from that CA."
         ),
     ] = None
+    issuer_secret: Annotated[
+        ObjectName | None,
+        doc(
+            "Secret with the CA of the certificate in httpSecret, as ca.crt and ca.key, or that of ECK's HTTP CA. "
+            "The operator then issues and renews a certificate with the same names; in a takeover, from the commit on."
+        ),
+    ] = None
     transport_secret: Annotated[
         ObjectName | None,
         doc("Secret with the transport tls.crt, tls.key and ca.crt, for mode Secrets. Generated if unset."),

@@ -189,6 +189,10 @@
     NotLetIn: The nodes respond, but reject the password of the operator. | If it lasts, see `PasswordRejected`.
     PasswordRejected: The nodes still reject the user of the operator after they had time to load it. | Check that
       `spec.config` keeps the file realm enabled, or delete the Secret that the message names.
+    NotRenewed: The operator cannot renew the HTTP certificate of a cluster that it took over. | Set `spec.tls.issuerSecret`,
+      replace the certificate in time, or move the clients to the operator's CA.
+    AuthorityRenewed: ECK's CA has a new certificate with the same key, and the original one will expire. | Give clients
+      the new one by the date in the message. Then set the annotation `triad.dev/renewed-ca-loaded` to `true`.
     PasswordMissing: A password Secret or its key is missing. Existing users keep their password. | Add it.
     PrivilegeUnknown: A role has a privilege that the operator does not know. | Check its spelling.
     KeptAsMade: The cluster keeps the TLS state that it was created with. | To change it, restore a snapshot into a new
@@ -316,6 +320,7 @@
     WriteUsers: Writes users, roles and password hashes to the Secret of the file realm.
     LoadUsers: Writes users and roles to the security index of OpenSearch, and has the nodes load them.
     InvalidateCredentials: Invalidates the API keys and tokens of users that were deleted or lost a permission.
+    PublishCertificate: Writes the renewed HTTP certificate and its CA to the Secret in which ECK published them.
     CopyCertificate: Copies a certificate that you supplied to the Secret that the pods mount.
     TellPods: Updates pods so that the kubelet refreshes their certificates and users at once.
     SetSecretOwners: Adds or removes the owner references of Secrets.

@@ -8,13 +8,21 @@ from msgspec import field
 
 from common.certificates.handshake_error import HandshakeError
 from common.certificates.spec import is_ip_address
-from common.sdk import ObservedCertificates
+from common.sdk import Call, ObservedCertificates
 from es_operator.observation.state import TLS_OFF, TlsConfig
 
 HTTP, TRANSPORT, LEGACY = "http", "transport", "known"
 """The purposes of certificates: clients, other nodes, and the companions of a legacy cluster."""
 PUBLIC_TRUST_PREFIX = "public-"
 """Marks the `trust` of a certificate whose CAs come from the system's trust store."""
+CA_LOADED_ANNOTATION = "triad.dev/renewed-ca-loaded"
+"""On the resource, "true" confirms that no client depends on the original certificate of ECK's CA."""
+
+
+class PublishCertificate(Call, frozen=True):
+    """Write the HTTP certificate and its CA, without a key, to the Secret in which ECK published them."""
+
+    secret: str
 
 
 class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
@@ -35,6 +43,20 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
     """The pods with which the operator's TLS handshake failed."""
     service_address: str = ""
     """The IP address of the HTTP Service. Read together with `http_names`."""
+    issuer: str = ""
+    """The Secret with the CA that renews the provided HTTP certificate; empty until a takeover is committed."""
+    unrenewed: bool = False
+    """Whether neither the operator nor cert-manager renews the provided HTTP certificate."""
+    client_deadline: float = 0.0
+    """By when clients must have loaded the renewed certificate of ECK's CA; 0 if none has to."""
+    outdated_public_secret: str = ""
+    """ECK's Secret for clients, if it lacks the current certificate."""
+
+    @property
+    def has_copies(self) -> bool:
+        """Whether pods can start without the user's Secrets."""
+        sources = {HTTP: self.config.http, TRANSPORT: self.config.transport}
+        return all(part in self.leaves for part, source in sources.items() if source)
 
     @property
     def public_host(self) -> str | None:

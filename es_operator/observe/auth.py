@@ -20,6 +20,8 @@ from es_operator.observation.auth import DASHBOARDS_USER, ELASTIC_USER, EXPORTER
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
 from es_operator.observation.state import TlsConfig
+from es_operator.observation.tls import HTTP
+from es_operator.observe.tls_sources import is_public, with_public_roots
 from es_operator.observe.users import observe_user_resources
 
 USERS_ANNOTATION = "triad.dev/users"
@@ -41,7 +43,9 @@ async def observe_auth(key: Key, resource: CustomResource, layout: Layout, world
         elif user.made:
             missing_passwords.append(name)
         elif not world.offline:
-            problems.append(f"{name}: Secret {user.password.name} does not exist")
+            problems.append(
+                f"{name}: Secret {user.password.name} does not exist; create it with the key {user.password.key}"
+            )
     current = realm_digest(realm, states)
     for name in states:
         if current != current_digest or not realm.users[name].made:
@@ -113,11 +117,16 @@ async def _read_source_credentials(observed: Observation, config: TlsConfig, wor
     """
     namespace, user = observed.key.namespace, desired_realm(observed.layout, observed.hub.auth).users[ELASTIC_USER]
     password = await world.secret(namespace, user.password.name)
-    served = await world.secret(namespace, config.http or observed.layout.secrets.http) if config.https else None
+    served = None
+    if config.https:
+        copy = observed.layout.secrets.http
+        served = await world.secret(namespace, config.http) or await world.secret(namespace, copy)
     if password is None or (config.https and served is None):
         return None
     login = {PASSWORD_KEY: read_password(password, user)}
     try:
+        if served is not None and is_public(served, HTTP):
+            served = with_public_roots(served, world.now)
         return parse_credentials(served.data if served else None, login, "localhost", ELASTIC_USER)
     except InvalidCertificate:  # a validation rule reports this
         return None

@@ -154,7 +154,7 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
     current = current_tls_config(observed, world)
     if not current.secured:
         return observed
-    tls = await observe_tls(key, resource, layout, hub.tls, current, world)
+    tls = await observe_tls(key, resource, layout, hub.tls, current, world, taking_over=observed.taking_over)
     addresses = {p.name: _address(observed, p, world) for p in observed.pods if not p.leaving}
     tls = await observe_ca_rotation(tls, layout, key.namespace, addresses, world)
     return replace(observed, tls=tls, auth=await observe_auth(key, resource, layout, world))

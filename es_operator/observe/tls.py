@@ -25,6 +25,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
 from es_operator.observation.state import TlsConfig
 from es_operator.observation.tls import HTTP, TRANSPORT, TlsObservation
+from es_operator.observe.tls_renewal import with_renewal
 from es_operator.observe.tls_sources import source_state
 
 PORTS: Mapping[str, int] = {HTTP: 9200, TRANSPORT: 9300}
@@ -34,7 +35,14 @@ PROBE_VALIDITY_SECONDS = 3600.0
 
 
 async def observe_tls(
-    key: Key, resource: CustomResource, layout: Layout, tls: TLS, config: TlsConfig, world: World
+    key: Key,
+    resource: CustomResource,
+    layout: Layout,
+    tls: TLS,
+    config: TlsConfig,
+    world: World,
+    *,
+    taking_over: bool = False,
 ) -> TlsObservation:
     """Observe the certificates of a cluster with this TLS configuration."""
     if not config.secured:
@@ -46,11 +54,14 @@ async def observe_tls(
     mounted = {HTTP: layout.secrets.http, TRANSPORT: layout.secrets.transport}
     every = replace(needed, secrets={**needed.secrets, **mounted})
     found = observe_managed(key, resource, every, cluster_labels(key, layout), world)
+    issuer = tls.issuer_secret if tls.issuer_secret and tls.http_secret and not taking_over else ""
+    if issuer:
+        sources.pop(HTTP, None)
     states, problems = {}, []
     for part, source in sources.items():
         copied = found.leaves.get(part, ObservedCertificate())
         try:
-            states[part] = await source_state(key, part, source, needed.subjects[part], copied, world)
+            states[part] = await source_state(key, part, source, needed.subjects[part], copied, mounted[part], world)
         except InvalidCertificate as error:
             problems.append(f"Secret {source} for the {part} certificate {error}")
     served = await world.secret(key.namespace, layout.secrets.http) if config.http and layout.companions else None
@@ -64,7 +75,10 @@ async def observe_tls(
         problems=tuple(problems),
         unpublished=config.https and await is_unpublished(publication(layout), resource, world),
         service_address=_cluster_ip(key, layout, world) if served else "",
+        issuer=issuer,
     )
+    if config.http:
+        observed = await with_renewal(observed, resource, layout, world)
     return replace(observed, removal_due=bool(due_for_removal(observed, resource.metadata.annotations, world.now)))
 
 

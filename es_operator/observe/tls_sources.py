@@ -23,26 +23,29 @@ KEY_ALGORITHM_OIDS = frozenset({"1.2.840.113549.1.1.1", "1.2.840.10045.2.1", "1.
 
 
 async def source_state(
-    key: Key, part: str, name: str, subject: Subject, mounted: ObservedCertificate, world: World
+    key: Key, part: str, name: str, subject: Subject, mounted: ObservedCertificate, copy: str, world: World
 ) -> str:
-    """Return a value that differs from `mounted.subject` if the mounted Secret must be written again.
+    """Return a value that differs from `mounted.subject` if the mounted Secret, `copy`, must be written again.
 
     A certificate is validated only if it has changed since it was copied. Raises InvalidCertificate.
     """
+    if name == copy and mounted.fingerprint:  # each write would change the version to copy
+        return mounted.subject
     observed = world.store(SECRET).get(key.namespace, name)
     if observed is not None and secret_version(observed.metadata) == mounted.subject:
         return mounted.subject
     secret = await world.secret(key.namespace, name)
     if secret is None:
-        raise InvalidCertificate("does not exist: create it")
+        remedy = f"create it, or recreate it from the copy in Secret {copy}" if mounted.fingerprint else "create it"
+        raise InvalidCertificate(f"does not exist: {remedy}")
     if (ca := find_company_ca(secret, world.now, part)) is not None:
-        return _issue_state(ca, subject, mounted, world.now)
+        return issue_state(ca, subject, mounted, world.now)
     validate_certificate(secret, world.now, part)
     return secret_version(secret.metadata)
 
 
-def _issue_state(ca: CompanyCA, subject: Subject, mounted: ObservedCertificate, now: float) -> str:
-    """The state also changes with each renewal, which restarts the nodes that cannot reload certificates."""
+def issue_state(ca: CompanyCA, subject: Subject, mounted: ObservedCertificate, now: float) -> str:
+    """Return the state of an issued certificate. A renewal changes it, which restarts nodes that cannot reload it."""
     inputs = f"{ca.digest}/{subject.digest}/"
     is_due = now >= renewal_time(mounted.not_before, mounted.not_after) and mounted.not_after < ca.not_after
     return mounted.subject if mounted.subject.startswith(inputs) and not is_due else inputs + mounted.fingerprint[:16]
@@ -54,6 +57,11 @@ def find_company_ca(secret: Secret, now: float, part: str) -> CompanyCA | None:
         return None
     if part != HTTP:
         raise InvalidCertificate("holds a CA, whose every certificate could join the cluster: use it as httpSecret")
+    return read_usable_ca(secret, now)
+
+
+def read_usable_ca(secret: Secret, now: float) -> CompanyCA:
+    """Return the CA in a Secret. Raises InvalidCertificate if nodes or clients would reject what it signs."""
     try:
         ca = read_company_ca(secret, now)
     except InvalidCertificate as error:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.control.verdict import failing
-from common.sdk import Condition, SpecFinding, format_names, timestamp
+from common.sdk import Condition, SpecFinding, format_names
 from common.snapshot.search import DISMISS_ANNOTATION
 from es_operator.api import v1
 from es_operator.api.enterprises_v1 import DEFAULT_IMAGE
@@ -25,7 +25,7 @@ from es_operator.rules.restriction_warnings import restrictive_node_settings
 from es_operator.rules.restrictions import writable_condition
 from es_operator.rules.storage import unexpandable_pvc
 from es_operator.rules.storage_classes import unavailable_storage_class
-from es_operator.rules.tls import handshake_failure
+from es_operator.rules.tls_conditions import certificate_problems
 from es_operator.rules.tls_mode import tls_change_error, tls_not_default_reason
 from es_operator.rules.upgrade import target_release
 from es_operator.rules.validation import NO_HOT_TIER, lacks_hot_tier
@@ -261,21 +261,6 @@ def encryption(observed: Observation) -> Condition:
         return Condition("Encrypted", "False", "VersionWithout", f"{plain}: {why}")
     fixed = "The cluster was created without TLS. To use TLS, restore a snapshot into a new cluster."
     return Condition("Encrypted", "False", "KeptAsMade", f"{plain}. {change_error or fixed}")
-
-
-def certificate_problems(observed: Observation) -> Condition | None:
-    """Report a failed handshake, or a certificate that is unusable or about to expire."""
-    if (failure := handshake_failure(observed)) is not None:
-        return Condition(
-            "CertificatesAsAsked", "False", failure.code, ". ".join((failure.message, *observed.tls.problems[:1]))
-        )
-    if observed.tls.problems:
-        message = f"Keeping the previous certificate: {observed.tls.problems[0]}"
-        return Condition("CertificatesAsAsked", "False", "CertificateUnusable", message)
-    if observed.tls.expires_soon(observed.now):
-        message = f"The first certificate to expire is valid until {timestamp(observed.tls.expires)}. Renew it."
-        return Condition("CertificatesAsAsked", "False", "CertificateExpires", message)
-    return None
 
 
 def user_problems(observed: Observation) -> Condition | None:

@@ -12,12 +12,12 @@ from common.certificates import overlap, rules
 from common.certificates.calls import CompleteRotation, DropAuthority
 from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
 from common.certificates.observation import RotationContext
-from common.certificates.report import with_deadlines
-from common.sdk import Plan, Reason, Refused, Step, format_names, wait
+from common.certificates.report import with_client_deadline, with_deadlines
+from common.sdk import Plan, Reason, Refused, Step, format_names, timestamp, wait
 from es_operator.objects.tls import desired_certificates, publication
 from es_operator.observation.calls import CopyCertificate
 from es_operator.observation.cluster import Observation
-from es_operator.observation.tls import HTTP, TRANSPORT
+from es_operator.observation.tls import CA_LOADED_ANNOTATION, HTTP, TRANSPORT, PublishCertificate
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.validation import check_name_lengths, check_name_syntax, check_unique_node_sets
 from es_operator.rules.validation_security import SECURITY_CHECKS
@@ -48,7 +48,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     steps = rules.certificate_steps(needed, tls, _rotation_state(observed))
     if observed.taking_over and not can_remove_previous_ca(observed):  # the nodes still need the source's CA
         steps = tuple(step for step in steps if not isinstance(step.action, CompleteRotation | DropAuthority))
-    return (*steps, *_copy_steps(observed))
+    return (*steps, *_copy_steps(observed), *_public_secret_steps(observed))
 
 
 def publication_steps(observed: Observation) -> tuple[Step, ...]:
@@ -103,7 +103,22 @@ def with_certificate_status(observed: Observation, plan: Plan) -> Plan:
     if not observed.tls.leaves:
         return plan
     needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
-    return with_deadlines(plan, needed, observed.tls, observed.meta.annotations, observed.now)
+    plan = with_deadlines(plan, needed, observed.tls, observed.meta.annotations, observed.now)
+    deadline = observed.tls.client_deadline
+    return with_client_deadline(plan, deadline, _renewed_ca_reason(observed)) if deadline else plan
+
+
+def _renewed_ca_reason(observed: Observation) -> Reason:
+    date = timestamp(observed.tls.client_deadline)
+    remedy = (
+        f"Replace each copy or fingerprint of it with ca.crt of ConfigMap {publication(observed.layout).config_map}, "
+        f"and restart the clients that loaded the original. Then set the annotation {CA_LOADED_ANNOTATION}=true"
+    )
+    if observed.now >= observed.tls.client_deadline:
+        return Reason("ClientsCutOff", f"The original certificate of ECK's CA was in use until {date}. {remedy}")
+    return Reason(
+        "AuthorityRenewed", f"ECK's CA was renewed, and its original certificate works until {date}. {remedy}"
+    )
 
 
 def await_handshake(observed: Observation) -> Plan | None:
@@ -116,7 +131,8 @@ def handshake_failure(observed: Observation) -> Reason | None:
     """Report the nodes with which the TLS handshake fails. They would otherwise appear to be down."""
     if not observed.tls.handshake_errors:
         return None
-    secret = observed.tls.config.http or observed.layout.secrets.http
+    provided = "" if observed.tls.issuer else observed.tls.config.http
+    secret = provided or observed.layout.secrets.http
     return Reason(
         HANDSHAKE_FAILED,
         f"{describe_handshake_errors(observed.tls.handshake_errors)}. The certificate is in Secret {secret}, and a "
@@ -125,13 +141,20 @@ def handshake_failure(observed: Observation) -> Reason | None:
 
 
 def _copy_steps(observed: Observation) -> tuple[Step, ...]:
-    sources = {HTTP: (observed.tls.config.http, observed.layout.secrets.http),
-               TRANSPORT: (observed.tls.config.transport, observed.layout.secrets.transport)}  # fmt: skip
+    sources = {
+        HTTP: (observed.tls.issuer or observed.tls.config.http, observed.layout.secrets.http),
+        TRANSPORT: (observed.tls.config.transport, observed.layout.secrets.transport),
+    }
     return tuple(
         Step(CopyCertificate(part, *sources[part], state), f"Updating the certificate from Secret {sources[part][0]}")
         for part, state in observed.tls.user_secrets.items()
         if part not in observed.tls.leaves or observed.tls.leaves[part].subject != state
     )
+
+
+def _public_secret_steps(observed: Observation) -> tuple[Step, ...]:
+    name = observed.tls.outdated_public_secret
+    return (Step(PublishCertificate(name), f"Publishing the HTTP certificate in Secret {name}"),) if name else ()
 
 
 def _rotation_state(observed: Observation) -> RotationContext:

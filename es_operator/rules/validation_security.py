@@ -55,6 +55,9 @@ def check_tls_spec(observed: Observation) -> None:
         raise Refused("InvalidSpec", "spec.tls: mode Secrets requires httpSecret or transportSecret")
     if tls.mode != "Secrets" and (tls.http_secret or tls.transport_secret):
         raise Refused("InvalidSpec", "spec.tls: httpSecret and transportSecret require mode Secrets")
+    if tls.issuer_secret and not tls.http_secret:
+        message = "spec.tls.issuerSecret renews the certificate in httpSecret. Remove it, or name the CA in httpSecret."
+        raise Refused("InvalidSpec", message)
     if tls.plain_http and (tls.mode == "Off" or tls.http_secret):
         raise Refused("InvalidSpec", "spec.tls.plainHTTP conflicts with mode Disabled and with httpSecret. Remove one.")
     if tls.plain_http and observed.hub.distribution == "opensearch":
@@ -71,12 +74,12 @@ def check_tls_spec(observed: Observation) -> None:
 def check_certificates(observed: Observation) -> None:
     """Reject Secrets that the operator does not own and, for a new cluster, missing or unusable ones.
 
-    A running cluster keeps its current certificate, and a condition reports the problem with the new one.
+    Any other cluster runs on the operator's copies, even if its StatefulSets were deleted, and a condition says so.
     """
     if observed.tls.taken:
         message = f"Secret {observed.tls.taken[0]} exists but is not managed by the operator. Delete or rename it."
         raise Refused("SecretTaken", message)
-    if observed.tls.problems and not observed.workloads:
+    if observed.tls.problems and not observed.workloads and not observed.tls.has_copies:
         raise Refused("CertificateUnusable", f"spec.tls: {observed.tls.problems[0]}")
 
 

@@ -9,6 +9,7 @@ from es_operator.observation import calls
 from es_operator.observation.auth import LoadUsers
 from es_operator.observation.config import SyncItems
 from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes
+from es_operator.observation.tls import PublishCertificate
 from es_operator.observation.users import InvalidateCredentials
 
 DisruptiveCall = (
@@ -33,7 +34,7 @@ InertCall = (
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
     | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding
     | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.Trust
-    | tls.PublishAuthority
+    | tls.PublishAuthority | PublishCertificate
 )  # fmt: skip
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

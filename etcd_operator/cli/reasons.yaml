@@ -95,7 +95,7 @@
       with `etcdctl member remove`.
     OperatorDenied: etcd does not accept the operator as root. | Put root's current password in the Secret that
       `spec.auth.rootPasswordSecret` names, and set `passwordLogin`. See [Authentication](../etcd/authentication.md).
-    PasswordMissing: A password Secret lacks the key that `spec.auth` refers to. | Add the key.
+    PasswordMissing: A password Secret was deleted, or lacks the key that `spec.auth` refers to. | Add it.
     InvalidPermission: A role or EtcdUser has a permission without a valid key range. | Set `key`, and a `rangeEnd` that
       sorts after it.
     SafetySnapshotBlocked: A restore waits because the current data cannot be saved first. | Fix the cause in the

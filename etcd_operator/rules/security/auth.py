@@ -54,12 +54,22 @@ def validate_auth(observed: Observation) -> None:
             raise Refused("InvalidSpec", f"spec.auth.users {user.name}: role {unknown[0]} is not in spec.auth.roles")
     _validate_allowed_namespaces(auth)
     generated = None if auth.root_password_secret else root_secret_name(observed.key.name)
-    if missing := [name for name in observed.auth.missing if name != generated]:
+    if missing := [name for name in observed.auth.missing if name not in (generated, *_deleted_passwords(observed))]:
         raise Refused("SecretMissing", f"spec.auth refers to Secret {missing[0]}, which does not exist; create it")
     needs_password = isinstance(observed.credentials, PasswordCredentials)
     locks_out = observed.auth.managed.enabled and (needs_password or not observed.tls.config.client_authentication)
     if (observed.stateful_set is None or locks_out) and (message := auth_blocker(observed)):
         raise Refused("AuthNotPossible", f"spec.auth: {message}")
+
+
+def _deleted_passwords(observed: Observation) -> list[str]:
+    """Return the missing Secrets of users that have a password in etcd. No member needs them to run."""
+    auth = observed.spec.auth
+    if auth is None or observed.is_new:
+        return []
+    sources = {ROOT: auth.root_password_secret, **{user.name: user.password_secret for user in auth.users}}
+    applied = (source.name for user, source in sources.items() if source and user in observed.auth.managed.passwords)
+    return [name for name in applied if name in observed.auth.missing]
 
 
 def _validate_allowed_namespaces(auth: Auth) -> None:
@@ -120,6 +130,9 @@ def sync_auth(observed: Observation) -> Plan | None:
 
 def declaration_problem(observed: Observation) -> Reason | None:
     """Return why the users and roles in `spec.auth` cannot be applied."""
+    if deleted := _deleted_passwords(observed):
+        message = f"spec.auth: Secret {deleted[0]} does not exist; recreate it. Until then, no user or role is changed"
+        return Reason("PasswordMissing", message)
     if observed.auth.unusable:
         return Reason("PasswordMissing", f"spec.auth: {observed.auth.unusable[0]}; add it")
     if observed.spec.auth is not None and (message := _role_problem(observed.spec.auth)):

@@ -124,6 +124,16 @@ def test_inconsistent_auth_spec_is_rejected(auth: dict[str, Any], message: str) 
         validate_auth(with_auth(auth))
 
 
+@pytest.mark.parametrize(
+    "auth", [{"rootPasswordSecret": {"name": "s"}}, {"users": [{"name": "app", "passwordSecret": {"name": "s"}}]}]
+)
+def test_deleted_password_does_not_stop_remediation(auth: dict[str, Any]) -> None:
+    managed = ManagedAuth(passwords={"root": "1", "app": "1"})
+    observed = with_auth(auth, AuthObservation(live=LiveAuth(), managed=managed, missing=("s",)), lost="b")
+    assert next_actions(observed)[-1] == "RemoveMember db-1"
+    assert "PasswordMissing" in [condition.reason for condition in analyze(with_auth(auth, observed.auth)).conditions]
+
+
 def test_missing_secret_is_reported_unless_the_operator_generates_it() -> None:
     validate_auth(with_auth({}, AuthObservation(missing=("db-root",))))
     with pytest.raises(Refused, match=r"spec\.auth refers to Secret s,"):

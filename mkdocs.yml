@@ -106,6 +106,7 @@ nav:
           - Use other repositories: elasticsearch/repositories.md
       - Migrate:
           - Take over a running cluster: elasticsearch/takeover.md
+          - Certificates after a takeover: elasticsearch/takeover-certificates.md
           - Use the legacy API: elasticsearch/legacy-api.md
       - Failure modes: elasticsearch/failure-modes.md
   - Prometheus:

@@ -68,6 +68,12 @@ DROP_FORMER_AUTHORITY = setting(
     ValueType.TEXT,
     "The value of `rotate-authority`, or a new one after the rotation, removes the previous CA.",
 )
+RENEWED_CA_LOADED = setting(
+    "renewed-ca-loaded",
+    ["ElasticsearchCluster"],
+    BOOLEAN,
+    "Confirms that every client has the renewed certificate of ECK's CA.",
+)
 ROTATE_CREDENTIALS = setting(
     "rotate-credentials",
     [On.USERS],

@@ -15,8 +15,6 @@ HTTP, TRANSPORT, LEGACY = "http", "transport", "known"
 """The purposes of certificates: clients, other nodes, and the companions of a legacy cluster."""
 PUBLIC_TRUST_PREFIX = "public-"
 """Marks the `trust` of a certificate whose CAs come from the system's trust store."""
-CA_LOADED_ANNOTATION = "triad.dev/renewed-ca-loaded"
-"""On the resource, "true" confirms that no client depends on the original certificate of ECK's CA."""
 
 
 class PublishCertificate(Call, frozen=True):

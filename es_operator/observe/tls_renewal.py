@@ -23,11 +23,12 @@ from common.certificates.parse import (
 from common.certificates.secret_keys import CA_BUNDLE, CA_KEY, CERTIFICATE, KEY, STANDARD_KEYS
 from common.certificates.spec import MAX_COMMON_NAME_LENGTH, Subject
 from common.certificates.verify import untrusted_issuer
+from common.keys import user_keys
 from common.sdk import CustomResource, ObservedCertificate, Secret, World
 from es_operator.objects.tls import certificate_keys
 from es_operator.observation.layout import Layout
 from es_operator.observation.takeover import ECK_CLUSTER_LABEL, ECK_OWNER_LABELS
-from es_operator.observation.tls import CA_LOADED_ANNOTATION, HTTP, TlsObservation
+from es_operator.observation.tls import HTTP, TlsObservation
 from es_operator.observe.tls_sources import issue_state, read_usable_ca
 
 ECK_CA_SUFFIX = "-es-http-ca-internal"
@@ -76,7 +77,7 @@ async def read_renewal(resource: CustomResource, layout: Layout, world: World) -
     ca = read_issuer(issuer, chain, world.now)
     if CA_KEY in issuer.data:  # how long a user's CA lasts is their decision
         return Renewal(ca, subject)
-    is_loaded = resource.metadata.annotations.get(CA_LOADED_ANNOTATION) == "true"
+    is_loaded = resource.metadata.annotations.get(user_keys.RENEWED_CA_LOADED) == "true"
     deadline = 0.0 if is_loaded else ca.not_after - REMOVAL_LEAD_SECONDS
     if world.now >= deadline:
         ca = replace(ca, intermediates=b"", digest=f"{ca.digest}-extended")

@@ -13,11 +13,12 @@ from common.certificates.calls import CompleteRotation, DropAuthority
 from common.certificates.handshake_error import HANDSHAKE_FAILED, describe_handshake_errors
 from common.certificates.observation import RotationContext
 from common.certificates.report import with_client_deadline, with_deadlines
+from common.keys import user_keys
 from common.sdk import Plan, Reason, Refused, Step, format_names, timestamp, wait
 from es_operator.objects.tls import desired_certificates, publication
 from es_operator.observation.calls import CopyCertificate
 from es_operator.observation.cluster import Observation
-from es_operator.observation.tls import CA_LOADED_ANNOTATION, HTTP, TRANSPORT, PublishCertificate
+from es_operator.observation.tls import HTTP, TRANSPORT, PublishCertificate
 from es_operator.rules.maintenance import is_rolling
 from es_operator.rules.validation import check_name_lengths, check_name_syntax, check_unique_node_sets
 from es_operator.rules.validation_security import SECURITY_CHECKS
@@ -112,7 +113,7 @@ def _renewed_ca_reason(observed: Observation) -> Reason:
     date = timestamp(observed.tls.client_deadline)
     remedy = (
         f"Replace each copy or fingerprint of it with ca.crt of ConfigMap {publication(observed.layout).config_map}, "
-        f"and restart the clients that loaded the original. Then set the annotation {CA_LOADED_ANNOTATION}=true"
+        f"and restart the clients. Then set the annotation {user_keys.RENEWED_CA_LOADED}=true"
     )
     if observed.now >= observed.tls.client_deadline:
         return Reason("ClientsCutOff", f"The original certificate of ECK's CA was in use until {date}. {remedy}")

@@ -31,7 +31,7 @@ def manual_renewal_advice(ca_secret: str, *, provides_transport: bool) -> str:
     """Say what to do about an HTTP certificate whose CA's key is not available."""
     mode = "" if provides_transport else " and set spec.tls.mode to Own"
     return (
-        f"Before then, replace it. Or make the clients also trust ca.crt of Secret {ca_secret}, list their host names "
+        f"Before then, replace it. Or make the clients also trust tls.crt of Secret {ca_secret}, list their host names "
         f"in spec.tls.names, and then remove spec.tls.httpSecret{mode}."
     )
 

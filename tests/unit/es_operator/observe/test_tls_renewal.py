@@ -42,8 +42,9 @@ def spec(**tls):
 
 
 @pytest.fixture
-async def search():
+async def search(monkeypatch):
     async with stage(spec(issuerSecret=ISSUER)) as play:
+        monkeypatch.setattr("es_operator.act.cluster.observe", lambda *_: play.see())  # the stage has no nodes to ask
         yield play
 
 
@@ -183,8 +184,8 @@ async def test_remedy_for_a_certificate_without_a_key_works(search):
     await take_over(search)
     condition = certificate_problems(await search.see())
     assert condition.reason == "NotRenewed"
-    assert "ca.crt of Secret c-es-ca" in condition.message
-    bundle = root.certificate + (await search.secret("c-es-ca")).data["ca.crt"]
+    assert "tls.crt of Secret c-es-ca" in condition.message
+    bundle = root.certificate + (await search.secret("c-es-ca")).data["tls.crt"]
     search.edit({**spec(), "tls": {"mode": "Own", "names": list(NAMES)}})
     assert await settle(search) == ["Certify http"]
     assert handshake(await mounted(search), bundle, NAMES[1])
@@ -223,7 +224,7 @@ async def test_uninstalled_cluster_is_recreated_from_the_copies(search):
 
     search.runs = False
     plan = analyze(await search.see())
-    applied = [step.action.manifest for step in plan.steps if isinstance(step.action, Apply)]
+    applied = [step.action.object for step in plan.steps if isinstance(step.action, Apply)]
     assert {"StatefulSet", "Service", "Deployment"} <= {found["kind"] for found in applied}
     specs = str([found.get("spec") for found in applied])
     assert PROVIDED not in specs

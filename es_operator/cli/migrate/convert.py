@@ -102,7 +102,7 @@ def _spec(context: Context, sets: list[SourceNodes], name: str, auth: Object) ->
         "allowMmap": all(mmap),
         "plugins": list(dict.fromkeys(plugin for nodes in sets for plugin in nodes.plugins)),
         "secureSettings": list(dict.fromkeys(secret for nodes in sets for secret in nodes.secure_settings)),
-        **security(context, sets, services, auth),
+        **security(context, name, sets, services, auth),
         "podDisruptionBudget": disruption_budget(context, sets),
         "nodeSets": node_sets,
         "extraServices": services,

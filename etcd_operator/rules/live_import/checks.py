@@ -219,7 +219,14 @@ def removal_blocker(observed: Observation, member: Member) -> str:
     return ""
 
 
+def unready_voters(observed: Observation) -> list[str]:
+    """Return the pods of the new voters to which no Service sends clients, as when a sidecar crashes."""
+    ready = {pod.name for pod in observed.pods if pod.ready}
+    return [member.pod for member in observed.own_voters if member.pod not in ready]
+
+
 def is_complete(observed: Observation) -> bool:
-    """Whether every member that the spec asks for votes and responds."""
-    healthy = {m.ordinal for m in observed.own_voters if m.alive}
+    """Whether every member that the spec asks for votes and serves clients."""
+    unready = unready_voters(observed)
+    healthy = {m.ordinal for m in observed.own_voters if m.alive and m.pod not in unready}
     return healthy.issuperset(range(observed.spec.size))

@@ -25,7 +25,13 @@ from etcd_operator.objects.names import image_for_version
 from etcd_operator.observation.calls import RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import ImportState
-from etcd_operator.rules.live_import.checks import health_problem, is_complete, outvotes_source, removal_blocker
+from etcd_operator.rules.live_import.checks import (
+    health_problem,
+    is_complete,
+    outvotes_source,
+    removal_blocker,
+    unready_voters,
+)
 from etcd_operator.rules.live_import.join import (
     hand_over,
     join_members,
@@ -84,7 +90,7 @@ def _next_stage(observed: Observation, state: ImportState, requested: ImportFrom
         return enter(
             "CuttingOver", "Pausing the removals: no new member responds", stage="Promoting", revision=revision
         )
-    if state.stage == "Joining" and requested.cutover and (outvotes_source(observed) or _is_ready(observed, state)):
+    if state.stage == "Joining" and requested.cutover and _may_cut_over(observed, state):
         return enter("CuttingOver", "Beginning the cutover, which cannot be called off", stage="Promoting")
     if state.stage == "Promoting" and is_complete(observed) and not observed.alarms:
         message = f"All new members vote; removing {join_names(m.label for m in left)}"
@@ -92,9 +98,20 @@ def _next_stage(observed: Observation, state: ImportState, requested: ImportFrom
     return None
 
 
+def _may_cut_over(observed: Observation, state: ImportState) -> bool:
+    if not outvotes_source(observed):
+        return _is_ready(observed, state)
+    # Without a revision, the import was resumed from the member list, which shows that the cutover had begun.
+    return not state.revision or _is_sound(observed)
+
+
+def _is_sound(observed: Observation) -> bool:
+    responding = all(m.alive for m in observed.members)
+    return responding and not unready_voters(observed) and not health_problem(observed)
+
+
 def _is_ready(observed: Observation, state: ImportState) -> bool:
-    healthy = all(m.alive for m in observed.members) and not health_problem(observed)
-    return healthy and bool(observed.own_members) and join_members(observed, state) is None
+    return _is_sound(observed) and bool(observed.own_members) and join_members(observed, state) is None
 
 
 def _next_step(observed: Observation, state: ImportState) -> Plan:
@@ -143,6 +160,8 @@ def _await_members(observed: Observation) -> Plan:
     if observed.alarms:
         return blocked(health_problem(observed))
     down = join_names(m.label for m in observed.members if not m.alive)
+    if not down and (unready := unready_voters(observed)):
+        return wait("Importing", f"Waiting for {join_names(unready)} to become ready{observed.pod_problems}")
     return wait("Importing", f"Waiting for {down or 'the members'} to respond{observed.pod_problems}")
 
 

@@ -242,3 +242,23 @@ def test_completed_or_late_import_leaves_the_cluster_to_the_usual_rules():
     assert analyze(done).annotations["triad.dev/etcd-import"] == 'default/db {"stage":"Completed"}'
     assert "triad.dev/etcd-import" not in analyze(late).annotations
     assert "only to a new cluster" in next(c.message for c in analyze(late).conditions if c.type == "FieldsNotActedOn")
+
+
+@pytest.mark.parametrize("source", ["xyz", "xy"], ids=["whole", "a preStop hook removed a member"])
+@pytest.mark.parametrize("fault", ["voter down", "learner down", "alarm", "not ready"])
+def test_cutover_does_not_begin_with_a_fault(source, fault):
+    down = {"voter down": "b", "learner down": "c"}.get(fault, "")
+    observed = importing("abc", source, learner="c", down=down, request=CUTOVER)
+    observed = replace(observed, import_state=replace(observed.import_state, revision=50))
+    if fault == "alarm":
+        observed = replace(observed, alarms=(Alarm(0x100, NOSPACE),))
+    if fault == "not ready":
+        observed = replace(observed, pods=tuple(replace(pod, ready=False) for pod in observed.pods))
+    assert recorded(observed).importing.stage == "Joining"
+
+
+def test_source_stays_while_the_client_service_has_no_ready_pod():
+    observed = removing(leader="a")
+    observed = replace(observed, pods=tuple(replace(pod, ready=False) for pod in observed.pods))
+    assert next_actions(observed) == []
+    assert "to become ready" in status(observed)["message"]

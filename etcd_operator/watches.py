@@ -15,9 +15,7 @@ from common.snapshot.observe import pending_resource_keys
 from etcd_operator.api import coreos_v1beta2_backup, v1_snapshot
 from etcd_operator.api.hub import spec_of
 from etcd_operator.objects.restore import RESTORE_NAME_LABEL
-from etcd_operator.objects.secrets import pod_template_secrets, snapshot_secrets
-from etcd_operator.observation.auth import desired_auth
-from etcd_operator.observation.tls import desired_tls_config
+from etcd_operator.objects.secrets import pod_template_secrets, read_secrets
 from etcd_operator.observe.cluster import POD_MONITOR_CRD
 from etcd_operator.observe.requests import legacy_backups
 from etcd_operator.observe.resources import CLUSTER_KINDS, cluster_keys
@@ -79,13 +77,7 @@ def secret_references(key: Key, resource: CustomResource) -> SecretReferences:
     spec = spec_of(resource)
     if spec is None:
         return SecretReferences()
-    passwords = desired_auth(key.name, spec.auth).users.values() if spec.auth is not None else ()
-    read = {
-        *desired_tls_config(key.name, spec.tls).secrets,
-        *filter(None, [spec.tls.issuer_secret]),
-        *(u.password.name for u in passwords if u.password is not None),
-        *snapshot_secrets(spec),
-    }
+    read = read_secrets(key.name, spec)
     all_names = {*read, *pod_template_secrets(spec.pod_template)}
     return SecretReferences(frozenset(read), frozenset(all_names))
 

@@ -42,6 +42,8 @@ class ReleaseRecord(Struct, frozen=True):
 
     name: str
     objects: tuple[ReleaseObject, ...] = ()
+    hooks: tuple[str, ...] = ()
+    """The names of its hooks, which are not among the objects."""
 
     def find(self, kind: str, name: str) -> ReleaseObject | None:
         """Return the object with this kind and name."""
@@ -52,9 +54,14 @@ class ReleaseRecord(Struct, frozen=True):
         return tuple(o for o in self.objects if not subchart or f"{o.subchart}.".startswith(f"{subchart}."))
 
 
+class _Hook(Struct):
+    name: str = ""
+
+
 class _Stored(Struct):
     name: str
     manifest: str = ""
+    hooks: tuple[_Hook, ...] = ()
 
 
 def record_selector(release: str) -> str:
@@ -80,7 +87,7 @@ def decode_record(data: Mapping[str, bytes]) -> ReleaseRecord:
     try:
         content = decompress(base64.b64decode(data.get(RECORD_KEY, b"")), MAX_RECORD_BYTES)
         stored = msgspec.json.decode(content, type=_Stored)
-        return ReleaseRecord(stored.name, tuple(_objects(stored.manifest)))
+        return ReleaseRecord(stored.name, tuple(_objects(stored.manifest)), tuple(hook.name for hook in stored.hooks))
     except (ValueError, RecursionError, zlib.error, msgspec.DecodeError, InputError):
         raise UnreadableRecord("The record of the Helm release is damaged or too large") from None
 

@@ -62,6 +62,10 @@ class Lookup:
         key = resource, namespace, name
         return await self._cached(key, lambda: self._client.get_as(*key, type_))
 
+    async def derived(self, resource: Resource, namespace: str, key: str, read: Callable[[], Awaitable[X]]) -> X:
+        """Return the result of several live reads, cached under `key`. Raises LookupForbidden."""
+        return await self._cached((resource, namespace, key), read)
+
     async def live(self, resource: Resource, namespace: str, name: str, type_: type[X]) -> X | None:
         """Return the object without the cache, for a short operation that changes it. Raises Forbidden."""
         return await self._client.get_as(resource, namespace, name, type_)

@@ -35,6 +35,11 @@ class ImportFrom(Struct, rename="camel", frozen=True, kw_only=True):
         doc("Location of the snapshot that precedes any change. Defaults to that of the first schedule."),
     ] = None
     skip_snapshot: Annotated[bool, doc("Import without taking a snapshot first.")] = False
+    ignore: Annotated[
+        list[Annotated[str, Meta(max_length=300)]],
+        doc("Names of the entries in status.import.differences that you accept, such as ETCD_MAX_TXN_OPS."),
+        Meta(max_length=256),
+    ] = []
     cutover: Annotated[
         bool, doc("Move the leadership to the new members and remove the source's members. This cannot be undone.")
     ] = False
@@ -63,4 +68,8 @@ class ImportStatus(Struct, rename="camel", frozen=True, kw_only=True):
     ] = ""
     message: StatusMessage = ""
     source_members: Annotated[list[str], doc("Names of the source's members that are still in the cluster.")] = []
+    differences: Annotated[
+        list[str],
+        doc("What the new members lack of the source, or what endangers them, each with a name and a remedy."),
+    ] = []
     snapshot_key: Annotated[str, doc("Object key of the snapshot that was taken before the first change.")] = ""

@@ -5,6 +5,7 @@
     QuorumLost: So many members have lost their data that the rest cannot form a quorum. | Restore a snapshot, or allow
       a rebuild from a survivor. See [Failure modes](../etcd/failure-modes.md).
     DataLost: The data of all members is gone. | [Restore a snapshot](../etcd/restore.md).
+    SourceMatched: Set to `False` while the new members of a live import are not known to have all the source's settings.
     Superseded: Set to `True` when a [standby](../etcd/standby.md) of the cluster was promoted.
     PrimaryNotified: Set to `False` until a promoted standby has recorded the promotion in its former primary's backup.
 - title: etcd rejected specs
@@ -71,6 +72,14 @@
       members if storage is ephemeral. For a PVC that is being deleted, see `PVCTerminating`.
     ImportBlocked: The source of a live import is unhealthy, unreachable or does not fit the spec. The operator keeps
       checking. | See the message and [Import a running cluster](../etcd/import.md).
+    SourceDiffers: The source of a live import has a setting that the new members lack, or that endangers them. | See
+      `status.import.differences`, and [resolve or ignore each entry](../etcd/import.md#differences-from-the-source).
+    SourceNotChecked: The pods of an import's source were not found or could not be read. | Compare their settings with
+      the spec, and add `pods` to `spec.importFrom.ignore`.
+    SourceStillInstalled: The import has completed, but a Helm release can start the source again. |
+      [Remove the chart](../etcd/import-bitnami.md#3-move-the-clients-and-remove-the-chart).
+    SourceStillServes: The import has completed, but a Service leads to ready pods of the source. Its clients may be
+      using a second etcd. | Stop those pods, and move the clients.
     ImportSnapshotFailed: The snapshot of the source failed, so nothing was changed. | Fix the cause in the message, and
       delete the Job to retry at once.
     ImportAborted: The live import was called off. | Delete the resource, or unset `spec.importFrom.abort` to retry.

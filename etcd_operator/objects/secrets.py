@@ -10,8 +10,8 @@ from common.workload.pod_template import as_mapping, as_mappings
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import Manifest, object_labels
-from etcd_operator.observation.auth import password_history_name, root_secret_name
-from etcd_operator.observation.tls import ca_secret_name
+from etcd_operator.observation.auth import desired_auth, password_history_name, root_secret_name
+from etcd_operator.observation.tls import ca_secret_name, desired_tls_config
 
 
 def pod_template_secrets(pod_template: JsonMapping) -> list[str]:
@@ -22,6 +22,17 @@ def pod_template_secrets(pod_template: JsonMapping) -> list[str]:
 def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
     """Return the names of the Secrets that snapshot destinations reference."""
     return list(dict.fromkeys(name for s in spec.snapshots for name in s.destination.secret_names))
+
+
+def read_secrets(cluster: str, spec: EtcdClusterSpec) -> set[str]:
+    """Return the names of the Secrets whose content the operator reads."""
+    passwords = desired_auth(cluster, spec.auth).users.values() if spec.auth is not None else ()
+    return {
+        *desired_tls_config(cluster, spec.tls).secrets,
+        *filter(None, [spec.tls.issuer_secret]),
+        *(u.password.name for u in passwords if u.password is not None),
+        *snapshot_secrets(spec),
+    }
 
 
 def _secret_names(spec: JsonMapping) -> Iterator[str]:

@@ -19,6 +19,7 @@ from etcd_operator.api.versions import MOVE_LEADER_SINCE, MinorVersion, Version,
 from etcd_operator.observation.auth import NO_AUTH, AuthObservation
 from etcd_operator.observation.backup import BackupObservation
 from etcd_operator.observation.history import DataHistory
+from etcd_operator.observation.import_workload import SourceWorkload
 from etcd_operator.observation.live_import import ImportState, SourceObservation
 from etcd_operator.observation.members import (
     Alarm,
@@ -101,6 +102,7 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     streams: ObservedStreams = ObservedStreams()
     import_state: ImportState | None = None
     """None unless the cluster began with a live import. While that is active, `members` has the source's too."""
+    source_workload: SourceWorkload = SourceWorkload()
     source: SourceObservation = SourceObservation()
     backup_search: BackupSearch = BackupSearch()
     operations: Operations = Operations()

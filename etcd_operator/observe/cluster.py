@@ -58,6 +58,7 @@ from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT, copy_pod, observe_backup_search
 from etcd_operator.observe.client_certificates import with_certificate_checks
+from etcd_operator.observe.import_workload import observe_source_workload
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source, with_status
 from etcd_operator.observe.requests import legacy_backup_operations, snapshot_requests
@@ -244,6 +245,7 @@ async def _build_observation(
     to_members = partial(_observe_members, observed, ages=ages, stranded=gone)
     observed = replace(observed, members=to_members(report))
     observed = await with_source(observed, report, running, to_members, world, lookup)
+    observed = replace(observed, source_workload=await observe_source_workload(observed, world, lookup))
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
     accounts = await observe_accounts(USER_POLICY, resource, world)
     observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login, accounts))

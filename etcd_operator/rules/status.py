@@ -27,6 +27,8 @@ from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
 from etcd_operator.observation.volume_move import can_move, unmoved_volume
 from etcd_operator.rules.backup.snapshots import volume_sharers
+from etcd_operator.rules.live_import.differences import source_condition
+from etcd_operator.rules.live_import.leftovers import leftover_risks
 from etcd_operator.rules.live_import.status import ignored_import_fields, import_status
 from etcd_operator.rules.restore.report import recovery_status
 from etcd_operator.rules.security.auth import auth_blocker
@@ -83,7 +85,7 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
     )
     drills = drill_condition(observed.restores.drills, observed.spec.snapshots)
     room = growth_condition(volume_usages(observed), "spec.storage.maxSize")
-    optional = tuple(c for c in (snapshots, drills, room) if c is not None)
+    optional = tuple(c for c in (snapshots, drills, room, source_condition(observed)) if c is not None)
     return (
         _available(observed, plan),
         _progressing(plan),
@@ -184,6 +186,7 @@ def _risks(observed: Observation, plan: Plan) -> list[tuple[str, str]]:
     risks = []
     if (terminating := terminating_pvcs_condition(_endangered_pvcs(observed))) is not None:
         risks.append((terminating.reason, terminating.message))
+    risks += leftover_risks(observed)
     risks += account_risks(observed, plan)
     risks += plaintext_risks(observed)
     risks += ownership_risks(observed)

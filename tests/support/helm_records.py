@@ -5,11 +5,11 @@ import gzip
 import json
 
 
-def record_data(release, *objects):
+def record_data(release, *objects, hooks=()):
     """Each object is the directory of its chart, its kind and its name."""
     manifest = "".join(
         f"---\n# Source: {chart}/templates/object.yaml\nkind: {kind}\nmetadata:\n  name: {name}\n"
         for chart, kind, name in objects
     )
-    stored = json.dumps({"name": release, "manifest": manifest})
+    stored = json.dumps({"name": release, "manifest": manifest, "hooks": [{"name": name} for name in hooks]})
     return {"release": base64.b64encode(gzip.compress(stored.encode()))}

@@ -32,6 +32,7 @@ from etcd_operator.rules.live_import.checks import (
     removal_blocker,
     unready_voters,
 )
+from etcd_operator.rules.live_import.differences import difference_blocker
 from etcd_operator.rules.live_import.join import (
     hand_over,
     join_members,
@@ -81,7 +82,10 @@ def _next_stage(observed: Observation, state: ImportState, requested: ImportFrom
     left = [m for m in observed.source_members if state.stage != "Removing" or m.url in state.sources]
     if not left:
         done = ImportState(
-            stage="Completed", snapshot_key=state.snapshot_key, success_threshold=state.success_threshold
+            stage="Completed",
+            snapshot_key=state.snapshot_key,
+            sources=state.sources,
+            success_threshold=state.success_threshold,
         )
         return save_import_state(observed, done, "CuttingOver", "No member of the source is left")
     if state.stage == "Removing" and not any(m.alive for m in observed.own_voters):
@@ -107,7 +111,7 @@ def _may_cut_over(observed: Observation, state: ImportState) -> bool:
 
 def _is_sound(observed: Observation) -> bool:
     responding = all(m.alive for m in observed.members)
-    return responding and not unready_voters(observed) and not health_problem(observed)
+    return responding and not (unready_voters(observed) or health_problem(observed) or difference_blocker(observed))
 
 
 def _is_ready(observed: Observation, state: ImportState) -> bool:
@@ -142,6 +146,8 @@ def _await_cutover(observed: Observation, state: ImportState) -> Plan:
         or hand_over(observed, observed.source_members, "Importing")
         or join_members(observed, state)
     )
+    if plan is None and (problem := difference_blocker(observed)):
+        return blocked(problem)
     if plan is not None or not _is_ready(observed, state):
         return plan or _await_members(observed)
     service = f"Service {observed.key.name}-client"

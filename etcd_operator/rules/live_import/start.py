@@ -14,6 +14,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import ImportState
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.live_import.checks import source_problem
+from etcd_operator.rules.live_import.differences import difference_blocker
 from etcd_operator.rules.state.attempts import current_attempt
 from etcd_operator.rules.state.record import next_record_with_release
 
@@ -31,7 +32,7 @@ def blocked(message: str) -> Plan:
 
 def start_import(observed: Observation, requested: ImportFrom) -> Plan:
     """Check the source, take a snapshot, and record that members may join."""
-    if problem := observed.source.problem or source_problem(observed):
+    if problem := observed.source.problem or source_problem(observed) or difference_blocker(observed):
         return blocked(problem)
     key = "" if requested.skip_snapshot else _snapshot_key(observed, requested)
     if isinstance(key, Plan):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.sdk import Plan, Reason
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import IMPORT_ANNOTATION, annotation_prefix, encode_import_state
+from etcd_operator.rules.live_import.differences import differences
 
 _PHASE_BY_STAGE = {"Promoting": "CuttingOver", "Removing": "CuttingOver"}
 _PHASE_BY_REASON = {
@@ -33,7 +34,10 @@ def import_status(observed: Observation, plan: Plan) -> dict[str, object]:
         ids = ", ".join(f"{member.id:x}" for member in observed.own_members)
         message += f". If you delete this resource now, run etcdctl member remove on the source for {ids}"
     sources = sorted(member.label for member in observed.source_members)
-    return {"import": {"phase": phase, "message": message, "sourceMembers": sources, **snapshot}}
+    progress = {"phase": phase, "message": message, "sourceMembers": sources, **snapshot}
+    if found := differences(observed):
+        progress["differences"] = [str(difference) for difference in found]
+    return {"import": progress}
 
 
 def import_annotations(observed: Observation) -> dict[str, str | None]:

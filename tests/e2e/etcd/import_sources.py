@@ -23,9 +23,13 @@ Manifest = dict[str, Any]
 READY_WITHIN = 300  # seconds
 CERTS = "/opt/bitnami/etcd/certs"
 JWT_SETTINGS = "jwt,priv-key={folder}/jwt-token.pem,sign-method=RS256,ttl=10m"
+IGNORED = ["command"]
+"""For `importFrom.ignore`: the script is in the command here, and in the image in a real release."""
 PASSWORD_KEY = "etcd-root-password"
+_PASSWORDS = "/opt/bitnami/etcd/secrets"
 _PORTS = {"client": 2379, "peer": 2380}
 _REJOIN = """
+[ -z "$ETCD_ROOT_PASSWORD_FILE" ] || export ETCDCTL_USER="root:$(/tools/busybox cat "$ETCD_ROOT_PASSWORD_FILE")"
 healthy=
 for url in $MEMBER_URLS; do
   case $url in *//$ETCD_NAME.*) continue;; esac
@@ -90,6 +94,8 @@ def bitnami_source(
     The caller enables authentication with `password`, as the image would at its first start.
     """
     labels = {"app.kubernetes.io/name": "etcd", "app.kubernetes.io/instance": name}
+    chart_labels = {**labels, "app.kubernetes.io/managed-by": "Helm", "helm.sh/chart": "etcd-12.0.20"}
+    labels["app.kubernetes.io/component"] = "etcd"
     scheme, domain = "https" if ca else "http", f"{name}-headless.{namespace}.svc.cluster.local"
     peers = "https" if auto_peer_tls else scheme
     service, pods = f"{name}.{namespace}.svc.cluster.local", [f"{name}-{i}" for i in range(size)]
@@ -97,9 +103,13 @@ def bitnami_source(
         Encoding.PEM, PrivateFormat.TraditionalOpenSSL, NoEncryption()
     )
     secrets = [secret(name, {PASSWORD_KEY: password.encode()}), secret(f"{name}-jwt-token", {"jwt-token.pem": key})]
+    generated = list(secrets)
     mounted = {"token": f"{name}-jwt-token"}
     env = {
         "ETCD_NAME": "$(MY_POD_NAME)",
+        "ETCD_ON_K8S": "yes",
+        "ETCD_DISASTER_RECOVERY": "no",
+        "ETCD_LOG_LEVEL": "info",
         "ETCD_DATA_DIR": "/bitnami/etcd/data",
         "ETCD_AUTH_TOKEN": JWT_SETTINGS.format(folder=f"{CERTS}/token"),
         "ETCD_ADVERTISE_CLIENT_URLS": f"{scheme}://$(MY_POD_NAME).{domain}:2379,{scheme}://{service}:2379",
@@ -112,7 +122,7 @@ def bitnami_source(
         "ENOUGH": str((size + 1) // 2),
         "ETCD_PEER_AUTO_TLS": str(auto_peer_tls).lower(),
         "PATH": "/usr/local/bin",
-        **({"ETCDCTL_USER": "root:$(ETCD_ROOT_PASSWORD)"} if password else {}),
+        **({"ETCD_ROOT_PASSWORD_FILE": f"{_PASSWORDS}/{PASSWORD_KEY}"} if password else {}),
     }
     if ca is not None:
         leaf = certificate(name, ca, names=(f"*.{domain}", service), usages=(SERVER, CLIENT))
@@ -132,12 +142,12 @@ def bitnami_source(
         "command": ["/tools/busybox", "sh", "-c", _REJOIN],
         "env": [
             {"name": "MY_POD_NAME", "valueFrom": {"fieldRef": {"fieldPath": "metadata.name"}}},
-            {"name": "ETCD_ROOT_PASSWORD", "valueFrom": {"secretKeyRef": {"name": name, "key": PASSWORD_KEY}}},
             *({"name": variable, "value": value} for variable, value in env.items()),
         ],
         "volumeMounts": [
             tools,
             {"name": "data", "mountPath": "/bitnami/etcd"},
+            {"name": "password", "mountPath": _PASSWORDS},
             *({"name": role, "mountPath": f"{CERTS}/{role}"} for role in mounted),
         ],
     }
@@ -148,13 +158,13 @@ def bitnami_source(
             {"name": "shell", "image": BUSYBOX, "command": ["cp", "/bin/busybox", "/tools"], "volumeMounts": [tools]}
         ],
         "containers": [container],
-        "volumes": [{"name": "tools", "emptyDir": {}}, *_secret_volumes(mounted)],
+        "volumes": [{"name": "tools", "emptyDir": {}}, *_secret_volumes({**mounted, "password": name})],
     }
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "256Mi"}}}
     stateful_set = {
         "apiVersion": "apps/v1",
         "kind": "StatefulSet",
-        "metadata": {"name": name, "labels": labels},
+        "metadata": {"name": name},
         "spec": {
             "replicas": size,
             "serviceName": f"{name}-headless",
@@ -165,6 +175,8 @@ def bitnami_source(
         },
     }
     services = [_service(name, labels), _service(f"{name}-headless", labels, headless=True)]
+    for manifest in (*generated, *services, stateful_set):
+        manifest["metadata"]["labels"] = chart_labels
     return Source(
         manifests=[*secrets, *services, stateful_set],
         service=name,
@@ -234,14 +246,14 @@ def coreos_source(name: str, namespace: str, version: str, *, ca: KeyPair | None
     )
 
 
-def same_tokens_as(release: str) -> Manifest:
+def tokens_from(secret_name: str) -> Manifest:
     """Return the podTemplate with which the new members use a Bitnami release's JWT key, as the manual shows it."""
     container = {
         "name": "etcd",
         "env": [{"name": "ETCD_AUTH_TOKEN", "value": JWT_SETTINGS.format(folder="/etc/jwt")}],
         "volumeMounts": [{"name": "jwt", "mountPath": "/etc/jwt", "readOnly": True}],
     }
-    return {"spec": {"containers": [container], "volumes": _secret_volumes({"jwt": f"{release}-jwt-token"})}}
+    return {"spec": {"containers": [container], "volumes": _secret_volumes({"jwt": secret_name})}}
 
 
 def secret(name: str, data: dict[str, bytes]) -> Manifest:

@@ -13,7 +13,7 @@ from deploy.install.waiting import TIMEOUT_FACTOR, State, eventually
 from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.api_server import ConfigMapWriter, api_server, identity
 from tests.e2e.etcd.conftest import CLIENT_PORT, V1, Etcd, LocalOperator
-from tests.e2e.etcd.import_sources import bitnami_source
+from tests.e2e.etcd.import_sources import IGNORED, bitnami_source
 from tests.e2e.etcd.test_restore import PLAIN, STORAGE, VERSION, ask, keys_of, schedules
 from tests.e2e.installed import Installed
 
@@ -72,7 +72,7 @@ def test_api_server_loses_nothing_in_an_import_and_recovers_deleted_objects(
         "tls": PLAIN,
         "snapshots": schedules(bucket, continuous=True),
         # With the right port, the checks pass before the phase Checking is ever reported.
-        "importFrom": {"endpoints": [source.endpoint.replace(":2379", ":2380")]},
+        "importFrom": {"endpoints": [source.endpoint.replace(":2379", ":2380")], "ignore": IGNORED},
     }
     killed: list[str] = []
     with ExitStack() as servers:

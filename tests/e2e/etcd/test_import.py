@@ -14,7 +14,15 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import Etcd
 from tests.e2e.etcd.etcdctl import Etcdctl
-from tests.e2e.etcd.import_sources import PASSWORD_KEY, Source, bitnami_source, coreos_source, same_tokens_as, secret
+from tests.e2e.etcd.import_sources import (
+    IGNORED,
+    PASSWORD_KEY,
+    Source,
+    bitnami_source,
+    coreos_source,
+    secret,
+    tokens_from,
+)
 from tests.e2e.etcd.test_restore import PLAIN, STORAGE, WITHIN, ask, schedules
 from tests.e2e.etcd.test_tls import read_secret
 from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
@@ -34,9 +42,11 @@ def test_bitnami_release_is_imported_and_then_secured(etcd: Etcd, bucket: Bucket
 
     with Load(Dial((target,), login=APP), LIGHT):
         begin(etcd, source, "3.5.35", auth=LOGIN, snapshots=schedules(bucket))
-        eventually(lambda: State("ETCD_AUTH_TOKEN" in str(etcd.read().get("status")), "not refused"), WITHIN)
+        await_status(etcd, "ETCD_AUTH_TOKEN")
         assert (root.members(), etcd.pods()) == (members, {})
-        etcd.edit(podTemplate=same_tokens_as(RELEASE))
+        etcd.edit(podTemplate=tokens_from(f"{RELEASE}-jwt-token"))
+        await_status(etcd, "Unresolved differences from the source: Secret/etcd")
+        etcd.edit(**copy_secrets(etcd))
         assert await_import(etcd, "ReadyForCutover")["snapshotKey"] in bucket.objects()
 
         etcd.edit(importFrom={"abort": True})
@@ -51,7 +61,11 @@ def test_bitnami_release_is_imported_and_then_secured(etcd: Etcd, bucket: Bucket
         cut_over(etcd, source, root)
         assert identities(etcd, source) == objects
         assert root("auth", "status") == auth_status, "a change would invalidate the tokens of all clients"
-        etcd.cluster.patch("apps/v1", "StatefulSet", etcd.namespace, RELEASE, {"spec": {"replicas": 0}})
+        await_status(etcd, f"An upgrade of Helm release {RELEASE}")
+        for manifest in source.manifests:  # as disabling the subchart does, with the clients' Service kept
+            name = manifest["metadata"]["name"]
+            if (manifest["kind"], name) != ("Service", source.service):
+                etcd.cluster.delete(manifest["apiVersion"], manifest["kind"], etcd.namespace, name)
         assert_managed(etcd)
 
         etcd.edit(tls={"mode": "Own", "plaintextClients": "Allow"})
@@ -70,7 +84,7 @@ def test_bitnami_release_with_tls_is_imported(etcd: Etcd, bucket: Bucket, tmp_pa
     objects = identities(etcd, source)
 
     with Load(replace(tls_dial(target, source, files), login=APP), LIGHT):
-        spec = {"auth": LOGIN, "tls": tls, "podTemplate": same_tokens_as(RELEASE), "snapshots": schedules(bucket)}
+        spec = {**copy_secrets(etcd), "tls": tls, "snapshots": schedules(bucket)}
         begin(etcd, source, "3.6.16", **spec)
         cut_over(etcd, source, root)
         assert identities(etcd, source) == objects
@@ -124,9 +138,25 @@ def test_snapshot_file_with_users_is_imported(etcd: Etcd, bucket: Bucket, tmp_pa
 
 def begin(etcd: Etcd, source: Source, version: str, import_from: dict[str, Any] | None = None, **fields: Any) -> None:
     requested = {"endpoints": [source.endpoint], "skipSnapshot": "snapshots" not in fields, **(import_from or {})}
+    requested["ignore"] = IGNORED
     spec = {"size": 3, "version": version, "storage": STORAGE, "tls": PLAIN, "importFrom": requested, **fields}
     manifest = {"apiVersion": etcd.api_version, "kind": etcd.kind, "metadata": {"name": etcd.name}, "spec": spec}
     etcd.cluster.apply(manifest, etcd.namespace)
+
+
+def copy_secrets(etcd: Etcd) -> dict[str, Any]:
+    """Copy the chart's password and JWT key, and return the fields that use the copies."""
+    data = {**read_secret(etcd, RELEASE), **read_secret(etcd, f"{RELEASE}-jwt-token")}
+    etcd.cluster.apply(secret("copy", data), etcd.namespace)
+    return {"auth": {"rootPasswordSecret": {"name": "copy", "key": PASSWORD_KEY}}, "podTemplate": tokens_from("copy")}
+
+
+def await_status(etcd: Etcd, text: str) -> None:
+    def reported() -> State:
+        status = str(etcd.read().get("status"))
+        return State(text in status, status)
+
+    eventually(reported, WITHIN, text)
 
 
 def await_import(etcd: Etcd, phase: str) -> dict[str, Any]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from etcd_operator.api.versions import parse_version
+from etcd_operator.observation.import_workload import SourceWorkload
 from etcd_operator.observation.live_import import ImportState, SourceObservation
 from etcd_operator.observation.members import Member
 from tests.support.etcd.observations import cluster, new
@@ -20,6 +21,16 @@ def source_member(letter, *, leader="x", down="", version="3.6.16", scheme="http
         alive=letter not in down, leader=letter == leader, raft_index=10_000, revision=50,
         version=None if letter in down else parse_version(version), **fields,
     )  # fmt: skip
+
+
+def variables(env):
+    return [{"name": name, "value": value} for name, value in env.items()]
+
+
+def with_source_pod(observed, env=None, pod=None, **container):
+    """Add a pod of the source. The other arguments are fields of its etcd container."""
+    spec = {"containers": [{"name": "etcd", "env": variables(env or {}), **container}], **(pod or {})}
+    return replace(observed, source_workload=SourceWorkload(pod_specs=(spec,)))
 
 
 def checking(members=None, observed=None, request=None, **fields):

@@ -1,0 +1,147 @@
+"""Finds the objects of an import's source from its URLs. Only the cluster's own namespace is read."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from functools import partial
+from typing import Any
+from urllib.parse import urlsplit
+
+from msgspec.structs import replace
+
+from common.helm.keep import release_of
+from common.helm.record import ReleaseRecord, UnreadableRecord, decode_record, newest_record, record_selector
+from common.kube.errors import Forbidden
+from common.kube.lookup import Lookup, LookupForbidden
+from common.kube.objects import PodStatus
+from common.kube.resource import CRON_JOB
+from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET, Object, ObjectMeta, World
+from common.workload.names import INSTANCE, MANAGED_BY
+from etcd_operator.objects.names import OPERATOR
+from etcd_operator.objects.secrets import pod_template_secrets, read_secrets
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.import_workload import SourceService, SourceWorkload
+
+_CHART_LABELS = ("app.kubernetes.io/name", INSTANCE)
+_NOT_OURS = f"{MANAGED_BY}!={OPERATOR}"
+
+
+class _Whole(Object, kw_only=True):
+    spec: dict[str, Any]
+
+
+class _WholePod(_Whole, kw_only=True):
+    status: PodStatus = PodStatus()
+
+
+async def observe_source_workload(observed: Observation, world: World, lookup: Lookup | None) -> SourceWorkload:
+    """Return the source's objects for as long as the spec has `importFrom`."""
+    state = observed.import_state
+    requested = observed.spec.import_from
+    if state is None or requested is None or state.stage in ("Aborting", "Aborted"):
+        return SourceWorkload()
+    if lookup is None:
+        return SourceWorkload(unread="there is no connection to Kubernetes")
+    namespace = observed.key.namespace
+    urls = (*requested.endpoints, *state.sources, *(member.url for member in observed.source_members))
+    names = frozenset(_service_names(urls, namespace))
+    read = partial(_read_workload, namespace, names, world, lookup)
+    try:
+        workload = await lookup.derived(STATEFUL_SET, namespace, f"behind {sorted(names)}", read)
+    except LookupForbidden:
+        return SourceWorkload(unread="listing its StatefulSets, pods, Services or CronJobs is forbidden")
+    return replace(workload, secrets=tuple(_release_secrets(observed, workload, world)))
+
+
+def _service_names(urls: Iterable[str], namespace: str) -> Iterator[str]:
+    """Yield the Service of each host of the form `[pod.]service[.namespace[.svc...]]`."""
+    for url in urls:
+        with suppress(ValueError):
+            host, qualified, _ = f"{urlsplit(url).hostname}.".partition(".svc.")
+            match host.rstrip(".").split("."):
+                case [*_, service, last] if last == namespace:
+                    yield service
+                case [service] | [_, service] if not qualified:
+                    yield service
+
+
+async def _read_workload(namespace: str, names: frozenset[str], world: World, lookup: Lookup) -> SourceWorkload:
+    services = await lookup.live_list(SERVICE, namespace, _Whole, _NOT_OURS)
+    named = [service for service in services if service.metadata.name in names]
+    stateful_sets = await lookup.live_list(STATEFUL_SET, namespace, _Whole, _NOT_OURS)
+    stateful_set = next((found for found in stateful_sets if _is_behind(found, named)), None)
+    if stateful_set is None:
+        return await _read_pods(namespace, named, lookup)
+    meta = stateful_set.metadata
+    related = [service for service in services if service in named or _same_chart(service.metadata, meta)]
+    workload = await _read_pods(namespace, related, lookup)
+    cron_jobs = await lookup.live_list(CRON_JOB, namespace, Object, _NOT_OURS)
+    return replace(
+        workload,
+        stateful_set=meta,
+        pod_specs=(stateful_set.spec["template"]["spec"], *workload.pod_specs),
+        cron_jobs=tuple(job.metadata.name for job in cron_jobs if _same_chart(job.metadata, meta)),
+        record=await _read_record(meta, world, lookup),
+    )
+
+
+def _is_behind(stateful_set: _Whole, services: list[_Whole]) -> bool:
+    """A Service that was given the new pods still has the labels of its chart."""
+    labels = stateful_set.spec["template"]["metadata"].get("labels", {})
+    return any(_selects(s, labels) or _same_chart(s.metadata, stateful_set.metadata) for s in services)
+
+
+def _selects(service: _Whole, labels: Mapping[str, str]) -> bool:
+    selector = service.spec.get("selector", {})
+    return bool(selector) and selector.items() <= labels.items()
+
+
+def _same_chart(one: ObjectMeta, other: ObjectMeta) -> bool:
+    return all(key in one.labels and one.labels[key] == other.labels.get(key) for key in _CHART_LABELS)
+
+
+async def _read_pods(namespace: str, services: list[_Whole], lookup: Lookup) -> SourceWorkload:
+    specs = {}
+    found = []
+    for service in services:
+        selector = service.spec.get("selector", {})
+        query = ",".join((_NOT_OURS, *(f"{key}={value}" for key, value in selector.items())))
+        pods = await lookup.live_list(POD, namespace, _WholePod, query) if selector else []
+        # The selectors of older charts also match the pods of their Jobs.
+        pods = [pod for pod in pods if all(owner.kind != "Job" for owner in pod.metadata.owner_references)]
+        specs |= {pod.metadata.name: pod.spec for pod in pods}
+        ready = tuple(pod.metadata.name for pod in pods if _is_ready(pod))
+        found.append(SourceService(service.metadata.name, selector, ready))
+    return SourceWorkload(pod_specs=tuple(specs.values()), services=tuple(found))
+
+
+def _is_ready(pod: _WholePod) -> bool:
+    return any(condition.type == "Ready" and condition.status == "True" for condition in pod.status.conditions)
+
+
+async def _read_record(meta: ObjectMeta, world: World, lookup: Lookup) -> ReleaseRecord | None:
+    release = release_of(meta.labels, meta.annotations)
+    if not release:
+        return None
+    try:
+        revisions = await lookup.live_list(SECRET, meta.namespace, Object, record_selector(release))
+        name = newest_record({found.metadata.name: found.metadata.labels for found in revisions})
+        secret = await world.secret(meta.namespace, name) if name else None
+        return None if secret is None else decode_record(secret.data)
+    except (Forbidden, UnreadableRecord):
+        return None
+
+
+def _release_secrets(observed: Observation, workload: SourceWorkload, world: World) -> Iterator[str]:
+    """If the EtcdCluster is part of the same release, only the Secrets of the etcd chart can go before it."""
+    if workload.stateful_set is None or not workload.release:
+        return
+    outlives_release = release_of(observed.meta.labels, observed.meta.annotations) != workload.release
+    names = {*read_secrets(observed.key.name, observed.spec), *pod_template_secrets(observed.spec.pod_template)}
+    for name in sorted(names):
+        secret = world.find_secret(observed.key.namespace, name)
+        if secret is None or release_of(secret.metadata.labels, secret.metadata.annotations) != workload.release:
+            continue
+        if outlives_release or _same_chart(secret.metadata, workload.stateful_set):
+            yield name

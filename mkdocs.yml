@@ -82,6 +82,7 @@ nav:
           - Run a standby: etcd/standby.md
       - Migrate:
           - Import a running cluster: etcd/import.md
+          - Import from Bitnami's chart: etcd/import-bitnami.md
           - Import a snapshot file: etcd/import-snapshot.md
           - Use the legacy APIs: etcd/legacy-apis.md
       - Failure modes: etcd/failure-modes.md

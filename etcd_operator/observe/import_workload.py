@@ -51,7 +51,7 @@ async def observe_source_workload(observed: Observation, world: World, lookup: L
         workload = await lookup.derived(STATEFUL_SET, namespace, f"behind {sorted(names)}", read)
     except LookupForbidden:
         return SourceWorkload(unread="listing its StatefulSets, pods, Services or CronJobs is forbidden")
-    return replace(workload, secrets=tuple(_release_secrets(observed, workload, world)))
+    return replace(workload, secrets=await _release_secrets(observed, workload, lookup))
 
 
 def _service_names(urls: Iterable[str], namespace: str) -> Iterator[str]:
@@ -133,15 +133,18 @@ async def _read_record(meta: ObjectMeta, world: World, lookup: Lookup) -> Releas
         return None
 
 
-def _release_secrets(observed: Observation, workload: SourceWorkload, world: World) -> Iterator[str]:
+async def _release_secrets(observed: Observation, workload: SourceWorkload, lookup: Lookup) -> tuple[str, ...]:
     """If the EtcdCluster is part of the same release, only the Secrets of the etcd chart can go before it."""
     if workload.stateful_set is None or not workload.release:
-        return
-    outlives_release = release_of(observed.meta.labels, observed.meta.annotations) != workload.release
-    names = {*read_secrets(observed.key.name, observed.spec), *pod_template_secrets(observed.spec.pod_template)}
-    for name in sorted(names):
-        secret = world.find_secret(observed.key.namespace, name)
-        if secret is None or release_of(secret.metadata.labels, secret.metadata.annotations) != workload.release:
-            continue
-        if outlives_release or _same_chart(secret.metadata, workload.stateful_set):
-            yield name
+        return ()
+    deleted: set[str] = set()
+    if workload.record is not None:
+        is_part = release_of(observed.meta.labels, observed.meta.annotations) == workload.release
+        objects = workload.record.objects_of(workload.subchart if is_part else "")
+        deleted.update(found.name for found in objects if found.kind == SECRET.kind)
+    else:
+        selector = ",".join(f"{key}={workload.stateful_set.labels.get(key, '')}" for key in _CHART_LABELS)
+        with suppress(LookupForbidden):
+            deleted.update(await lookup.names(SECRET, observed.key.namespace, selector))
+    used = {*read_secrets(observed.key.name, observed.spec), *pod_template_secrets(observed.spec.pod_template)}
+    return tuple(sorted(used & deleted))

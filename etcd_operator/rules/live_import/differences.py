@@ -111,10 +111,10 @@ def _missing_fields(theirs: JsonMapping, ours: JsonMapping) -> Iterator[str]:
 def _mount_differences(observed: Observation, pod: JsonMapping) -> Iterator[Difference]:
     ours = _mounts(find_container(observed.spec.pod_template, CONTAINER))
     empty = [volume.get("name") for volume in as_mappings(pod.get("volumes")) if "emptyDir" in volume]
-    others = (*as_mappings(pod.get("initContainers")), *as_mappings(pod.get("containers")))
+    containers = (*as_mappings(pod.get("initContainers")), *as_mappings(pod.get("containers")))
     container = _etcd_container(pod)
     # The chart's own init container mounts another subPath of the same emptyDir.
-    shared = [mount for other in others if other != container for mount in _mounts(other).values()]
+    shared = [mount for other in containers if other != container for mount in _mounts(other).values()]
     for path, (volume, sub_path) in _mounts(container).items():
         if path.startswith(_BITNAMI_CONFIG):
             if volume not in empty or (volume, sub_path) in shared or (volume, "") in shared:
@@ -140,6 +140,9 @@ def _release_differences(workload: SourceWorkload) -> Iterator[Difference]:
         yield Difference(f"Job/{hook}", f"This hook {danger}", blocks=True)
     if workload.record is None and _CHART_WITH_HOOK.match(workload.stateful_set.labels.get("helm.sh/chart", "")):
         yield Difference(f"Job/{hook}", f"Not checked without Helm's record. If this hook is enabled, it {danger}")
+    if workload.record is None and workload.release:
+        message = f"The other objects of release {workload.release} are not checked, because Helm's record was not read"
+        yield Difference("release", f"{message}. Make sure that the new members need none of them")
     for name in workload.secrets:
         message = f"The new members need it, but it is deleted with release {workload.release}. Use a copy in the spec"
         yield Difference(f"Secret/{name}", message, blocks=True)
@@ -149,5 +152,5 @@ def _release_differences(workload: SourceWorkload) -> Iterator[Difference]:
     chart = workload.record.objects_of(workload.subchart) if workload.record is not None else ()
     for found in chart:
         if found.kind not in _COVERED_KINDS:
-            message = "It goes with the source's chart. If the new members need one, create it"
+            message = "It belongs to the source's chart. If the new members need one, create it"
             yield Difference(f"{found.kind}/{found.name}", message)

@@ -82,7 +82,7 @@ def setting_differences(observed: Observation, container: JsonMapping) -> Iterat
 
 def unchecked(name: str, origin: str) -> Difference:
     """Report settings that the operator does not read."""
-    remedy = "Copy them to spec.etcd or spec.podTemplate, and ignore this entry"
+    remedy = "Copy them to spec.etcd or spec.podTemplate, and add this name to spec.importFrom.ignore"
     return Difference(name, f"The source takes settings from {origin}, and they are not checked. {remedy}", blocks=True)
 
 
@@ -138,8 +138,8 @@ def _remedy(observed: Observation, name: str, value: str) -> str:
     if _TLS.fullmatch(name):
         return f"Use spec.tls.mode Secrets with a {'peerSecret' if '_PEER_' in name else 'serverSecret'}"
     if name.startswith("ETCD_PEER_CERT_ALLOWED_") or name.endswith("_SAN_VERIFICATION"):
-        return "They admit peers by their own host names, which excludes this setting. Ignore this entry"
-    return "Set this variable to the source's value on the etcd container in spec.podTemplate"
+        return "They admit peers by their own host names, so add this name to spec.importFrom.ignore"
+    return "Give the etcd container in spec.podTemplate the same variable, and any file that it names"
 
 
 def _own_settings(observed: Observation) -> dict[str, str]:

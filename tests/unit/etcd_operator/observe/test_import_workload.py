@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from common.kube.errors import Forbidden
 from common.kube.lookup import Lookup
 from common.kube.resource import CRON_JOB
-from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET, Object
+from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET
 from etcd_operator.analyze import analyze
 from etcd_operator.objects.names import pod_selector
 from etcd_operator.observation.live_import import ImportState
@@ -39,17 +39,14 @@ class Release:
             SECRET: [{"metadata": {"name": "record", "labels": {"version": "1"}}}],
         }
 
-    async def list_(self, kind, _namespace, type_, _selector):
+    async def list_(self, kind, _namespace, type_, _selector, **_):
         if kind not in self.objects:
             raise Forbidden(403, "Forbidden", "")
         return msgspec.convert(self.objects[kind], list[type_]), ""
 
     async def secret(self, *_):
-        objects = [("shop/charts/etcd", kind, "old") for kind in ("StatefulSet", "HorizontalPodAutoscaler")]
+        objects = [("shop/charts/etcd", kind, "old") for kind in ("StatefulSet", "Secret", "HorizontalPodAutoscaler")]
         return SimpleNamespace(data=record_data("shop", *objects, ("shop", "Ingress", "a"), hooks=["old-pre-upgrade"]))
-
-    def find_secret(self, _namespace, name):
-        return msgspec.convert({"metadata": METADATA if name == "old" else {"name": name}}, Object)
 
     async def observe(self, observed):
         return replace(observed, source_workload=await observe_source_workload(observed, self, Lookup(self)))
@@ -64,6 +61,13 @@ async def test_hook_and_secrets_block_and_other_objects_are_named():
         "HorizontalPodAutoscaler/old": False,
     }
     assert "etcd.preUpgradeJob.enabled" in differences(observed)[0].message
+
+
+async def test_secrets_are_found_by_their_labels_without_a_record():
+    release = Release()
+    release.objects[SECRET] = [{"metadata": METADATA}]
+    observed = await release.observe(checking(auth={"rootPasswordSecret": {"name": "old"}}))
+    assert observed.source_workload.secrets == ("old",)
 
 
 @pytest.mark.parametrize("kind", [POD, SECRET])

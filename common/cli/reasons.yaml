@@ -60,7 +60,8 @@
       with a shorter name.
     NameNotUsable: The name is not valid as part of a Service or pod name. | Recreate the resource with lower-case
       letters, digits and `-`, starting with a letter.
-    SecretMissing: A Secret that the spec refers to does not exist. | Create it in the namespace of the resource.
+    SecretMissing: A Secret or key that the spec refers to does not exist. | Create it in the namespace of the resource.
+    ConfigMapMissing: An edit mounts a ConfigMap or key that does not exist. | Create it in the namespace of the resource.
     StorageShrinks: The requested volume size is smaller than the current one, and these volumes cannot be
       [moved](../volume-moves.md). | Restore the previous size, or follow the message.
     AnnotateClaim: The step that records on a PVC where its data came from.

@@ -23,6 +23,7 @@ from common.resources.decode import Malformed, decode, format_validation_error
 from common.resources.kind import CustomResource, Kind
 from common.workload import assigned_uids
 from common.workload.monitor_labels import configured_monitor_labels
+from common.workload.pod_template import as_mapping
 from common.workload.registry import Registry
 
 _DEFAULT_CREATION_TIME = "2024-01-01T00:00:00Z"  # fixed, so that objects without one are equally old
@@ -73,8 +74,9 @@ def build_world(
         elif (watch := watched.get(identity)) and document.name:
             stored = _as_stored(document, owners, namespace)
             world.store(watch.resource).put(_decode_watched(document, stored, watch))
-            if document.kind == "Secret" and isinstance(data := stored.get("data"), dict) and data:
-                world.file_secret_keys[stored["metadata"]["namespace"], document.name] = frozenset(data)
+            if keys := frozenset({*as_mapping(stored.get("data")), *as_mapping(stored.get("binaryData"))}):
+                known = world.file_secret_keys if document.kind == "Secret" else world.file_config_map_keys
+                known[stored["metadata"].get("namespace", ""), document.name] = keys
     return world, sources
 
 

@@ -52,6 +52,10 @@ class World:
         """Whether an offline plan uses the values of the Secrets in the files, or placeholders."""
         self.file_secret_keys: dict[tuple[str, str], frozenset[str]] = {}
         """The keys of the Secrets in the files of an offline plan, by namespace and name."""
+        self.file_config_map_keys: dict[tuple[str, str], frozenset[str]] = {}
+        """The same for ConfigMaps."""
+        self.unknown_keys: frozenset[tuple[str, str, str]] = frozenset()
+        """Under `plan`, the Secrets and ConfigMaps that a controller will write, and that may then have any key."""
         self.secrets: SecretCache | None = None
         """Reads the Secrets that are needed to connect to the application; None when offline."""
         self.lookup: Lookup | None = None
@@ -144,7 +148,7 @@ class World:
 
     async def secret_keys(self, namespace: str, name: str) -> frozenset[str] | None:
         """Return the keys that have a value in a watched Secret; None if it does not exist or cannot be read."""
-        if self.secrets is None:
+        if self.secrets is None or (SECRET.kind, namespace, name) in self.unknown_keys:
             return self.file_secret_keys.get((namespace, name))
         found = self.find_secret(namespace, name)
         return None if found is None else await self.secrets.keys(found.metadata)

@@ -10,6 +10,7 @@ import msgspec
 from common.control import accepted_spec, implausible, inventory, legacy, one_shot
 from common.control.key import Key
 from common.control.metadata.manifests import Labeler, with_annotation_problem
+from common.control.missing_mounts import refuse_new_missing_mounts
 from common.control.operation_status import with_operation_status
 from common.control.operator import Operator, World
 from common.control.plan import (
@@ -103,6 +104,7 @@ async def _observe_and_analyze(
         observed = await operator.observe(key, resource, world)
         await acquire_slot()
         plan = _with_registry(with_plain_status(operator.analyze(observed)), world.registry)
+        await refuse_new_missing_mounts(key, resource, plan, world)
         plan = _with_manifests(plan, Labeler(resource, world).manifest)
         plan = with_annotation_problem(implausible.with_mistakes(plan, resource), resource)
         return legacy.complete(_with_claim_templates(plan, world), resource)

@@ -20,7 +20,7 @@ from common.resources.kind import CustomResource, Readiness
 
 READY, RECONCILING, STALLED = "Ready", "Reconciling", "Stalled"
 DERIVED_CONDITIONS = frozenset({READY, RECONCILING, STALLED})
-_TRANSIENT_REJECTIONS = frozenset({"SecretMissing", "CertManagerMissing"})
+_TRANSIENT_REJECTIONS = frozenset({"SecretMissing", "ConfigMapMissing", "CertManagerMissing"})
 """Another resource of the same release may be about to provide what is missing."""
 
 _Conditions = Mapping[str, Mapping[str, str]]

@@ -148,7 +148,8 @@ async def _password_versions(
             continue
         found = world.store(SECRET).get(key.namespace, user.password.name)
         if found is None:
-            missing.append(user.password.name)
+            if not world.offline:
+                missing.append(user.password.name)
             continue
         states[name] = secret_version(found.metadata)
         if states[name] == managed.passwords.get(name) or world.secrets is None:

@@ -9,14 +9,13 @@ import msgspec
 from msgspec import Struct
 
 from common.sdk import JsonMapping
+from common.workload.mounts import NOT_READ as NOT_READ
 from prom_operator.api.shared import SecretKey, SecretOrConfigMap
 from prom_operator.config.errors import ConfigError
 
 ReferenceKind = Literal["Secret", "ConfigMap"]
 Value = str | None
 """None means that the object or the key does not exist."""
-NOT_READ = "(read from its Secret when this is applied)"
-"""Placeholder for a value that `plan` does not have, or must not print."""
 ALL_KEYS = "*"
 """In place of a key: the whole object, whose value `decode_all_keys` reads."""
 

@@ -22,6 +22,7 @@ from common.control.bookkeeping import dry_run_stateful_sets
 from common.control.condition import timestamp
 from common.control.failures import INVALID
 from common.control.key import Key
+from common.control.missing_mounts import missing_mounts, required_mounts
 from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Reason, Refused, SpecFinding, Step
 from common.control.planner import compute_plan
@@ -71,7 +72,7 @@ async def predict(application: Application, edit: Edit, client: Client | None) -
         forecast,
         messages=(*forecast.messages, *protection, *messages),
         unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
-        findings=(*plan_findings(resource, plan), *forecast.findings, *revocations(application, edit)),
+        findings=(*await all_findings(resource, plan, edit.after), *forecast.findings, *revocations(application, edit)),
         waits=tuple(status for status in plan.operations if status.waits_for and status.waits_for not in STATES),
     )
 
@@ -99,6 +100,12 @@ async def _across_windows(forecast: Callable[[Edit], Awaitable[Forecast]], edit:
     if window.changes_at is None:
         return replace(eventual, blocked=Reason(verdict.MAINTENANCE_PENDING, "No maintenance window is valid"))
     return replace(eventual, deferred_until=timestamp(window.changes_at))
+
+
+async def all_findings(resource: CustomResource, plan: Plan, world: World) -> list[SpecFinding]:
+    """Add the missing mounts that the operator accepts: those of a new resource, and those from before the edit."""
+    missing = await missing_mounts(required_mounts(resource, plan), resource.metadata.namespace, world)
+    return [*plan_findings(resource, plan), *missing]
 
 
 def plan_findings(resource: CustomResource, plan: Plan) -> Iterator[SpecFinding]:

@@ -13,7 +13,7 @@ from common.cli.api import Object
 from common.cli.applications import Application, applications
 from common.cli.preview.diff import changes
 from common.cli.preview.dry_run import Outcome
-from common.cli.preview.effects import plan_findings, predict, prepared_operator, submitted
+from common.cli.preview.effects import all_findings, predict, prepared_operator, submitted
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.merge import visible
 from common.cli.preview.result import Action, Preview, Rejection
@@ -132,7 +132,7 @@ class _Planner:
 async def _current_findings(application: Application, key: Key, world: World) -> list[SpecFinding]:
     """Return what the operator already reports about a resource, which is not the fault of the edit."""
     operator, resource = await prepared_operator(application, world, [key]), submitted(world, key)
-    return list(plan_findings(resource, await compute_plan(operator, key, resource, world)))
+    return await all_findings(resource, await compute_plan(operator, key, resource, world), world)
 
 
 def _key(outcome: Outcome) -> Key:

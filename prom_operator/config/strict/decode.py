@@ -131,6 +131,8 @@ class _Decoder:
             return None
         if type_ == "interface":
             return NOT_READ
+        if node.value == NOT_READ and type_.startswith(("[]", "map[")):
+            return None
         if type_.startswith("[]"):
             return self._list(node, type_[2:], path, name)
         if type_.startswith("map["):
@@ -154,7 +156,7 @@ class _Decoder:
             self._fail(path, f"must be a single value{hint}")
             return None
         convert = TYPES.get(type_) or TYPES.get(type_.rpartition(".")[2])
-        if any(variable in self._format.variables for variable in _VARIABLE.findall(node.value)):
+        if NOT_READ in node.value or any(name in self._format.variables for name in _VARIABLE.findall(node.value)):
             return 1 if type_.startswith(("int", "uint", "float", "bool")) else NOT_READ
         try:
             return node.value if convert is None else convert(Scalar(node.value, _is_plain(node)))

@@ -134,6 +134,9 @@ def resolve_references(
             unread.append(reference)
         else:
             known[reference] = cached.value
+    for reference, value in known.items():
+        if value is None and (reference.source, reference.namespace, reference.name) in world.unknown_keys:
+            known[reference] = NOT_READ
     return known, tuple(unread)
 
 

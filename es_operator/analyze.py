@@ -42,6 +42,7 @@ from es_operator.rules import (
     status,
     storage,
     takeover,
+    takeover_release,
     tls,
     upgrade,
     user_revocation,
@@ -55,6 +56,7 @@ from es_operator.rules.operations import cluster_gate
 from es_operator.rules.restrictions import unless_read_only
 
 INDEPENDENT_RULES = (
+    takeover_release.release_pvcs,
     initial_restore.record_initial_restore,
     restore.discard_search,
     storage.expand_volumes,
@@ -168,7 +170,7 @@ def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
         ordered = (record, *replacement.steps) if replacement.steps else ()
         return replace(replacement, steps=ordered)
     release = upgrade.target_release(observed)
-    prepare = partial(_mounted_object_steps, observed, release, "Taking over the cluster")
+    prepare = partial(_mounted_object_steps, takeover.with_baseline(observed), release, "Taking over the cluster")
     if (adoption := takeover.adopt_source(observed, release, prepare)) is not None:
         return adoption
     if _hibernates(observed, gate):
@@ -179,7 +181,7 @@ def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
     rule, outcome = next((rule, plan) for rule in RULES if (plan := rule(observed)) is not None)
     independent = [unless_read_only(observed, plan) for plan in independent]
     outcome = unless_read_only(observed, outcome)
-    plan = merge_plans([*independent, outcome])
+    plan = takeover.with_verdict(observed, merge_plans([*independent, outcome]))
     if release.blocker is not None:
         plan = with_reason(plan, release.blocker, upgrade.UPGRADE_POLL_SECONDS)
     next_steps = remediation_steps(outcome) if rule in REMEDIATION_RULES else outcome.steps

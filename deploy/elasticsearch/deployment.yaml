@@ -42,10 +42,13 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchsnapshots/status, elasticsearchrestores/status, elasticsearchconfigs/status, elasticsearchusers/status]
     verbs: [patch]
-  # A takeover checks that ECK no longer manages the cluster.
+  # A takeover checks that ECK no longer manages the cluster, and that no autoscaler targets it.
   - apiGroups: [elasticsearch.k8s.elastic.co]
     resources: [elasticsearches]
     verbs: [get]
+  - apiGroups: [autoscaling]
+    resources: [horizontalpodautoscalers]
+    verbs: [list]
   # A restore creates its target cluster if it does not exist, and a cluster with spec.restoreFrom creates a restore.
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchclusters, elasticsearchrestores]

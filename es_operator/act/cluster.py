@@ -26,7 +26,7 @@ from es_operator.act.rollout import (
 )
 from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record, write_initial_restore
-from es_operator.act.takeover import adopt_client_objects, adopt_nodes
+from es_operator.act.takeover import adopt_client_objects, adopt_nodes, confirm_takeover, release_claims
 from es_operator.act.tls import certificate_issuer, copy_certificate, publish_ca, publish_certificate, renew_certificate
 from es_operator.act.users import invalidate_credentials
 from es_operator.act.volume_move import drop_surplus_copies, replace_volume
@@ -36,7 +36,7 @@ from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
 from es_operator.observation import calls, settings
 from es_operator.observation.auth import LoadUsers
-from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes
+from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, ConfirmTakeover, ReleaseClaims
 from es_operator.observation.tls import HTTP, PublishCertificate
 from es_operator.observation.users import InvalidateCredentials
 from es_operator.observe.cluster import current_credentials, observe, observe_security
@@ -78,6 +78,10 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
 async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> None:
     if isinstance(call, AdoptNodes):
         await adopt_nodes(kubernetes, key, world, call)
+    elif isinstance(call, ReleaseClaims):
+        await release_claims(kubernetes, key, call)
+    elif isinstance(call, ConfirmTakeover):
+        await confirm_takeover(kubernetes, key, world)
     elif isinstance(call, AdoptClientObjects):
         await adopt_client_objects(kubernetes, key, world, call)
     elif isinstance(call, calls.RecordInitialRestore):

@@ -14,6 +14,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
 from es_operator.observe.cache import node_pods, observe_cached, parse_pvc
 from es_operator.observe.elasticsearch import observe_elasticsearch
+from es_operator.observe.takeover import with_source_nodes
 from es_operator.observe.workloads import parse_pod
 
 
@@ -37,7 +38,7 @@ async def read_pods_and_pvcs(kubernetes: Kubernetes, key: Key, world: World) -> 
 async def observe_live(client: Client, kubernetes: Kubernetes, key: Key, world: World) -> Observation:
     """The cached observation, with pods, PVCs and the state of Elasticsearch from live reads."""
     observed = await read_pods_and_pvcs(kubernetes, key, world)
-    return replace(observed, cluster=await observe_elasticsearch(client, observed))
+    return await with_source_nodes(client, replace(observed, cluster=await observe_elasticsearch(client, observed)))
 
 
 async def read_cluster_state(client: Client) -> ClusterState:

@@ -3,16 +3,33 @@
 from __future__ import annotations
 
 import msgspec
+from msgspec.structs import replace
 
-from common.sdk import POD, PVC, SECRET, SERVICE, Key, World
+from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, Key, StatefulSet, World
 from common.sdk import Client as Kubernetes
 from common.workload.manifests import owner_reference
-from es_operator.act.preconditions import require_resource
+from es_operator.act.preconditions import (
+    PreconditionFailed,
+    label_selector,
+    observe_live,
+    ready_addresses,
+    require_resource,
+)
+from es_operator.client.cluster import connect
 from es_operator.objects.names import ADOPTED_ANNOTATION, GROUP_LABEL, cluster_labels
 from es_operator.objects.workloads import pod_labels
-from es_operator.observation.takeover import ECK_OWNER_LABELS, AdoptClientObjects, AdoptNodes
+from es_operator.observation.takeover import (
+    ECK_OWNER_LABELS,
+    ECK_RESOURCE,
+    AdoptClientObjects,
+    AdoptNodes,
+    ReleaseClaims,
+)
 from es_operator.observe.cache import observe_cached
-from es_operator.observe.takeover import ECK_RESOURCE
+from es_operator.observe.cluster import current_credentials
+from es_operator.observe.takeover import with_source
+from es_operator.observe.workloads import parse_stateful_set
+from es_operator.rules.takeover import commit_blocker
 
 
 async def adopt_nodes(kubernetes: Kubernetes, key: Key, world: World, call: AdoptNodes) -> None:
@@ -28,6 +45,28 @@ async def adopt_nodes(kubernetes: Kubernetes, key: Key, world: World, call: Adop
         for name in claims.keys() & {f"{observed.layout.claim_of(group)}-{node}" for node in group.nodes}:
             patch = {"metadata": {"uid": claims[name], "labels": labels}}
             world.remember(PVC, await kubernetes.merge_patch(PVC, key.namespace, name, patch))
+
+
+async def release_claims(kubernetes: Kubernetes, key: Key, call: ReleaseClaims) -> None:
+    """Remove the owner, and keep any other."""
+    for name, owner_uid in call.claims:
+        if (raw := await kubernetes.get(PVC, key.namespace, name)) is not None:
+            found = msgspec.json.decode(raw)["metadata"]
+            others = [owner for owner in found.get("ownerReferences", ()) if owner["uid"] != owner_uid]
+            meta = {"resourceVersion": found["resourceVersion"], "ownerReferences": others or None}
+            await kubernetes.merge_patch(PVC, key.namespace, name, {"metadata": meta})
+
+
+async def confirm_takeover(kubernetes: Kubernetes, key: Key, world: World) -> None:
+    """Raise PreconditionFailed unless the commit is safe. The edit that asks for it may have changed a template."""
+    credentials = await current_credentials(key, require_resource(key, world), world)
+    async with connect(ready_addresses(key, world), credentials) as client:
+        live = await observe_live(client, kubernetes, key, world)
+    sets, _ = await kubernetes.list_(STATEFUL_SET, key.namespace, StatefulSet, label_selector=label_selector(key))
+    observed = await with_source(replace(live, workloads=tuple(map(parse_stateful_set, sets))), world)
+    observed = replace(observed, source=replace(observed.source, nodes=live.source.nodes))
+    if (blocker := commit_blocker(observed)) is not None:
+        raise PreconditionFailed(f"Cannot commit the takeover: {blocker.message}")
 
 
 async def adopt_client_objects(kubernetes: Kubernetes, key: Key, world: World, call: AdoptClientObjects) -> None:

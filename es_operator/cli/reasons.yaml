@@ -207,7 +207,9 @@
   text: See [Take over a running cluster](../elasticsearch/takeover.md).
   entries:
     TakingOver: The operator is replacing the source's StatefulSets or restarting its nodes. | Do not delete the source.
-    AwaitingCommit: Every node has restarted, and you can still go back. | Set `spec.takeover.commit`.
+    TakeoverStopped: A restarted node has not come back as it was, the health is worse than before, or something else
+      controls the nodes again. | Correct the cause that the message names, or go back with its commands.
+    AwaitingCommit: Every node has restarted and joined, and you can still go back. | Set `spec.takeover.commit`.
     HelmReleaseExists: Uninstalling the source's Helm release would delete the StatefulSets. | Delete the release's
       Secrets with the command in the message.
     Committed: The takeover is final.
@@ -218,10 +220,11 @@
       cluster instead.
     SourceMismatch: The spec differs from the running cluster in something that must stay the same. | Correct the field
       that the message names.
-    SourceNotReleased: ECK still manages the cluster, or owns its PVCs. | Run the command in the message.
+    SourceNotReleased: ECK or an autoscaler still controls the nodes, or a PVC would be deleted with its owner. |
+      Run the command in the message.
     SourceRejectsPassword: The source rejects the password of `elastic`. | Check `spec.auth.elasticPasswordSecret`.
     SourceUnreachable: No master of the source responds. | Check `spec.tls` and the NetworkPolicies.
-    SourceUnhealthy: The source is red, or one of its nodes is not ready. | Repair it first.
+    SourceUnhealthy: The source is red or recovering, or one of its nodes is not ready. | Repair it first.
 - title: Elasticsearch users
   text: These are reasons of an [ElasticsearchUser](../elasticsearch/users.md), and of its cluster's `UsersAsAsked`.
   entries:
@@ -327,6 +330,8 @@
     KeepKeys: Updates the keystore with the current S3 keys and secure settings.
     MoveKeys: Copies plain-text S3 keys from a legacy resource to a Secret.
     CreateKibanaKeys: Creates the Secret with Kibana's encryption keys.
+    ReleaseClaims: Removes ECK's owner reference from the PVCs of a takeover's source.
+    ConfirmTakeover: Checks with live reads that a takeover can be committed.
     AdoptNodes: Labels the pods and PVCs of a takeover's source.
     AdoptClientObjects: Takes ownership of the source's Services, and releases its Secrets from ECK.
     SyncItems: Writes and deletes the items of an ElasticsearchConfig.

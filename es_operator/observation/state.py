@@ -65,6 +65,29 @@ class BootstrapState(Struct, frozen=True):
     """The UID of the pod that has to restart in order to read them again."""
 
 
+class NodeTraits(Struct, frozen=True, kw_only=True, omit_defaults=True, rename="camel"):
+    """What a node has to keep through a takeover."""
+
+    node_id: str = ""
+    """Empty without a PVC, because the ID is stored on the volume."""
+    pvc: str = ""
+    """The UID of its PVC."""
+    host: str = ""
+    """The Kubernetes node, on which an attribute may depend."""
+    roles: tuple[str, ...] = ()
+    attributes: Mapping[str, str] = {}
+    plugins: tuple[str, ...] = ()
+
+
+class Baseline(Struct, frozen=True, kw_only=True, rename="camel"):
+    """The source of a takeover, before anything of it was changed."""
+
+    health: str
+    missing_replicas: int
+    """The unassigned replicas, apart from those for which there are too few data nodes."""
+    nodes: Mapping[str, NodeTraits]
+
+
 class TakeoverRecord(Struct, frozen=True, omit_defaults=True):
     """Where a cluster was taken over from, and whether that is final."""
 
@@ -73,6 +96,8 @@ class TakeoverRecord(Struct, frozen=True, omit_defaults=True):
     releases: tuple[str, ...] = ()
     """The names of the Helm releases."""
     committed: bool = False
+    baseline: Baseline | None = None
+    """None after the commit, and if the record was lost or written by a release that kept none."""
 
 
 class InitialRestore(Struct, frozen=True, kw_only=True):

@@ -7,10 +7,11 @@ from typing import Literal
 
 from msgspec import Struct
 
-from common.sdk import Call
+from common.sdk import Call, ObjectMeta, Resource
 from es_operator.observation.state import TakeoverRecord
 from es_operator.observation.workloads import Workload
 
+ECK_RESOURCE = Resource("elasticsearch.k8s.elastic.co", "v1", "Elasticsearch", "elasticsearches")
 ECK_CLUSTER_LABEL = "elasticsearch.k8s.elastic.co/cluster-name"
 ECK_MANAGED_ANNOTATION = "eck.k8s.elastic.co/managed"
 ECK_OWNER_LABELS = tuple(f"eck.k8s.elastic.co/owner-{part}" for part in ("name", "namespace", "kind"))
@@ -54,10 +55,11 @@ class SourceNode(Struct, frozen=True, kw_only=True):
     """What a node says about itself."""
 
     name: str
+    node_id: str = ""
     roles: frozenset[str] = frozenset()
     plugins: frozenset[str] = frozenset()
     settings: Mapping[str, str] = {}
-    """Only the cluster name, the data path, the attributes and whether transport TLS is on."""
+    """Only the cluster name, the data path, the attributes, their awareness and whether transport TLS is on."""
 
 
 class SourceService(Struct, frozen=True):
@@ -73,6 +75,16 @@ class SourceService(Struct, frozen=True):
         return bool(self.selector) and self.selector.items() <= labels.items()
 
 
+class Autoscaler(Struct, frozen=True):
+    """A HorizontalPodAutoscaler."""
+
+    name: str
+    stateful_set: str
+    """Empty if it scales another kind."""
+    controller: str = ""
+    """KEDA's object that would recreate it, as kubectl names it."""
+
+
 class Source(Struct, frozen=True, kw_only=True):
     """The objects that are not the operator's yet. All fields are empty outside of a takeover."""
 
@@ -81,13 +93,15 @@ class Source(Struct, frozen=True, kw_only=True):
     pods: tuple[tuple[str, str], ...] = ()
     """The name and UID of each pod that lacks the operator's labels. Likewise for `claims`."""
     claims: tuple[tuple[str, str], ...] = ()
-    owned_claims: tuple[str, ...] = ()
-    """The PVCs that are garbage collected with the source."""
+    pvcs: tuple[ObjectMeta, ...] = ()
+    """The PVCs of all nodes, with their owners."""
+    autoscalers: tuple[Autoscaler, ...] | None = ()
+    """Those in the namespace; None if they may not be listed."""
     eck_manages: bool = False
     transport_problem: str = ""
     nodes: tuple[SourceNode, ...] = ()
-    """Read, as are `neighbors`, only until the first StatefulSet is replaced."""
     neighbors: tuple[SourceService, ...] = ()
+    """Read only until the last StatefulSet is replaced."""
     services: Mapping[str, str] = {}
     """The UID of each Service in spec.extraServices that the commit adopts. Likewise for the next two."""
     budgets: Mapping[str, str] = {}
@@ -101,6 +115,16 @@ class AdoptNodes(Call, frozen=True):
 
     claims: tuple[tuple[str, str], ...]
     pods: tuple[tuple[str, str], ...]
+
+
+class ReleaseClaims(Call, frozen=True):
+    """Remove an owner reference from PVCs. Each is given by its name and the owner's UID."""
+
+    claims: tuple[tuple[str, str], ...]
+
+
+class ConfirmTakeover(Call, frozen=True):
+    """Fail unless live reads show that the takeover may be committed."""
 
 
 class AdoptClientObjects(Call, frozen=True):

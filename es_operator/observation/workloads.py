@@ -105,6 +105,8 @@ class Pod(Struct, frozen=True, metaclass=RenamedFields):
     """Whether Elasticsearch last exited on a full volume, and is not ready again."""
     adopted: bool = False
     """Whether the source of a takeover created it."""
+    init_error: str = ""
+    """Which init container has failed. Unlike `trouble`, it stays set while the kubelet retries."""
 
     @property
     def ordinal(self) -> int:

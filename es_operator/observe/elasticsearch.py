@@ -46,7 +46,7 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
         versions = parse_versions(n.version for n in cluster.nodes)
         if state.full and not all(v.releases_read_only_blocks for v in versions):
             cluster = replace(cluster, has_room_again=await _below_high_watermark(client))
-        if observed.departing or observed.outdated or observed.source.stateful_sets or health.status == "red":
+        if observed.departing or observed.outdated or observed.taking_over or health.status == "red":
             cluster = await _with_shards(client, cluster, replace(observed, cluster=cluster).draining)
         elif health.status == "yellow" and health.settled:
             with suppress(Unreachable, RequestFailed):  # one hung node must not fail the observation

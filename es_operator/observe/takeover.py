@@ -8,20 +8,20 @@ from common.certificates.parse import InvalidCertificate
 from common.kube import objects as kube
 from common.kube.lookup import Lookup
 from common.kube.resource import DISRUPTION_BUDGET
-from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, CustomResource, JsonDict, JsonMapping, Resource, World
+from common.sdk import POD, PVC, SECRET, SERVICE, STATEFUL_SET, CustomResource, JsonDict, JsonMapping, World
 from common.workload.names import KIND
 from common.workload.payload import decode_spec
 from es_operator.api.secret_references import referenced_secrets
-from es_operator.client.cluster import Client
+from es_operator.client.cluster import Client, RequestFailed, Unreachable
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import ECK_CONDITION
 from es_operator.observation.layout import NodeGroup
-from es_operator.observation.settings import flatten_settings
+from es_operator.observation.settings import AWARENESS_SETTING, flatten_settings
 from es_operator.observation.state import TakeoverRecord
 from es_operator.observation.takeover import (
     ECK_CLUSTER_LABEL,
-    ECK_MANAGED_ANNOTATION,
     ECK_OWNER_LABELS,
+    ECK_RESOURCE,
     Source,
     SourceNode,
     SourceService,
@@ -30,11 +30,11 @@ from es_operator.observation.takeover import (
 )
 from es_operator.observation.tls import TRANSPORT
 from es_operator.observation.workloads import Pod
+from es_operator.observe.takeover_release import with_controllers
 from es_operator.observe.tls_sources import validate_certificate
 from es_operator.observe.workloads import parse_pod, parse_stateful_set
 
-ECK_RESOURCE = Resource("elasticsearch.k8s.elastic.co", "v1", "Elasticsearch", "elasticsearches")
-_NODE_SETTINGS = ("cluster.name", "path.data", "node.attr", "xpack.security.transport.ssl.enabled")
+_NODE_SETTINGS = ("cluster.name", "path.data", "node.attr", AWARENESS_SETTING, "xpack.security.transport.ssl.enabled")
 
 
 async def with_source(observed: Observation, world: World) -> Observation:
@@ -55,8 +55,9 @@ async def with_source(observed: Observation, world: World) -> Observation:
         return replace(observed, source=source)
     pods = await _unlabeled_pods(observed, source, lookup)
     source = replace(source, pods=tuple((pod.name, pod.uid) for pod in pods))
+    source = await with_controllers(observed, source, record.eck, lookup)
     if source.stateful_sets:
-        source = await _with_preconditions(observed, source, record, world, lookup)
+        source = await _with_preconditions(observed, source, world, lookup)
     source = await _with_client_objects(observed, source, record, world, lookup)
     return replace(observed, source=source, pods=tuple(sorted((*observed.pods, *pods), key=lambda pod: pod.name)))
 
@@ -106,18 +107,11 @@ async def _unlabeled_pods(observed: Observation, source: Source, lookup: Lookup)
     return pods
 
 
-async def _with_preconditions(
-    observed: Observation, source: Source, record: TakeoverRecord, world: World, lookup: Lookup
-) -> Source:
+async def _with_preconditions(observed: Observation, source: Source, world: World, lookup: Lookup) -> Source:
     namespace = observed.key.namespace
-    names = {f"{observed.layout.claim_of(g)}-{node}" for g in observed.layout.groups for node in g.nodes}
-    pvcs = [c.metadata for c in await lookup.live_list(PVC, namespace, kube.Object) if c.metadata.name in names]
-    eck = await lookup.live(ECK_RESOURCE, namespace, record.eck, kube.Object) if record.eck else None
     return replace(
         source,
-        claims=tuple((pvc.name, pvc.uid) for pvc in pvcs if KIND not in pvc.labels),
-        owned_claims=tuple(pvc.name for pvc in pvcs if pvc.owner_references or pvc.deletion_timestamp),
-        eck_manages=eck is not None and eck.metadata.annotations.get(ECK_MANAGED_ANNOTATION) != "false",
+        claims=tuple((pvc.name, pvc.uid) for pvc in source.pvcs if KIND not in pvc.labels),
         transport_problem=await _transport_problem(observed, world),
         neighbors=tuple(map(_parse_service, await lookup.live_list(SERVICE, namespace, kube.RawObject))),
     )
@@ -181,20 +175,24 @@ async def _known_releases(observed: Observation, record: TakeoverRecord, lookup:
 
 
 async def with_source_nodes(client: Client, observed: Observation) -> Observation:
-    """Add what the nodes say about themselves, for the comparison with the spec."""
-    if not observed.source.stateful_sets or observed.workloads:
+    """Add what the nodes say about themselves, for the comparison with the spec and the baseline."""
+    if not observed.taking_over:
         return observed
     fields = ("name", "roles", "plugins.name", *(f"settings.{name}" for name in _NODE_SETTINGS))
-    body = await client.request(
-        "GET", f"/_nodes/settings,plugins?filter_path={','.join(f'nodes.*.{f}' for f in fields)}"
-    )
-    return replace(observed, source=replace(observed.source, nodes=tuple(map(_parse_node, body["nodes"].values()))))
+    filters = ",".join(f"nodes.*.{field}" for field in fields)
+    try:
+        body = await client.request("GET", f"/_nodes/settings,plugins?timeout=2s&filter_path={filters}")
+    except (Unreachable, RequestFailed):  # the takeover waits for a node that has not reported
+        body = {}
+    nodes = tuple(_parse_node(node_id, node) for node_id, node in body.get("nodes", {}).items())
+    return replace(observed, source=replace(observed.source, nodes=nodes))
 
 
-def _parse_node(node: JsonMapping) -> SourceNode:
+def _parse_node(node_id: str, node: JsonMapping) -> SourceNode:
     settings = flatten_settings(node.get("settings", {}))
     return SourceNode(
         name=node["name"],
+        node_id=node_id,
         roles=frozenset(node.get("roles", ())),
         plugins=frozenset(plugin["name"] for plugin in node.get("plugins", ())),
         settings={name: ",".join(v) if isinstance(v, list) else str(v) for name, v in settings.items()},

@@ -189,6 +189,7 @@ def parse_pod(found: kube.Pod) -> Pod:
         refresh=volume_refresh.parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
         old_defaults=workloads.DEFAULTS_ANNOTATION not in meta.annotations and not adopted,
         adopted=adopted,
+        init_error="" if found.ready else _init_error(found),
         s3_access=meta.annotations.get(ACCESS_ANNOTATION, ""),
         master=meta.labels.get(MASTER_LABEL) == "true",
         out_of_space=not found.ready and exited_on_full_volume(found, CONTAINER),
@@ -199,6 +200,13 @@ def _exit_error(found: kube.Pod) -> str:
     installer = next((s for s in found.status.init_container_statuses if s.name == "plugins"), None)
     plugin_error = " ".join(_termination_message(installer).split())[: 2 * MAX_ERROR_LENGTH]
     return plugin_error or parse_exit_error(_termination_message(found.container(CONTAINER)))
+
+
+def _init_error(found: kube.Pod) -> str:
+    for status in found.status.init_container_statuses:
+        if not status.ready and status.last_exit is not None and status.last_exit.exit_code:
+            return f"init container {status.name} exited with code {status.last_exit.exit_code}"
+    return ""
 
 
 def _termination_message(status: kube.ContainerStatus | None) -> str:

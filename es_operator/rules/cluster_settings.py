@@ -15,6 +15,7 @@ from es_operator.rules.admission import queued_removals
 from es_operator.rules.drain import nodes_to_drain, terminating_drained_nodes
 from es_operator.rules.remediation import ALLOCATION_FAILED
 from es_operator.rules.rollout import next_to_restart
+from es_operator.rules.takeover_verdict import failed_nodes
 from es_operator.rules.voting import is_handing_over
 
 ALLOCATION_POLL_SECONDS = 10.0  # no watch reports that a node has rejoined
@@ -54,7 +55,7 @@ def _primaries_only(observed: Observation) -> bool:
 def restarting_nodes(observed: Observation) -> set[str]:
     """Return the nodes that are away or about to be, and are expected back soon."""
     names = (*observed.missing, *(p.name for p in observed.pods if p.leaving))
-    return {name for name in names if _is_restarting(observed, observed.pod(name))}
+    return {name for name in names if _is_restarting(observed, observed.pod(name))} - failed_nodes(observed).keys()
 
 
 def _next_restart_ready(observed: Observation) -> bool:
@@ -181,6 +182,8 @@ def reconcile_awareness(observed: Observation) -> Plan | None:
 
 def _awareness_blocker(observed: Observation, cluster: ClusterState) -> str:
     """Return why awareness must be off, or an empty string if it may be on."""
+    if observed.taking_over:
+        return "the source's pods lack the attribute, and would get no shards if you went back"
     data_groups = [group for group in observed.layout.groups if group.node_set.data]
     configs = (observed.hub.config, *(node_set.config for node_set in observed.hub.node_sets))
     if all(group.has_zone for group in data_groups) or any(

@@ -27,7 +27,8 @@ from es_operator.rules.remediation import replace_broken_pods, replace_rejected_
 from es_operator.rules.rollout_predicates import is_scaled_away, rollout_operation
 from es_operator.rules.storage import deletable_pvc, expand_full_volumes, expand_volumes, unexpandable_pvc
 from es_operator.rules.storage_classes import unmoved_pvcs
-from es_operator.rules.takeover import jobs_blocker
+from es_operator.rules.takeover import commit_blocker
+from es_operator.rules.takeover_verdict import takeover_stop
 from es_operator.rules.upgrade import requested_upgrade, target_release
 
 _LAST_STEPS = {
@@ -60,7 +61,9 @@ def cluster_gate(observed: Observation) -> Gate:
 def _uncommitted_takeover(observed: Observation, gate: Gate) -> Operation | None:
     takeover = gate.find(OperationType.TAKEOVER)
     requested = observed.hub.takeover
-    if takeover is None or requested is None or requested.commit or jobs_blocker(observed) is not None:
+    if takeover is not None and takeover_stop(observed) is not None:
+        return replace(takeover, obstacle="the correction that the TakenOver condition names")
+    if takeover is None or requested is None or requested.commit or commit_blocker(observed) is not None:
         return None
     return replace(takeover, obstacle="spec.takeover.commit to be set")
 

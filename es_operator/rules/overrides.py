@@ -13,14 +13,14 @@ from es_operator.observation.cluster import Observation
 SKIP_ANNOTATION = "triad.dev/skip-rules"
 SKIPPABLE = frozenset({
     "AllocationDisabled", "ExcludedByHand", "LastShardCopy", "NodesMissing", "OthersFirst", "PodsNotReady",
-    "PreparingShutdown", "Recovering", "Red", "SnapshotRuns",
+    "PreparingShutdown", "Recovering", "Red", "SnapshotRuns", "TakeoverStopped",
     "DeprecationsCritical", "FeatureMigrationFailed", "MigrationChecks", "PreUpgradeSnapshot", "UpgradeRefused",
     "UpgradeWaits",
 })  # fmt: skip
 NEVER_SKIPPED = frozenset({
     "ClusterReadOnly", "DowngradeRefused", "DrainImpossible", "DrainStuck", "Draining", "IndicesTooOld", "LastMaster",
     "MaintenancePending", "MastersMissing", "NoMaster", "NodesStart", "OneAtATime", "OperationWaits", "PVCTerminating",
-    "PodCannotEnd", "RestartUnderWay", "ShutdownStalled", "StatefulSetPending", "WaitingForPodToGo",
+    "PodCannotEnd", "RestartUnderWay", "ShutdownStalled", "StatefulSetPending", "TakingOver", "WaitingForPodToGo",
     "NodeLabelMissing", "NodesUnreadable",
 })  # fmt: skip
 MAX_NAME_LENGTH = 40  # of an unknown name that a message repeats

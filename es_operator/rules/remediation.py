@@ -11,6 +11,7 @@ from es_operator.observation.calls import ReplaceBrokenPod, ReplaceShutOutNode
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ShardCopy
 from es_operator.observation.workloads import Pod
+from es_operator.rules.takeover_verdict import failed_nodes, may_replace_source_pod
 
 UNREACHABLE_POLL_SECONDS = 5.0  # no watch reports that a node has started to respond
 STARTUP_POLL_SECONDS = 2.0  # a node joins shortly before or after its pod is ready
@@ -55,6 +56,8 @@ def replace_broken_pods(observed: Observation) -> Plan | None:
     for pod in observed.stale_pods:
         if pod.ready or pod.leaving or pod.name in observed.joined or observed.has_terminating_pvc(pod):
             continue
+        if pod.adopted and not may_replace_source_pod(observed):
+            continue
         stuck = "no container has started" if is_stuck_pending(observed, pod) else ""
         if trouble := pod.trouble or _missing_config(observed, pod) or stuck:
             why = f"Replacing pod {pod.name}: it cannot start ({trouble}) and its template has changed"
@@ -83,10 +86,16 @@ def replace_rejected_nodes(observed: Observation) -> Plan | None:
     This happens if the last old master dies before its turn. The pod looks healthy and the restart predicates would
     wait for it. Its data is unreachable until it is upgraded, even if the node is being removed. Source: Elasticsearch,
     "Rolling upgrades"; ECK #5398.
+
+    A node that a takeover has restarted in vain is replaced likewise, once its template is corrected.
     """
     if observed.cluster is None or not observed.cluster.formed or not observed.running_versions:
         return None
+    failed = failed_nodes(observed).keys() - observed.joined
     for pod in observed.stale_pods:
+        if pod.name in failed and not observed.has_terminating_pvc(pod):
+            why = f"Replacing pod {pod.name}: it has not joined and its template has changed"
+            return step(ReplaceShutOutNode(pod.name, pod.uid), why=why)
         workload = observed.workload(pod.group)
         if pod.name in observed.joined or not pod.ready or workload is None or workload.version is None:
             continue
@@ -94,7 +103,7 @@ def replace_rejected_nodes(observed: Observation) -> Plan | None:
             continue  # the new pod would be too old as well
         if observed.has_terminating_pvc(pod):
             continue
-        if pod.version in observed.running_versions:
+        if pod.adopted or pod.version in observed.running_versions:
             continue  # its version is accepted, so it can rejoin
         if observed.now - pod.ready_since > JOIN_TIMEOUT_SECONDS:
             why = f"Replacing pod {pod.name}: it cannot join nodes that run {observed.running_versions[0]} or newer"

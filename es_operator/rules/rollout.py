@@ -19,7 +19,7 @@ ROLLOUT_POLL_SECONDS = 2.0  # no watch reports that a node has rejoined
 POLL_SECONDS_BY_REASON = {
     "Recovering": 4.0, "Red": 10.0, "LastShardCopy": 10.0, "SnapshotRuns": 10.0, "NodesMissing": 10.0,
     "ExcludedByHand": 10.0, "PodCannotEnd": 10.0, "PVCTerminating": 10.0, UPGRADE_WAITS: UPGRADE_POLL_SECONDS,
-    OPERATION_WAITS: 10.0, "NodeLabelMissing": 10.0, "NodesUnreadable": 10.0,
+    OPERATION_WAITS: 10.0, "TakeoverStopped": 10.0, "NodeLabelMissing": 10.0, "NodesUnreadable": 10.0,
 }  # fmt: skip
 """Requeue delays by the reason that blocks the restart."""
 
@@ -95,6 +95,8 @@ def restart_batch(observed: Observation, first: str) -> tuple[Pod, ...]:
     cluster, node = observed.cluster, observed.node(first)
     if cluster is None or node is None or node.master:
         return ()
+    if any(pod.adopted for pod in observed.pods):
+        return ()  # a takeover verifies each node before it restarts the next
     if observed.hub.max_unavailable == 1 or not _is_green_and_idle(cluster):
         return ()
     blockers, peers = restart_blockers(observed), _ready_peers(observed, cluster, node)

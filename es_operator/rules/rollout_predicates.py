@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 
 from msgspec.structs import replace
 
@@ -29,6 +29,7 @@ from es_operator.rules.remediation import (
 )
 from es_operator.rules.restrictions import node_filtered_out, read_only
 from es_operator.rules.storage import terminating_pvc_blocker
+from es_operator.rules.takeover_verdict import takeover_verdict
 from es_operator.rules.upgrade import DOWNGRADE_REFUSED, target_release
 
 TIER_RESTART_ORDER = "fcwhds"  # frozen, cold, warm, hot, then plain data and content
@@ -53,7 +54,18 @@ def restart_blockers(observed: Observation) -> Mapping[str, Reason]:
     """Return the reason that blocks each outdated pod, by name. Pods that may restart are omitted."""
     if not observed.outdated:
         return {}
-    whole = next((blocker for rule in CLUSTER_PREDICATES if (blocker := rule(observed)) is not None), None)
+    verdict = takeover_verdict(observed)
+    if verdict is None:
+        return _blockers(observed, CLUSTER_PREDICATES)
+    held = {pod.name: verdict.reason for pod in observed.outdated if pod.name not in verdict.suspects}
+    if not verdict.stopped:
+        return held | _blockers(observed, CLUSTER_PREDICATES)
+    # The cluster may be red because of the very node that a corrected spec restarts.
+    return _blockers(observed, [rule for rule in CLUSTER_PREDICATES if rule is not health_red]) | held
+
+
+def _blockers(observed: Observation, predicates: Iterable[Callable[[Observation], Reason | None]]) -> dict[str, Reason]:
+    whole = next((blocker for rule in predicates if (blocker := rule(observed)) is not None), None)
     if whole is not None:
         return {pod.name: whole for pod in observed.outdated}
     return {p.name: blocker for p in observed.outdated if (blocker := pod_blocker(observed, p)) is not None}

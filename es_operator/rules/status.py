@@ -37,6 +37,7 @@ from es_operator.rules.restrictions import write_restriction
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
 from es_operator.rules.shutdown_readiness import restart_not_prepared
 from es_operator.rules.takeover import takeover_condition
+from es_operator.rules.takeover_verdict import takeover_stop
 from es_operator.rules.tls import handshake_failure
 
 UNKNOWN = "unknown"
@@ -241,7 +242,7 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
     """Report problems that are not part of a requested change."""
     if (full := volume_full(observed)) is not None:  # the cause of whatever else is wrong
         return Condition("Degraded", "True", full.code, full.message)
-    first = next((r for r in plan.reasons if r.code not in _EXPECTED_REASONS), None)
+    first = takeover_stop(observed) or next((r for r in plan.reasons if r.code not in _EXPECTED_REASONS), None)
     if first is not None and observed.cluster_uuid:
         return Condition("Degraded", "True", first.code, first.message)
     available = _available(observed)

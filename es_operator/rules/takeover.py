@@ -6,22 +6,26 @@ source's labels and transport certificate, and its Services are not changed, so 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 
 from msgspec.structs import replace
 
+from common.control.outcome import with_reason
 from common.control.storage import orphan_stateful_set
 from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import Action, Apply, Condition, Delete, Plan, Reason, Refused, Step, format_names, proceed, wait
 from es_operator.objects.workloads import workload_manifest
 from es_operator.observation.cluster import Observation
-from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes
+from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, ConfirmTakeover
 from es_operator.observation.upgrade import Release
 from es_operator.rules import takeover_checks as checks
 from es_operator.rules.bootstrap import desired_config_map
+from es_operator.rules.takeover_release import AUTOSCALERS_NOT_CHECKED, release_problems, release_pvcs
+from es_operator.rules.takeover_verdict import STOPPED, TAKING_OVER, scaling_warning, take_baseline, takeover_verdict
 from es_operator.rules.tls import handshake_failure
 
-TAKING_OVER, CONDITION = "TakingOver", "TakenOver"
+CONDITION = "TakenOver"
+RECOVERY_POLL_SECONDS = 4.0
 SOURCE_POLL_SECONDS = 10.0  # no watch reports a change to the source
 
 
@@ -42,6 +46,20 @@ def check_takeover(observed: Observation) -> None:
             "spec.version cannot change until the takeover is final. Revert it, or set spec.takeover.commit first."
         )
         raise Refused("TakeoverUnfinished", message, field="spec.version")
+    _refuse(checks.edit_problems(observed))
+
+
+def with_baseline(observed: Observation) -> Observation:
+    """Put the state of an untouched source into the record, which `adopt_source` stores once its checks pass."""
+    source = observed.source
+    if source.record is None or source.record.committed or observed.cluster is None or not _is_untouched(observed):
+        return observed
+    record = replace(source.record, baseline=take_baseline(observed, observed.cluster))
+    return replace(observed, source=replace(source, record=record))
+
+
+def _is_untouched(observed: Observation) -> bool:
+    return sum(not found.workload.leaving for found in observed.source.stateful_sets) == len(observed.layout.groups)
 
 
 def adopt_source(observed: Observation, release: Release, prepare: Callable[[], tuple[Step, ...]]) -> Plan | None:
@@ -55,15 +73,17 @@ def adopt_source(observed: Observation, release: Release, prepare: Callable[[], 
     if source.record is None:
         _refuse(checks.object_problems(observed, release))
     remaining = [found.workload for found in source.stateful_sets if not found.workload.leaving]
-    if len(remaining) == len(observed.layout.groups) and (waiting := _await_checks(observed, release)) is not None:
+    if _is_untouched(observed) and (waiting := _await_checks(observed, release)) is not None:
         return replace(waiting, provisional=True)
     if remaining:
-        _refuse(checks.release_problems(observed))
+        _refuse(Reason("SourceNotReleased", problem) for problem in release_problems(observed))
     if not source.stateful_sets and not source.pods:
         return None
     steps = prepare()
     if any(not isinstance(step.action, Apply) for step in steps):
         return replace(wait(TAKING_OVER, "Preparing the Secrets of the nodes", 0.1), steps=steps)
+    if (releasing := release_pvcs(observed)) is not None:
+        steps += releasing.steps
     actions: list[Action] = [AdoptNodes(source.claims, source.pods)] if source.claims or source.pods else []
     for found in remaining:
         if (group := observed.layout.group(found.name)) is not None:
@@ -91,7 +111,7 @@ def _await_checks(observed: Observation, release: Release) -> Plan | None:
         cause = handshake_failure(observed)
         advice = cause.message if cause else "Check spec.tls, and that NetworkPolicies admit the operator to port 9200"
         return wait("SourceUnreachable", f"No master of the source responds. {advice}.", SOURCE_POLL_SECONDS)
-    _refuse(checks.node_problems(observed, release))
+    _refuse(checks.node_problems(observed))
     if observed.cluster_uuid != cluster.uuid:
         message = f"ConfigMap {observed.layout.config_map} is that of another cluster. Give this resource another name."
         raise Refused(checks.MISMATCH, message, SOURCE_POLL_SECONDS)
@@ -101,23 +121,52 @@ def _await_checks(observed: Observation, release: Release) -> Plan | None:
     if (absent := [name for name in observed.layout.nodes if name not in reporting]) or cluster.health.status == "red":
         problem = f"{format_names(absent)} is not ready" if absent else "it is red"
         return wait("SourceUnhealthy", f"Waiting for the source: {problem}", SOURCE_POLL_SECONDS)
+    if not cluster.health.settled:  # the baseline would be worse than the source's usual health
+        return wait("SourceUnhealthy", "Waiting for the source: its shards are recovering", SOURCE_POLL_SECONDS)
+    return None
+
+
+def with_verdict(observed: Observation, plan: Plan) -> Plan:
+    """Add why the takeover does not continue. A stop comes first, because it explains the other reasons."""
+    verdict = takeover_verdict(observed)
+    if verdict is None:
+        return plan
+    if not verdict.stopped:
+        return with_reason(plan, verdict.reason, RECOVERY_POLL_SECONDS)
+    plan = with_reason(plan, verdict.reason, SOURCE_POLL_SECONDS)
+    return replace(plan, reasons=tuple(sorted(plan.reasons, key=lambda reason: reason != verdict.reason)))
+
+
+def commit_blocker(observed: Observation) -> Reason | None:
+    """Return why the takeover is not ready for its commit."""
+    if (verdict := takeover_verdict(observed)) is not None:
+        return verdict.reason
+    if (restarting := jobs_blocker(observed)) is not None:
+        return restarting
+    if observed.stale_pods or not all(workload.update_revision for workload in observed.workloads):
+        return Reason(TAKING_OVER, "Waiting for every node to run with the current spec")
+    if observed.source.stateful_sets or observed.ready < observed.layout.size:
+        return Reason(TAKING_OVER, "Waiting for every pod to become ready")
+    if release_pvcs(observed) is not None:
+        return Reason(TAKING_OVER, "Waiting for ECK's owner reference to be removed from the PVCs")
     return None
 
 
 def commit(observed: Observation, release: Release) -> Plan | None:
-    """Adopt what clients use, and then record that the takeover is final. It waits until every node has restarted."""
+    """Adopt what clients use, and then record that the takeover is final."""
     record, source = observed.takeover_record, observed.source
     if record is None or record.committed or not (observed.hub.takeover and observed.hub.takeover.commit):
         return None
-    unsettled = observed.missing or observed.tls.untrusting_pods or observed.ready < observed.layout.size
-    if unsettled or not observed.workloads or any(pod.adopted for pod in observed.pods):
+    if observed.tls.untrusting_pods or commit_blocker(observed) is not None:
         return None
     kind, namespace = DISRUPTION_BUDGET, observed.key.namespace
     actions: list[Action] = [Delete(kind.api_version, kind.kind, namespace, *found) for found in source.budgets.items()]
     if source.services or source.secrets:
         actions.append(AdoptClientObjects(tuple(source.services.items()), tuple(source.secrets.items())))
-    final = replace(observed, source=replace(source, record=replace(record, committed=True)))
-    return proceed(TAKING_OVER, "Committing the takeover", *(actions or [Apply(desired_config_map(final, release))]))
+    final = replace(observed, source=replace(source, record=replace(record, committed=True, baseline=None)))
+    plan = proceed(TAKING_OVER, "Committing the takeover", *(actions or [Apply(desired_config_map(final, release))]))
+    confirmation = Step(ConfirmTakeover(), "Confirming that the takeover can be committed", quiet=True)
+    return replace(plan, steps=(confirmation, *plan.steps))
 
 
 def jobs_blocker(observed: Observation) -> Reason | None:
@@ -135,14 +184,7 @@ def takeover_condition(observed: Observation) -> Condition | None:
     if observed.environment.offline:
         return Condition(CONDITION, "False", TAKING_OVER, "The source is not checked without a connection to it")
     if record is None or not record.committed:
-        if requested.commit or jobs_blocker(observed) is not None:
-            return Condition(
-                CONDITION, "False", TAKING_OVER, "The takeover is not final. Do not delete the source yet."
-            )
-        message = (
-            "Every node has restarted. You can go back until you set spec.takeover.commit; then delete the source."
-        )
-        return Condition(CONDITION, "False", "AwaitingCommit", message)
+        return _uncommitted_condition(observed, requested.commit)
     if releases := observed.source.releases:
         message = (
             f"`helm uninstall {releases[0]}` would delete this cluster's StatefulSets. Make Helm forget the release: "
@@ -151,3 +193,28 @@ def takeover_condition(observed: Observation) -> Condition | None:
         return Condition(CONDITION, "False", "HelmReleaseExists", message)
     source = f"ECK's resource {record.eck} can be deleted, and " if record.eck else ""
     return Condition(CONDITION, "True", "Committed", f"The takeover is final: {source}spec.takeover can be removed")
+
+
+def _uncommitted_condition(observed: Observation, commits: bool) -> Condition:
+    blocker = commit_blocker(observed)
+    if blocker is not None and blocker.code == STOPPED:
+        return Condition(CONDITION, "False", STOPPED, blocker.message)
+    if blocker is not None or commits:
+        reason = TAKING_OVER
+        progress = blocker.message if blocker else "The takeover is not final"
+        message = f"{progress}. Do not delete the source yet."
+    else:
+        reason = "AwaitingCommit"
+        message = (
+            f"Every node has restarted and joined. {scaling_warning(observed)}You can go back until you set "
+            "spec.takeover.commit; then delete the source."
+        )
+    return Condition(CONDITION, "False", reason, " ".join((message, *_unchecked(observed))))
+
+
+def _unchecked(observed: Observation) -> Iterator[str]:
+    record = observed.takeover_record
+    if observed.workloads and record is not None and record.baseline is None:
+        yield "Roles, attributes, plugins and replicas are not compared with the source's, which were not recorded."
+    if observed.source.autoscalers is None:
+        yield AUTOSCALERS_NOT_CHECKED

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.sdk import Reason, format_names
+from common.sdk import Reason
 from common.workload.pod_template import as_mappings
-from es_operator.api.v1 import DefaultRoles
 from es_operator.api.versions import Version, parse_version
-from es_operator.objects.settings import node_settings
 from es_operator.objects.workloads import pod_labels, pod_template
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
-from es_operator.observation.takeover import ECK_MANAGED_ANNOTATION, SourceNode, SourceSet
+from es_operator.observation.takeover import SourceNode, SourceSet
 from es_operator.observation.upgrade import Release
+from es_operator.rules.takeover_traits import spec_differences, traits_of
 
 OLDEST_SOURCE = Version(7, 0, 0)
 MISMATCH = "SourceMismatch"
-_BUILT_IN_ATTRIBUTES = ("node.attr.xpack.", "node.attr.ml.", "node.attr.transform.")
 
 
 def spec_problems(observed: Observation) -> Iterator[Reason]:
@@ -37,19 +35,16 @@ def spec_problems(observed: Observation) -> Iterator[Reason]:
         yield Reason("InvalidSpec", message, field)
 
 
-def release_problems(observed: Observation) -> Iterator[Reason]:
-    """Yield why the source has not let go of its objects."""
-    source, record = observed.source, observed.takeover_record
-    eck = f"elasticsearches.elasticsearch.k8s.elastic.co {record.eck}" if record and record.eck else ""
-    if source.owned_claims:
-        remedy = (
-            f"Set volumeClaimDeletePolicy: DeleteOnScaledownOnly in {eck}" if eck else "Remove its owner references"
-        )
-        message = f"PVC {format_names(source.owned_claims)} would be deleted with the source. {remedy}."
-        yield Reason("SourceNotReleased", message)
-    if source.eck_manages:
-        message = f"ECK still manages the cluster. Run `kubectl annotate {eck} {ECK_MANAGED_ANNOTATION}=false`."
-        yield Reason("SourceNotReleased", message)
+def edit_problems(observed: Observation) -> Iterator[Reason]:
+    """Yield where an edit during the takeover departs from the baseline."""
+    baseline = observed.takeover_record.baseline if observed.takeover_record else None
+    if baseline is None or not observed.workloads:
+        return
+    for group in observed.layout.groups:
+        field = f"spec.nodeSets[{observed.hub.node_sets.index(group.node_set)}]"
+        for name in (name for name in group.nodes if name in baseline.nodes):
+            for text in spec_differences(observed, group, baseline.nodes[name]):
+                yield Reason("TakeoverUnfinished", f"The source's node {name} {text}.", field)
 
 
 def object_problems(observed: Observation, release: Release) -> Iterator[Reason]:
@@ -103,7 +98,7 @@ def _label_problems(observed: Observation, group: NodeGroup, found: SourceSet, r
             yield f"Service {service.name} targets the port {name}. Give the container port that name in podTemplate"
 
 
-def node_problems(observed: Observation, release: Release) -> Iterator[Reason]:
+def node_problems(observed: Observation) -> Iterator[Reason]:
     """Yield where the spec differs from what the source's nodes report."""
     groups = {node: group for group in observed.layout.groups for node in group.nodes}
     sets = {found.workload.name: found for found in observed.source.stateful_sets}
@@ -115,24 +110,15 @@ def node_problems(observed: Observation, release: Release) -> Iterator[Reason]:
             yield Reason(MISMATCH, message, "spec.version")
     for node in (node for node in observed.source.nodes if node.name in groups):
         group = groups[node.name]
-        problems = (*_role_problems(group, node), *_setting_problems(observed, group, sets[group.name], node, release))
+        problems = (
+            *_setting_problems(observed, sets[group.name], node),
+            *spec_differences(observed, group, traits_of(observed, node)),
+        )
         yield from (Reason(MISMATCH, f"{node.name} {text}.") for text in problems)
 
 
-def _role_problems(group: NodeGroup, node: SourceNode) -> Iterator[str]:
-    desired: set[str] = set(group.node_set.roles)
-    lost = {role for role in node.roles - desired if not (role.startswith("data") and "data" in desired)}
-    if isinstance(group.node_set.roles, DefaultRoles):
-        lost &= {"voting_only"}
-    has_data = any(role.startswith("data") for role in node.roles)
-    if lost or (group.node_set.master, group.node_set.data) != ("master" in node.roles, has_data):
-        yield f"has the roles [{', '.join(sorted(node.roles))}]. Give its node set those, and change them afterwards"
-
-
-def _setting_problems(
-    observed: Observation, group: NodeGroup, found: SourceSet, node: SourceNode, release: Release
-) -> Iterator[str]:
-    settings, hub = node.settings, observed.hub
+def _setting_problems(observed: Observation, found: SourceSet, node: SourceNode) -> Iterator[str]:
+    settings = node.settings
     if (name := settings.get("cluster.name", "elasticsearch")) != observed.cluster_name:
         yield f"is in the cluster {name}. Set spec.clusterName to that"
     if (settings.get("xpack.security.transport.ssl.enabled") == "true") != observed.tls.config.secured:
@@ -140,10 +126,3 @@ def _setting_problems(
     path = settings.get("path.data", observed.layout.data_path)
     if found.data_path and path.rstrip("/") != found.data_path.rstrip("/"):
         yield f"keeps its data in {path}, not at the root of its PVC. Restore a snapshot into a new cluster instead"
-    desired = node_settings(observed, group, release.version)
-    attributes = (n for n in settings if n.startswith("node.attr.") and not n.startswith(_BUILT_IN_ATTRIBUTES))
-    if lost := sorted(name for name in attributes if name not in desired):
-        yield f"has {format_names(lost)}, on which shard allocation may depend. Add it to the node set's config"
-    plugins = sorted(name for name in node.plugins if not any(name in listed for listed in hub.plugins))
-    if plugins and hub.image is None:
-        yield f"has the plugin {format_names(plugins)}, which its indices may need. Add it to spec.plugins"

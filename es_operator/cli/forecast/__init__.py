@@ -17,7 +17,7 @@ from es_operator.cli.forecast.config import predict_config
 from es_operator.cli.forecast.projection import Projection
 from es_operator.cli.forecast.restore import closed_indices, predict_restore
 from es_operator.cli.forecast.start import Start, observe_edit
-from es_operator.cli.forecast.takeover import commit_messages, predict_takeover
+from es_operator.cli.forecast.takeover import commit_messages, predict_takeover, with_stop
 from es_operator.cli.forecast.templates import changed_access, desired_templates
 from es_operator.cli.forecast.users import predict_user
 from es_operator.observe.cache import find_cluster
@@ -37,7 +37,7 @@ async def forecast(edit: Edit) -> Forecast:
         observed = await observe(edit.key, resource, edit.after)
         if observed.taking_over and not observed.workloads:
             return predict_takeover(observed, edit.plan)
-        effects = predict(await observe_edit(edit))
+        effects = with_stop(observed, predict(await observe_edit(edit)))
         return replace(effects, messages=(*effects.messages, *commit_messages(observed)))
     if resource is None or resource.kind.one_shot is None:
         new = resource is not None and not resource.status and resource.hub.restore_from is None

@@ -1,14 +1,16 @@
-"""Predicts a takeover that has not started, and what its commit changes."""
+"""Predicts a takeover that has not started or has stopped, and what its commit changes."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from common.cli.preview.forecast import Forecast, Restart
 from common.sdk import Plan, format_names
 from es_operator.observation.cluster import Observation
 from es_operator.rules.rollout_predicates import restart_rank
-from es_operator.rules.takeover import TAKING_OVER
+from es_operator.rules.takeover_verdict import TAKING_OVER, takeover_verdict
 
 
 def predict_takeover(observed: Observation, plan: Plan) -> Forecast:
@@ -30,6 +32,24 @@ def predict_takeover(observed: Observation, plan: Plan) -> Forecast:
     )
 
 
+def with_stop(observed: Observation, effects: Forecast) -> Forecast:
+    """Correct the forecast of a takeover that has stopped, because the model treats it as committed."""
+    verdict = takeover_verdict(observed)
+    if verdict is None or not verdict.stopped:
+        return effects
+    corrected = [restart.pod for restart in effects.restarts if restart.pod in verdict.suspects]
+    if not corrected:
+        return replace(effects, blocked=verdict.reason)
+    restarts = sorted(effects.restarts, key=lambda restart: restart.pod not in corrected)
+    is_symptom = effects.blocked is not None and effects.blocked.code in ("Red", "NodesMissing")
+    return replace(
+        effects,
+        restarts=tuple(replace(restart, wave=wave) for wave, restart in enumerate(restarts, start=1)),
+        messages=(*effects.messages, f"The takeover continues only if this edit fixes {format_names(corrected)}."),
+        blocked=None if is_symptom else effects.blocked,
+    )
+
+
 def commit_messages(observed: Observation) -> Iterator[str]:
     """Yield what the commit does, or that it is still to come."""
     requested, source = observed.hub.takeover, observed.source
@@ -38,7 +58,7 @@ def commit_messages(observed: Observation) -> Iterator[str]:
     if not requested.commit:
         yield "You can go back to the source until you set spec.takeover.commit."
         return
-    yield "spec.takeover.commit is set: once every node has restarted, you cannot go back to the source."
+    yield "spec.takeover.commit is set: once every node is back as it was, you cannot go back to the source."
     if source.services:
         yield f"The operator becomes the owner of Service {format_names(list(source.services))}."
     if source.budgets:

@@ -1,5 +1,6 @@
 """The checks and phases of a takeover, from the manifest that `triad migrate` prints for Elastic's chart."""
 
+import msgspec
 import pytest
 from msgspec.structs import replace
 
@@ -11,7 +12,9 @@ from es_operator.observation.state import ClusterRecord, TakeoverRecord, TlsConf
 from es_operator.observation.takeover import (
     AdoptClientObjects,
     AdoptNodes,
+    Autoscaler,
     Origin,
+    ReleaseClaims,
     Source,
     SourceNode,
     SourceService,
@@ -32,6 +35,7 @@ from tests.support.es.observations import (
     running,
     with_cluster,
 )
+from tests.support.es.takeovers import owned_pvc
 
 NAME = "logs-master"
 SPEC = migrate("elastic")[1].manifest["spec"]
@@ -71,7 +75,7 @@ def untouched(spec=SPEC, node=None, stateful_set=None, **source):
 
 
 def restarted(spec=SPEC, **source):
-    observed = running(spec, tls=TLS, source=Source(**{"record": RECORD, **source}))
+    observed = running(spec, tls=TLS, source=Source(**{"record": RECORD, "nodes": untouched().source.nodes, **source}))
     return replaced(observed, record=replace(observed.record, takeover=observed.source.record))
 
 
@@ -103,6 +107,22 @@ def test_the_record_and_the_labels_precede_the_orphaning_of_the_pods():
     assert delete.successor["spec"]["volumeClaimTemplates"][0]["metadata"]["name"] == NAME
 
 
+def test_the_baseline_is_stored_before_the_source_is_changed():
+    settings = SETTINGS | {"node.attr.rack": "a", "node.attr.ml.machine_memory": "1"}
+    node = {"node_id": "id", "settings": settings}
+    observed = untouched(with_nodes(config={"node.attr.rack": "a"}), node, claims=((f"{NAME}-{NAME}-0", "pvc"),))
+    stored = analyze(observed).steps[0].action.object["data"]["takeover"]
+    baseline = msgspec.json.decode(stored, type=TakeoverRecord).baseline
+    assert baseline.health == "green"
+    assert [traits.node_id for traits in baseline.nodes.values()] == ["id", "", ""]
+    assert baseline.nodes[f"{NAME}-0"].attributes == {"node.attr.rack": "a"}
+
+
+def test_ecks_owner_reference_is_removed_before_the_nodes_are_adopted():
+    observed = untouched(record=TakeoverRecord(eck="search"), pvcs=(owned_pvc(),))
+    assert [type(call) for call in next_calls(observed)] == [ReleaseClaims, AdoptNodes]
+
+
 def test_the_source_is_not_changed_before_its_transport_certificate_is_copied():
     (copy,) = next_calls(replaced(untouched(), tls=replace(TLS, authority=None, leaves={})))
     assert (type(copy), copy.part, copy.source) == (calls.CopyCertificate, TRANSPORT, f"{NAME}-certs")
@@ -114,7 +134,15 @@ def test_the_source_is_not_changed_before_its_transport_certificate_is_copied():
         (new(SPEC, tls=TLS), "SourceNotFound"),
         (untouched(stateful_set={"origin": None}, record=None), "SourceUnknown"),
         (untouched(eck_manages=True), "SourceNotReleased: ECK still manages"),
-        (untouched(owned_claims=("a",)), "SourceNotReleased: PVC a would be deleted"),
+        (untouched(pvcs=(owned_pvc("apps/v1", "StatefulSet", NAME),)), "SourceNotReleased: PVC a would be deleted"),
+        (untouched(autoscalers=(Autoscaler("hpa", NAME),)), "SourceNotReleased: HorizontalPodAutoscaler hpa"),
+        (with_cluster(untouched(), health=health("yellow", initializing_shards=1)), "its shards are recovering"),
+        (
+            untouched(
+                with_nodes(config={"node.attr.rack": "b"}), node={"settings": SETTINGS | {"node.attr.rack": "a"}}
+            ),
+            "SourceMismatch: logs-master-0 has node.attr.rack=a, but the spec gives it 'b'",
+        ),
         (untouched(with_nodes(count=4)), "the source has 3 nodes"),
         (untouched(with_nodes(statefulSet={"name": NAME})), "would start on empty volumes"),
         (untouched(stateful_set={"data_path": ""}), "root of the only PVC"),

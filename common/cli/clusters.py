@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import difflib
 import re
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
@@ -13,6 +12,7 @@ from common.cli.applications import Application, ClusterKind, applications
 from common.cli.errors import USAGE, CommandError
 from common.kube.errors import Forbidden
 from common.kube.resource import POD
+from common.resources.typos import corrected
 from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
 
 if TYPE_CHECKING:
@@ -142,8 +142,8 @@ def find_cluster(api: Api, namespace: str, reference: str) -> Cluster:
         others = {cluster.name: cluster for cluster in list_clusters(api, namespace).clusters}
     except Forbidden:
         others = {}
-    if nearest := difflib.get_close_matches(reference.rpartition("/")[2], others, n=1):
-        message += f" Did you mean {others[nearest[0]]}?"
+    if meant := corrected(reference.rpartition("/")[2], others):
+        message += f" Did you mean {others[meant]}?"
     elif listing.forbidden:
         message += f" You may not read {', '.join(kind.key for kind, _ in listing.forbidden)}."
     raise ClusterNotFound(message)

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
 from itertools import chain, islice
 from typing import Any
 
 from msgspec import Struct
 
+from common.kube.resource import Resource
 from common.manifests.document import Document, Finding, Position
 from common.manifests.near_miss import near_miss
 from common.manifests.predecessors import predecessor
@@ -18,6 +20,7 @@ from common.resources.validate import FieldPath, find_faults, format_path, type_
 
 MAX_FINDINGS = 100
 """For one document."""
+_PROBE_PORTS = (("httpGet", "port"), ("tcpSocket", "port"))
 _STRINGS_IN_PODS = frozenset({"labels", "annotations", "nodeSelector", "matchLabels", "args", "command"})
 
 
@@ -69,7 +72,7 @@ def check_documents(documents: Iterable[Document], kinds: Iterable[Kind], *, com
             findings.append(_finding(document, ("kind",), _duplicate(("kind",), position), error=position.conflicts))
         elif finding := predecessor(document):
             foreign.append(finding)
-        elif finding := near_miss(document, resources, complete=complete):
+        elif finding := near_miss(document, resources, complete=complete, fits=partial(_fits, document, served)):
             findings.append(finding)
     return findings if defined else [*findings, *foreign]  # beside triad's own resources, they are no mistake
 
@@ -85,6 +88,10 @@ def check(document: Document, kind: Kind) -> list[Finding]:
         message = f"Stopped checking this document after {MAX_FINDINGS} findings"
         findings.append(document.finding((), "", message, error=more.error))
     return findings
+
+
+def _fits(document: Document, served: Mapping[tuple[str, str], Kind], resource: Resource) -> bool:
+    return not document.object.get("spec") or not any(_spec(document, served[resource.api_version, resource.kind]))
 
 
 def _finding(document: Document, path: FieldPath, message: str, *, error: bool = True) -> Finding:
@@ -110,7 +117,8 @@ def _spec(document: Document, kind: Kind) -> Iterator[Finding]:
             field, _, why = description.removesuffix(")").partition(" (")
             yield document.finding(field, field, f"Has no effect ({why or 'not listed'})", error=False)
     for fault in find_faults({} if spec is None else spec, kind.spec, ("spec",)):
-        yield _finding(document, fault.path, fault.message, error=not (fault.unknown and kind.preserve_unknown))
+        is_accepted = fault.warning or (fault.unknown and kind.preserve_unknown)
+        yield _finding(document, fault.path, fault.message, error=not is_accepted)
 
 
 def _written(document: Document, kind: Kind) -> Iterator[Finding]:
@@ -122,6 +130,9 @@ def _written(document: Document, kind: Kind) -> Iterator[Finding]:
         if isinstance(value, int | float) and _is_string_in_pod(path):
             found = "a boolean" if isinstance(value, bool) else "a number"
             message = f"Kubernetes expects a string here, but YAML reads this as {found}. Put the value in quotes"
+            yield _finding(document, path, message, error=False)
+        if path[-2:] in _PROBE_PORTS and isinstance(value, str) and value.isdecimal():
+            message = "Kubernetes takes a string as the name of a port, which needs a letter. Remove the quotes"
             yield _finding(document, path, message, error=False)
 
 

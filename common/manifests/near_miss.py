@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from difflib import SequenceMatcher
 from functools import lru_cache
 
 from common.kube.resource import Resource
 from common.manifests.document import Document, Finding
+from common.resources.typos import corrected
 
 _OWN_GROUP = "data.triad.dev"
 _FOREIGN_GROUPS = frozenset({"azmonitoring.coreos.com"})
@@ -16,8 +17,17 @@ _MIN_SIMILARITY = 0.82
 _MAX_COMPARED_LENGTH = 100
 
 
-def near_miss(document: Document, served: Sequence[Resource], *, complete: bool) -> Finding | None:
-    """Return a finding for a document of no served kind, if it was probably meant to be of one."""
+def near_miss(
+    document: Document,
+    served: Sequence[Resource],
+    *,
+    complete: bool,
+    fits: Callable[[Resource], bool] = lambda resource: True,
+) -> Finding | None:
+    """Return a finding for a document of no served kind, if it was probably meant to be of one.
+
+    A kind is suggested only if the spec `fits` it.
+    """
     written = {key.lower(): value for key, value in document.object.items() if isinstance(value, str)}
     api_version, kind = (written.get(key, "")[:_MAX_COMPARED_LENGTH] for key in ("apiversion", "kind"))
     if api_version == "v1" and (finding := _mistyped_input(document)):
@@ -32,8 +42,8 @@ def near_miss(document: Document, served: Sequence[Resource], *, complete: bool)
     else:
         # A group without a dot is built in or made up. Any other may have a kind of the same name, such as Cluster.
         candidates = [] if "." in group else same_kind
-    if candidates:
-        meant = max(candidates, key=lambda r: (_similarity(kind, r.kind), _similarity(api_version, r.api_version)))
+    if evident := [resource for resource in candidates if _names_kind(kind, resource) and fits(resource)]:
+        meant = max(evident, key=lambda r: (_similarity(kind, r.kind), _similarity(api_version, r.api_version)))
         field, value = ("kind", meant.kind) if document.kind != meant.kind else ("apiVersion", meant.api_version)
         problem = "Not served" if field in document.object else "Required, but missing"
         also = f" with apiVersion {meant.api_version}" if field == "kind" and api_version != meant.api_version else ""
@@ -41,6 +51,11 @@ def near_miss(document: Document, served: Sequence[Resource], *, complete: bool)
     kinds = sorted({resource.kind for resource in served if resource.group == group})
     if kinds and not kind:
         return _finding(document, "kind", f"Required, but missing. Set it to a kind such as {kinds[0]}")
+    if candidates:
+        nearby = related or candidates
+        version = max((resource.api_version for resource in nearby), key=lambda known: _similarity(api_version, known))
+        names = ", ".join(sorted(resource.kind for resource in served if resource.api_version == version))
+        return _finding(document, "kind", f"Not served with this apiVersion. The kinds of {version} are {names}")
     if kinds and complete:
         message = f"Not served, so the document is skipped. The kinds of {group} are {', '.join(kinds)}"
         return _finding(document, "kind", message, error=group == _OWN_GROUP)
@@ -62,9 +77,13 @@ def _resembles_group(written: str, group: str) -> bool:
     return _similarity(written, group) >= _MIN_SIMILARITY or (group == _OWN_GROUP and "triad." in written.lower())
 
 
+def _names_kind(written: str, resource: Resource) -> bool:
+    is_abbreviated = bool(written) and resource.kind.lower().startswith(written.lower())
+    return is_abbreviated or written.lower() == resource.plural or corrected(written, [resource.kind]) is not None
+
+
 def _resembles_kind(written: str, resource: Resource) -> bool:
-    abbreviated = bool(written) and resource.kind.lower().startswith(written.lower())
-    return abbreviated or _similarity(written, resource.kind) >= _MIN_SIMILARITY
+    return _names_kind(written, resource) or _similarity(written, resource.kind) >= _MIN_SIMILARITY
 
 
 @lru_cache(maxsize=4096)

@@ -40,11 +40,13 @@ def _candidates(text: str, pattern: str, name: object) -> Iterator[list[str]]:
         if re.search(r",[0-9]{3}\Z", amount[1]):
             return  # 1,500 is a fraction in some countries, and not in others
         number, unit = amount[1].replace(",", "."), amount[2]
+        if pattern == QUANTITY_PATTERN and not Decimal(number):
+            return  # no unit makes it enough
         if name == "cpu":
             millicores = number if unit.startswith("m") else f"{Decimal(number) * 1000:.0f}"
             yield [f"{millicores}m"] if unit in _CPU_UNITS else []
         else:
-            yield from _amounts(number, unit, quantity=pattern == QUANTITY_PATTERN)
+            yield from _amounts(number, unit, pattern)
     elif pattern != QUANTITY_PATTERN and "@" not in text:  # an @ may follow a password
         yield [text]
         yield [text.lower().replace("_", "-")]
@@ -54,8 +56,10 @@ def _candidates(text: str, pattern: str, name: object) -> Iterator[list[str]]:
         yield [f"https://{text}"] if "://" not in text else []
 
 
-def _amounts(number: str, unit: str, *, quantity: bool) -> Iterator[list[str]]:
-    if size := _SIZE_UNIT.fullmatch(unit):
+def _amounts(number: str, unit: str, pattern: str) -> Iterator[list[str]]:
+    quantity = pattern == QUANTITY_PATTERN
+    is_duration = re.search(pattern, "1h")  # neither 1M, a month, nor 1MB is a minute
+    if (size := _SIZE_UNIT.fullmatch(unit)) and not is_duration:
         letter = size[1].upper()
         decimal = [f"{number}{letter.replace('K', 'k')}"] if size[3] and not size[2] else []
         yield [*decimal, f"{number}{letter}i"]

@@ -18,6 +18,7 @@ from common.kube.json_types import JsonDict, JsonMapping
 DEFAULTED = "defaulted"
 
 
+PORT_REMEDY = "port_remedy"
 SCHEMALESS = Meta(extra={"unlisted": True})
 """Leaves a Struct's fields out of the schema, so that they are only validated on decoding.
 
@@ -42,6 +43,11 @@ def matching(regex: str, expected: str = "") -> Meta:
     if expected:
         PATTERN_DESCRIPTIONS.setdefault(pattern, expected)
     return Meta(pattern=pattern)
+
+
+def port_name(remedy: str) -> Meta:
+    """Mark a field whose text is taken as the name of a port. `remedy` says what to write instead of a number."""
+    return Meta(extra={PORT_REMEDY: remedy})
 
 
 def keyed(*names: str) -> Meta:

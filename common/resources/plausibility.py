@@ -16,6 +16,7 @@ from common.resources.validate import FieldPath, format_path
 
 MEBIBYTE = 1 << 20
 MAX_CORES = 250
+_MAX_SUGGESTED_AMOUNT = 65536
 _AMOUNT = re.compile(r"(?P<number>[0-9]{1,18}(?:\.[0-9]{1,18})?)(?P<unit>m|Mi?|)")
 _TAG_OR_DIGEST = re.compile(r"(?::[^:/@]*)?(?:@.*)?\Z", re.DOTALL)
 _RESOURCES = ("cpu", "memory", "ephemeral-storage", "storage")
@@ -52,6 +53,12 @@ def mistakes(spec_json: bytes) -> tuple[Mistake, ...]:
     return tuple(_search(msgspec.json.decode(spec_json), ("spec",))) if spec_json else ()
 
 
+def size_mistake(value: str) -> str:
+    """Return why a quantity is too small to be the size of a volume, or an empty string."""
+    found = _mistake(("storage", "size"), value, {})
+    return found.message if found else ""
+
+
 def _search(spec: object, root: FieldPath) -> Iterator[Mistake]:
     pending = [(root, spec)]
     for path, value in pending:
@@ -80,7 +87,7 @@ def _mistake(path: FieldPath, value: str, siblings: JsonDict) -> Mistake | None:
     millions, requested = amount["unit"].startswith("M"), parent == "requests"
     too_many = millions or (requested and not amount["unit"] and number >= MAX_CORES)
     if name == "cpu" and parent in ("requests", "limits") and too_many:
-        message = f"{value} is {'millions of' if millions else value} cores. Did you mean {number:g}m?"
+        message = f"{value} is {'millions of' if millions else value} cores. Did you mean {amount['number']}m?"
         return Mistake(path, value, message, fatal=requested)
     return None
 
@@ -92,7 +99,9 @@ def _too_few_bytes(path: FieldPath, amount: re.Match[str], *, fatal: bool) -> Mi
         return None
     in_mebibytes = milli or path[-1] == "maxRequest" or (number >= 64 and path[-1] in ("memory", "quotaBackend"))
     why = "m means thousandths" if milli else "it has no unit"
-    message = f"{amount[0]} is {size:g} bytes, because {why}. Did you mean {number:g}{'Mi' if in_mebibytes else 'Gi'}?"
+    meant = f"{amount['number']}{'Mi' if in_mebibytes else 'Gi'}"
+    remedy = f"Did you mean {meant}?" if number <= _MAX_SUGGESTED_AMOUNT else "Use a unit such as Mi or Gi."
+    message = f"{amount[0]} is {size:g} bytes, because {why}. {remedy}"
     return Mistake(path, amount[0], message, fatal)
 
 

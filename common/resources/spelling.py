@@ -7,17 +7,18 @@ sorted order in which the API server returns them.
 
 from __future__ import annotations
 
-import difflib
-from collections.abc import Hashable, Iterable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from functools import cache
+from typing import Any, NamedTuple
 
+import msgspec
 from msgspec import inspect as types
 
 from common.resources.kind import LegacyAPI
+from common.resources.typos import corrected, letters
 
 MAX_REPORTED_KEYS = 20
 MAX_KEY_LENGTH = 60
-_MIN_SIMILARITY = 0.75
 _SYNONYMS = (
     ("size", "replicas", "count", "members", "instances"),
     ("nodeSets", "nodes", "nodePools", "nodeGroups"),
@@ -41,8 +42,20 @@ _SYNONYMS = (
 )
 """Names that other operators and charts use for the same thing."""
 
-_Fields = dict[str, tuple[str, "_Fields | None"]]
-"""By the lower-case name of each field: its exact name, and the fields of its value or of its items."""
+
+class _Field(NamedTuple):
+    name: str
+    inner: _Fields | None
+    """The fields of its value, or of its items."""
+    struct: type[msgspec.Struct]
+
+    @property
+    def annotation(self) -> Any:
+        return next(field.type for field in msgspec.structs.fields(self.struct) if field.encode_name == self.name)
+
+
+_Fields = dict[str, _Field]
+"""By lower-case name."""
 
 
 def normalize(raw: object, type_: object, api: LegacyAPI, *, exact: bool = False) -> tuple[object, tuple[str, ...]]:
@@ -56,29 +69,23 @@ def normalize(raw: object, type_: object, api: LegacyAPI, *, exact: bool = False
     return spec, (*ignored, *([f"{more} more keys"] if more > 0 else []))
 
 
-def nearest(written: str, names: Iterable[str]) -> str | None:
-    """Return the name that is a synonym of the written one, or close enough to it to be what was meant."""
-    by_letters = {_letters(name): name for name in names}
-    letters = _letters(written[:MAX_KEY_LENGTH])
-    synonyms = [_letters(name) for group in _SYNONYMS if letters in map(_letters, group) for name in group]
-    anagrams = [known for known in by_letters if sorted(known) == sorted(letters)]
-    similar = difflib.get_close_matches(letters, by_letters, n=1, cutoff=_MIN_SIMILARITY)
-    return next((by_letters[known] for known in (letters, *synonyms, *anagrams, *similar) if known in by_letters), None)
+def nearest(written: str, names: Iterable[str], fits: Callable[[str], bool] = lambda name: True) -> str | None:
+    """Return the field of which the written name is an evident typo or a synonym, if the user's value `fits` it."""
+    by_letters = {letters(name): name for name in names}
+    synonyms = (letters(name) for group in _SYNONYMS if letters(written) in map(letters, group) for name in group)
+    candidates = (corrected(written, by_letters.values()), *map(by_letters.get, synonyms))
+    return next((name for name in candidates if name is not None and fits(name)), None)
 
 
-def nearest_field(written: str, struct: types.Type) -> str | None:
-    """Return the field that was probably meant: one of the Struct, or one that belongs a level further down."""
-    fields = _fields(struct) or {}
+def nearest_field(written: str, struct: types.Type, fits: Callable[[str], bool] = lambda path: True) -> str | None:
+    """Return the field that was meant: one of the Struct, or the only one of this name a level further down."""
+    fields = (_fields(struct) or {}).values()
     lower = written.lower()
-    below = [f"{name}.{inner[lower][0]}" for name, inner in fields.values() if inner and lower in inner]
-    similar = nearest(written, (name for name, _ in fields.values()))
-    if len(below) == 1 and (similar is None or below[0].startswith(f"{similar}.")):
+    below = [f"{field.name}.{field.inner[lower].name}" for field in fields if field.inner and lower in field.inner]
+    meant = nearest(written, (field.name for field in fields), fits)
+    if len(below) == 1 and (meant is None or below[0].startswith(f"{meant}.")) and fits(below[0]):
         return below[0]
-    return similar
-
-
-def _letters(name: str) -> str:
-    return "".join(filter(str.isalnum, name.lower()))
+    return meant
 
 
 class _Matcher:
@@ -97,10 +104,10 @@ class _Matcher:
             if (lower := str(key).lower()) in fields:
                 spellings.setdefault(lower, []).append(key)
             elif raw[key] not in ({}, []):
-                self._unknown(path, key, fields)
+                self._unknown(path, key, raw, fields)
         matched = {}
         for lower, keys in spellings.items():
-            name, inner = fields[lower]
+            name, inner, _ = fields[lower]
             if (key := self._winner(path, name, keys)) is not None:
                 matched[name] = self.value(raw[key], inner, f"{path}.{name}")
         return matched
@@ -115,14 +122,26 @@ class _Matcher:
         self.ignored += (f"{path}.{key} ({why})" for key in keys if key != winner)
         return winner
 
-    def _unknown(self, path: str, key: object, fields: _Fields) -> None:
+    def _unknown(self, path: str, key: object, raw: Mapping[Any, object], fields: _Fields) -> None:
         shown = "".join(c if c.isprintable() else " " for c in str(key)[:MAX_KEY_LENGTH])
         if f"{path}.{shown}" in self._api.internal:
             return
-        reported = len(self.ignored) < MAX_REPORTED_KEYS
-        similar = nearest(shown, (name for name, _ in fields.values())) if reported else None
-        hint = f"; did you mean {similar}?" if similar else ""
+        hint = self._hint(key, raw, fields) if len(self.ignored) < MAX_REPORTED_KEYS else ""
         self.ignored.append(f"{path}.{shown} (unknown field{hint})")
+
+    def _hint(self, key: object, raw: Mapping[Any, object], fields: _Fields) -> str:
+        given = {str(name).lower() for name in raw}
+        unset = (field.name for lower, field in fields.items() if lower not in given)
+        meant = nearest(str(key), unset, lambda name: self._fits(raw[key], fields[name.lower()]))
+        return f"; did you mean {meant}?" if meant else ""
+
+    def _fits(self, raw: object, field: _Field) -> bool:
+        matcher = _Matcher(self._api, self._exact)
+        try:
+            msgspec.convert(matcher.value(raw, field.inner, ""), field.annotation)
+        except msgspec.ValidationError:
+            return False
+        return not matcher.ignored
 
 
 @cache
@@ -138,6 +157,6 @@ def _fields(type_: types.Type) -> _Fields | None:
         case types.UnionType(types=members):
             return next(filter(None, map(_fields, members)), None)
         case types.StructType(fields=fields):
-            return {f.encode_name.lower(): (f.encode_name, _fields(f.type)) for f in fields}
+            return {f.encode_name.lower(): _Field(f.encode_name, _fields(f.type), type_.cls) for f in fields}
         case _:
             return None

@@ -8,7 +8,7 @@ from __future__ import annotations
 import operator
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence, Sized
-from functools import cache, reduce
+from functools import cache, partial, reduce
 from typing import Any, NamedTuple
 
 import msgspec
@@ -16,13 +16,15 @@ from msgspec import inspect as types
 
 from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.corrections import did_you_mean
-from common.resources.fields import QUANTITY_PATTERN, describe_pattern
+from common.resources.fields import PORT_REMEDY, QUANTITY_PATTERN, describe_pattern
 from common.resources.shapes import MAX_NAME_LENGTH, field_path
-from common.resources.spelling import nearest, nearest_field
+from common.resources.spelling import nearest_field
+from common.resources.typos import corrected
 
 FieldPath = tuple[str | int, ...]
 
 _KEBAB_CASE = re.compile(r"[a-z]{1,20}(-[a-z]{1,20}){1,4}")
+_INTEGER = re.compile("0|[1-9][0-9]{0,17}")  # YAML reads a leading zero as octal
 _SEQUENCES = (types.ListType, types.VarTupleType)
 _JSON_TYPES: Mapping[type, tuple[type, ...]] = {
     types.BoolType: (bool,),
@@ -41,6 +43,7 @@ _BOUNDS = (
     ("le", "at most", operator.le),
     ("lt", "less than", operator.lt),
 )
+_BOOLEAN_WORDS = {True: ("true", "True", "On"), False: ("false", "False", "Off")}
 _FOUND = {bool: "a boolean", int: "a number", float: "a number", str: "a string", list: "a list", dict: "a mapping"}
 
 
@@ -51,6 +54,8 @@ class Fault(NamedTuple):
     message: str
     unknown: bool = False
     """Whether the type has no such field. Decoding ignores those."""
+    warning: bool = False
+    """Whether the value is valid, but unlikely to do what was meant."""
 
     @property
     def field(self) -> str:
@@ -80,13 +85,19 @@ type_info: Callable[[object], types.Type] = cache(types.type_info)
 
 class _Search(NamedTuple):
     unknown: bool
+    """Whether to report what decoding accepts."""
+    suggests: bool = True
 
     def faults(self, value: Any, declared: types.Type, path: FieldPath) -> Iterator[Fault]:
         members = _members(declared)
         if not all(type(member) in _JSON_TYPES for member in members):
             return
         type_ = next((member for member in members if type(value) in _JSON_TYPES[type(member)]), None)
-        if type_ is None:
+        if remedy := _port_remedy(value, declared, type_):
+            if type_ is None or self.unknown:
+                message = f"{value!r} is taken as the name of a port, not as its number. {remedy}"
+                yield Fault(path, message, warning=type_ is not None)
+        elif type_ is None:
             yield Fault(path, _wrong_type(value, members, path[-1:]))
         elif isinstance(type_, types.StructType):
             yield from self._struct(value, type_, path)
@@ -97,11 +108,14 @@ class _Search(NamedTuple):
                 yield from self.faults(item, type_.item_type, (*path, index))
             yield from _repeated_items(value, declared, path)
         elif isinstance(type_, types.DictType):
-            for key, item in value.items():
-                if problem := _broken_constraint(key, _members(type_.key_type)[0]):
-                    yield Fault((*path, key), f"Invalid key: {problem}")
-                if item is not None:
-                    yield from self.faults(item, type_.value_type, (*path, key))
+            yield from self._entries(value, type_, path)
+
+    def _entries(self, value: JsonDict, type_: types.DictType, path: FieldPath) -> Iterator[Fault]:
+        for key, item in value.items():
+            if problem := _broken_constraint(key, _members(type_.key_type)[0]):
+                yield Fault((*path, key), f"Invalid key: {problem}")
+            if item is not None:
+                yield from self.faults(item, type_.value_type, (*path, key))
 
     def _struct(self, value: JsonDict, type_: types.StructType, path: FieldPath) -> Iterator[Fault]:
         fields = {field.encode_name: field for field in type_.fields}
@@ -110,16 +124,53 @@ class _Search(NamedTuple):
         for name, item in given.items():
             if name in fields:
                 for fault in self.faults(item, fields[name].type, (*path, name)):
-                    valid = valid and fault.unknown
+                    valid = valid and (fault.unknown or fault.warning)
                     yield fault
             elif self.unknown:
-                similar = nearest_field(name, type_)
-                yield Fault((*path, name), f"Unknown field{f'. Did you mean {similar}?' if similar else ''}", True)
+                meant = nearest_field(name, type_, partial(_can_move, given, type_, name)) if self.suggests else None
+                yield Fault((*path, name), f"Unknown field{f'. Did you mean {meant}?' if meant else ''}", True)
         for name in (name for name, field in fields.items() if field.required and name not in given):
             valid = False
             yield Fault((*path, name), f"Required, but missing. {_guidance(fields[name].type)}")
         if valid and hasattr(type_.cls, "__post_init__"):
             yield from _contradiction(given, type_.cls, path)
+
+
+def _faults(value: object, type_: types.Type) -> Iterator[Fault]:
+    return _Search(unknown=True, suggests=False).faults(value, type_, ())
+
+
+def _is_valid(value: object, type_: types.Type) -> bool:
+    return not any(_faults(value, type_))
+
+
+def _can_move(given: JsonDict, type_: types.StructType, name: str, target: str) -> bool:
+    """Whether moving a value to `field` or `parent.field` replaces nothing and adds no fault."""
+    edited = dict(given)
+    value = edited.pop(name)
+    parent, _, field = target.rpartition(".")
+    siblings = edited.get(parent, {}) if parent else edited
+    if not isinstance(siblings, dict) or field in siblings or _lacks_unit(value, type_, target):
+        return False
+    edited |= {parent: {**siblings, field: value}} if parent else {field: value}
+    return set(_faults(edited, type_)) <= set(_faults(given, type_))
+
+
+def _lacks_unit(value: object, type_: types.Type, target: str) -> bool:
+    """A size accepts a number, but `replicas: 3` does not mean three bytes."""
+    members = [type_]
+    for name in target.split("."):
+        fields = (field for member in members if isinstance(member, types.StructType) for field in member.fields)
+        members = [member for field in fields if field.encode_name == name for member in _members(field.type)]
+    return isinstance(value, int) and any(getattr(member, "pattern", "") == QUANTITY_PATTERN for member in members)
+
+
+def _port_remedy(value: object, declared: types.Type, matched: types.Type | None) -> str:
+    """Return the field's remedy if the value is a number that would be taken as a name."""
+    extra = (declared.extra if isinstance(declared, types.Metadata) else None) or {}
+    if PORT_REMEDY not in extra or isinstance(matched, types.IntType):
+        return ""
+    return str(extra[PORT_REMEDY]) if re.fullmatch("[0-9]{1,5}", str(value)) else ""
 
 
 def _members(type_: types.Type) -> list[types.Type]:
@@ -155,8 +206,8 @@ def _repeated_items(items: Sequence[object], declared: types.Type, path: FieldPa
 def _broken_constraint(value: Any, type_: types.Type, name: FieldPath = ()) -> str:
     match type_:
         case types.LiteralType(values=values) if value not in values:
-            similar = nearest(str(value), map(str, values))
-            hint = f". Did you mean {similar}?" if similar else ""
+            meant = corrected(str(value), map(str, values))
+            hint = f". Did you mean {meant}?" if meant else ""
             return f"Expected {_expected([type_])}, but got {str(value)[:MAX_NAME_LENGTH]!r}{hint}"
         case types.IntType() | types.FloatType():
             bounds = ((getattr(type_, name), holds) for name, _, holds in _BOUNDS)
@@ -190,17 +241,19 @@ def _remedy(value: object, type_: types.Type, name: FieldPath) -> str:
     match value, type_:
         case False, types.LiteralType(values=values) if "Disabled" in values:
             return 'YAML reads an unquoted Off as a boolean: write Disabled, or "Off" in quotes'
-        case bool(), types.StrType() | types.LiteralType():
+        case bool(), types.StrType() | types.LiteralType() if any(_is_valid(w, type_) for w in _BOOLEAN_WORDS[value]):
             return "YAML reads unquoted true, false, yes, no, y, n, on and off as booleans: put the value in quotes"
+        case bool(), _:
+            return ""
         case int() | float(), types.StrType(pattern=str(pattern)) if _is_amount(value, pattern):
             return did_you_mean(value, pattern, *name)
         case int() | float(), types.StrType() if not _broken_constraint(str(value), type_):
             return "Put the value in quotes"
-        case str(), types.IntType() | types.FloatType() if value.isdecimal():
+        case str(), types.IntType() | types.FloatType() if _INTEGER.fullmatch(value) and _is_valid(int(value), type_):
             return "Remove the quotes"
         case str(), types.BoolType() if value.lower() in ("true", "false"):
             return "Remove the quotes"
-        case dict() | str(), types.ListType() | types.VarTupleType():
+        case dict() | str(), types.ListType() | types.VarTupleType() if _is_valid([value], type_):
             return "Start each item with a dash"
         case _:
             return ""

@@ -15,9 +15,13 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo, available_timezones
 
 from common.resources.fields import duration_seconds, go_duration
-from common.resources.spelling import nearest
+from common.resources.typos import corrected
 
 DEFAULT_TIME_ZONE = "Etc/UTC"
+_FULL_NAMES = (
+    " monday tuesday wednesday thursday friday saturday sunday"
+    " january february march april june july august september october november december"
+)
 _MAX_INT64 = 2**63 - 1
 _MAX_PERIOD_SECONDS = _MAX_INT64 / 1e9  # Go counts durations in nanoseconds
 _MONTHS = {
@@ -83,7 +87,7 @@ def time_zone_error(name: str | None) -> str:
         return ""
     zones = sorted(zone for zone in available_timezones() if _is_time_zone(zone))
     cities = {zone.rpartition("/")[2].lower(): zone for zone in zones}
-    meant = None if name.lower().startswith("local") else cities.get(name.lower()) or nearest(name, zones)
+    meant = None if name.lower().startswith("local") else cities.get(name.lower()) or corrected(name, zones)
     return f"timeZone {name!r} is not a time zone" + (f". Did you mean {meant}?" if meant else " such as Europe/Berlin")
 
 
@@ -135,7 +139,7 @@ def _descriptor_error(schedule: str) -> str:
         if period > _MAX_PERIOD_SECONDS:
             return "the period is longer than 292 years"
         return "" if period >= 1 else "the period is less than a second"
-    if (meant := nearest(schedule, _DESCRIPTORS)) is not None:
+    if (meant := corrected(schedule, _DESCRIPTORS)) is not None:
         return f"{schedule!r} is not a macro. Did you mean {meant}?"
     return f"{schedule.split()[0]} is not one of {', '.join(sorted(_DESCRIPTORS))} or @every <duration>"
 
@@ -155,7 +159,8 @@ def _range_error(part: str, field: CronField) -> str:
         if number is None:
             short = str(text)[:3].lower()
             most = _SUNDAY if field.names is _DAYS else field.most
-            hint = f". Did you mean {short}?" if short in field.names else ""
+            is_spelled_out = short in field.names and f" {text}".lower() in _FULL_NAMES
+            hint = f". Did you mean {short}?" if is_spelled_out else ""
             return f"{text!r} is not between {field.least} and {most}{hint}"
     assert first is not None and last is not None  # noqa: S101
     return f"{part!r} ends before it begins" if last < first else ""

@@ -14,6 +14,7 @@ from prom_operator.api.pods import PodSettings
 from prom_operator.api.shared import (
     Argument,
     LabelSelector,
+    PortName,
     SafeTlsConfig,
     SecretKey,
     SecretOrConfigMap,
@@ -178,7 +179,7 @@ class AlertmanagerSpec(PodSettings, frozen=True):
     external_url: str = ""
     route_prefix: str = ""
     listen_local: bool = False
-    port_name: str = "web"
+    port_name: PortName = "web"
     web: AlertmanagerWeb | None = None
     limits: Silences | None = None
     log_level: Literal["", "debug", "info", "warn", "error"] = ""

@@ -7,7 +7,7 @@ from typing import Annotated
 from msgspec import field
 
 from common.kube.resource import POD_MONITOR, SERVICE_MONITOR
-from common.resources.fields import Duration, IntOrString
+from common.resources.fields import Duration, IntOrString, port_name
 from common.sdk import Quantity, Resource, doc
 from prom_operator.api.kinds import prometheus_operator_kind
 from prom_operator.api.shared import (
@@ -64,8 +64,14 @@ class ScrapeSpec(Histograms, frozen=True):
 class Endpoint(HttpClientConfig, frozen=True):
     """Fields shared by ServiceMonitor and PodMonitor endpoints."""
 
-    port: Annotated[str | None, doc("Name of the port.")] = None
-    target_port: Annotated[IntOrString | None, doc("Port of the pod, by name or number.")] = None
+    port: Annotated[
+        str | None,
+        doc("Name of the port."),
+        port_name("Use the name of the Service's port, or targetPort with a containerPort of the pod"),
+    ] = None
+    target_port: Annotated[
+        IntOrString | None, doc("Port of the pod, by name or number."), port_name("Remove the quotes")
+    ] = None
     path: Annotated[str, doc("HTTP path of the metrics. Defaults to /metrics.")] = ""
     scheme: Annotated[str | None, doc("URL scheme: http or https.")] = None
     params: Annotated[dict[str, tuple[str, ...]], doc("URL parameters.")] = field(default_factory=dict)
@@ -92,6 +98,9 @@ class ServiceEndpoint(Endpoint, frozen=True):
 class PodEndpoint(Endpoint, frozen=True):
     """A pod port to scrape."""
 
+    port: Annotated[
+        str | None, doc("Name of the port."), port_name("Use the name of the container's port, or portNumber")
+    ] = None
     port_number: Annotated[int | None, doc("Port of the pod, by number.")] = None
 
 

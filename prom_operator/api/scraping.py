@@ -6,7 +6,7 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import Duration, IntOrString
+from common.resources.fields import Duration, IntOrString, port_name
 from common.sdk import Quantity, doc
 from prom_operator.api.shared import (
     AttachMetadata,
@@ -62,7 +62,7 @@ class Alertmanager(Proxy, kw_only=True, frozen=True):
     """Alertmanagers behind a Service."""
 
     name: Annotated[str, doc("Name of the Service.")]
-    port: IntOrString
+    port: Annotated[IntOrString, port_name("Use the name of the Service's port, or a containerPort without quotes")]
     namespace: Annotated[str | None, doc("Namespace of the Service. Defaults to that of the Prometheus.")] = None
     scheme: Annotated[str, doc("URL scheme: http, the default, or https.")] = ""
     path_prefix: str = ""

@@ -9,12 +9,14 @@ from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
-from common.resources.fields import SCHEMALESS
+from common.resources.fields import SCHEMALESS, port_name
 from common.sdk import doc
 
 CONTAINER_RESOURCES = (
     "spec.resources, in spec.containers for config-reloader, in spec.initContainers for init-config-reloader"
 )
+
+PortName = Annotated[str, port_name("Use a name such as web")]
 
 
 class SpecStruct(Struct, rename="camel", frozen=True, kw_only=True):

@@ -12,7 +12,7 @@ from prom_operator.api.alertmanager import AlertmanagerStatus
 from prom_operator.api.kinds import server_kind
 from prom_operator.api.pods import PodSettings
 from prom_operator.api.scraping import RemoteWrite
-from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, check_number
+from prom_operator.api.shared import Argument, LabelSelector, PortName, SecretKey, SpecStruct, check_number
 from prom_operator.api.thanos import DEFAULT_VERSION, GrpcServerTls
 from prom_operator.api.v1 import ObjectReference, RuleExclusion, Storage
 from prom_operator.api.web import HttpServer, ServerTls
@@ -67,7 +67,7 @@ class ThanosRulerSpec(PodSettings, frozen=True):
     external_prefix: str = ""
     route_prefix: str = ""
     listen_local: bool = False
-    port_name: str = "web"
+    port_name: PortName = "web"
     web: RulerWeb | None = None
     grpc_server_tls_config: GrpcServerTls | None = None
     log_level: Literal["", "debug", "info", "warn", "error"] = ""

@@ -21,7 +21,15 @@ from prom_operator.api.scraping import (
     ShardingStrategy,
     Tracing,
 )
-from prom_operator.api.shared import CONTAINER_RESOURCES, Argument, LabelSelector, SecretKey, SpecStruct, check_number
+from prom_operator.api.shared import (
+    CONTAINER_RESOURCES,
+    Argument,
+    LabelSelector,
+    PortName,
+    SecretKey,
+    SpecStruct,
+    check_number,
+)
 from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.api.web import HttpServer, ServerTls
 
@@ -210,7 +218,7 @@ class CommonSpec(_KeywordCommonSpec, frozen=True):
     external_url: str = ""
     route_prefix: str = ""
     listen_local: bool = False
-    port_name: str = "web"
+    port_name: PortName = "web"
     log_level: Literal["", "debug", "info", "warn", "error"] = ""
     log_format: Literal["", "logfmt", "json"] = ""
     web: Web | None = None

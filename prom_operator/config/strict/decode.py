@@ -180,7 +180,7 @@ class _Decoder:
                 struct.unchecked = True
                 self._unchecked.append(_child(path, key))
             else:
-                self._fail(_child(path, key), self._unknown(key, fields))
+                self._fail(_child(path, key), self._unknown(key, item, node, fields))
         if len(self._faults) == before < MAX_FAULTS and not struct.unchecked:
             self._check(struct, path, (name, type_, *inlined))
         return struct
@@ -192,10 +192,15 @@ class _Decoder:
         except ConfigError as error:
             self._faults.setdefault(path, ConfigError(error.code, error.message.removeprefix(": ").removeprefix(".")))
 
-    def _unknown(self, key: str, fields: Mapping[str, str]) -> str:
+    def _unknown(self, key: str, item: yaml.Node, parent: yaml.Node, fields: Mapping[str, str]) -> str:
+        def fits(name: str) -> bool:
+            if any(sibling.value == name for sibling, _ in parent.value):
+                return False
+            return not _Decoder(self._format, self._release, newer=False).run(item, fields[name], name).faults
+
         application, version = self._format.application, self._format.version
-        if (similar := nearest(key, fields)) is not None:
-            return f"unknown field in {application.capitalize()} {version}. Did you mean {similar}?"
+        if len(self._faults) < MAX_FAULTS and (meant := nearest(key, fields, fits)) is not None:
+            return f"unknown field in {application.capitalize()} {version}. Did you mean {meant}?"
         return f"unknown field in {application.capitalize()} {version}; check its spelling, indentation and version"
 
     def _entries(self, node: yaml.Node, path: str, *, overrides: bool = False) -> Iterator[tuple[str, yaml.Node]]:

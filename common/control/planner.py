@@ -8,8 +8,9 @@ from typing import Any
 import msgspec
 
 from common.control import accepted_spec, implausible, inventory, legacy, one_shot
+from common.control.annotations.report import refuse_missed_restore, with_annotation_findings
 from common.control.key import Key
-from common.control.metadata.manifests import Labeler, with_annotation_problem
+from common.control.metadata.manifests import Labeler
 from common.control.missing_mounts import refuse_new_missing_mounts
 from common.control.operation_status import with_operation_status
 from common.control.operator import Operator, World
@@ -48,6 +49,7 @@ async def compute_plan(
     `acquire_slot` is awaited once, before analysis: an observation is small, but a plan holds all the objects.
     """
     plan = await _plan_with_fallback(operator, key, resource.submitted or resource, world, acquire_slot)
+    plan = with_annotation_findings(plan, resource)
     plan = with_operation_status(plan, resource.kind)
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
@@ -101,12 +103,13 @@ async def _observe_and_analyze(
         return refused_plan(Reason(resource.problem.code, resource.problem.message))
     try:
         implausible.refuse_new_mistakes(key, resource, world)
+        refuse_missed_restore(key, resource, world)
         observed = await operator.observe(key, resource, world)
         await acquire_slot()
         plan = _with_registry(with_plain_status(operator.analyze(observed)), world.registry)
         await refuse_new_missing_mounts(key, resource, plan, world)
         plan = _with_manifests(plan, Labeler(resource, world).manifest)
-        plan = with_annotation_problem(implausible.with_mistakes(plan, resource), resource)
+        plan = implausible.with_mistakes(plan, resource)
         return legacy.complete(_with_claim_templates(plan, world), resource)
     except Refused as refused:
         return legacy.complete(refused_plan(refused.reason, refused.requeue_after), resource)

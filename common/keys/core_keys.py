@@ -41,7 +41,7 @@ LEGACY_CORRECTIONS = record(
 )
 RETRY_POD_CREATION = record(
     "retry-pod-creation",
-    ["StatefulSet", "ReplicaSet", "Job"],
+    ["StatefulSet", "Deployment", "CronJob", "Job"],
     ValueType.TEXT,
     "Changes to make Kubernetes retry a rejected pod.",
 )
@@ -82,12 +82,18 @@ USER_IDENTITY = record("user-identity", ["Secret"], ValueType.TEXT, "The user th
 EXTRA_OBJECT = record(
     "extra-object", [On.GENERATED], ValueType.TEXT, "The name of an SDK application's additional object."
 )
-TEMPLATE_DIGEST = record("template-digest", ["Pod"], ValueType.DIGEST, "The pod template of an SDK application.")
+TEMPLATE_DIGEST = record(
+    "template-digest", ["StatefulSet", "Pod"], ValueType.DIGEST, "The pod template of an SDK application."
+)
 CERTIFICATE_EXPIRES = record(
     "certificate-expires", ["Pod"], ValueType.NUMBER, "When the certificate that the pod started with expires."
 )
-STORAGE_CLASS = record("storage-class", ["StatefulSet"], ValueType.TEXT, "The StorageClass that it was created for.")
-STORAGE_SIZE = record("storage-size", ["StatefulSet"], ValueType.NUMBER, "The size in bytes that it was created for.")
+STORAGE_CLASS = record(
+    "storage-class", ["StatefulSet", "ConfigMap"], ValueType.TEXT, "The StorageClass that it was created for."
+)
+STORAGE_SIZE = record(
+    "storage-size", ["StatefulSet", "ConfigMap"], ValueType.NUMBER, "The size in bytes that it was created for."
+)
 RESOURCE_UID = record("resource-uid", ["ConfigMap"], ValueType.UID, "The resource that the state belongs to.")
 DATA_ID = record("data-id", ["PVC", "ConfigMap"], ValueType.TEXT, "The identity of the data.")
 DATA_ORIGIN = record("data-origin", ["PVC"], ValueType.JSON, "The backup that the data came from.")

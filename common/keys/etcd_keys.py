@@ -10,7 +10,7 @@ RELEASE = record(
     ValueType.TEXT,
     "The deployed version and image, in case the StatefulSet is lost.",
 )
-CLAIM = record("etcd-claim", ["StatefulSet"], ValueType.TEXT, "The PVC spec that it was created for.")
+CLAIM = record("etcd-claim", ["StatefulSet"], ValueType.JSON, "The PVC spec that it was created for.")
 DEFAULT_QUOTA = record(
     "etcd-default-quota",
     ["StatefulSet", "PVC"],

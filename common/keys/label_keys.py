@@ -18,7 +18,7 @@ RESTORE_SOURCE = label("restore-source", ["Job"], ValueType.DIGEST, "The destina
 RESTARTED_AT = label("restarted-at", ["Pod"], ValueType.TEXT, "When `triad restart` restarted an etcd v1beta1 cluster.")
 
 # Elasticsearch
-GROUP = label("group", ["StatefulSet", "Pod"], ValueType.TEXT, "The StatefulSet of an Elasticsearch node.")
+GROUP = label("group", ["StatefulSet", "Pod", "PVC"], ValueType.TEXT, "The StatefulSet of an Elasticsearch node.")
 MASTER_ELIGIBLE = label("master-eligible", ["Pod"], BOOLEAN, "Marks a master-eligible Elasticsearch node.")
 AWAITS_INITIAL_RESTORE = label(
     "awaits-initial-restore",

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from msgspec import Meta, Struct
+from msgspec import Meta
 
-from common.resources.fields import CronSchedule, Period, Quantity, TimeZone, doc, duration_seconds, go_duration
-from common.workload.schedule import is_never_due, schedule_error
+from common.resources.fields import Quantity, doc
+from common.workload.maintenance_window import MAX_WINDOW_SECONDS as MAX_WINDOW_SECONDS
+from common.workload.maintenance_window import MIN_WINDOW_SECONDS as MIN_WINDOW_SECONDS
+from common.workload.maintenance_window import MaintenanceWindow as MaintenanceWindow
 
 WINDOWS_ANNOTATION = "triad.dev/maintenance-windows"
 HIBERNATED_ANNOTATION = "triad.dev/hibernated"
@@ -15,32 +17,6 @@ REBALANCING_ANNOTATION = "triad.dev/rebalancing"
 MAX_SIZE_ANNOTATION = "triad.dev/storage-max-size"
 OPEN_UNTIL_ANNOTATION = "triad.dev/maintenance-until"
 """Opens a maintenance window until this time. It applies to every kind."""
-MIN_WINDOW_SECONDS = 60.0
-MAX_WINDOW_SECONDS = 31 * 86400.0
-
-
-class MaintenanceWindow(Struct, rename="camel", frozen=True, kw_only=True):
-    """A recurring period in which the operator may start disruptive steps."""
-
-    schedule: Annotated[CronSchedule, doc("When the window opens, as a cron expression such as 0 2 * * sat.")]
-    duration: Annotated[Period, doc("How long the window stays open, such as 4h. From 1m to 31d.")]
-    time_zone: TimeZone = None
-
-    def __post_init__(self) -> None:
-        if self.schedule.startswith("@every"):
-            raise ValueError("schedule: @every has no fixed start; use a cron expression such as '0 2 * * sat'")
-        if problem := schedule_error(self.schedule, self.time_zone):
-            raise ValueError(problem if problem.startswith("timeZone") else f"schedule: {problem}")
-        if is_never_due(self.schedule):
-            raise ValueError("schedule names a day that does not exist, so the window would never open")
-        if not MIN_WINDOW_SECONDS <= self.seconds <= MAX_WINDOW_SECONDS:
-            raise ValueError("duration must be from 1m to 31d, such as 4h")
-
-    @property
-    def seconds(self) -> float:
-        """The duration."""
-        return duration_seconds(go_duration(self.duration)) or 0.0
-
 
 MaintenanceWindows = Annotated[
     list[MaintenanceWindow],

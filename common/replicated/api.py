@@ -10,6 +10,7 @@ from msgspec import Meta, Struct, defstruct
 
 from common.control.accepted_spec import LastAcceptedSpec
 from common.control.admission import OperationStatuses
+from common.keys.declaration import MetadataKey
 from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
@@ -158,6 +159,7 @@ def cluster_kind(
     *columns: Column,
     revision: int = 1,
     stalled: Iterable[str] = (),
+    metadata_keys: Iterable[MetadataKey] = (),
 ) -> Kind[SpecT]:
     """Declare the kind of a replicated application. Increase `revision` whenever its fields change.
 
@@ -182,6 +184,7 @@ def cluster_kind(
         readiness=Readiness(_STALLED.union(stalled)),
         container_resources={"StatefulSet": "spec.resources", **JOB_RESOURCES},
         operations="spec",
+        metadata_keys=tuple(metadata_keys),
     )
 
 

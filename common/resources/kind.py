@@ -9,6 +9,7 @@ from typing import Any, Generic, Literal
 import msgspec
 from typing_extensions import TypeVar
 
+from common.keys.declaration import MetadataKey
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object
 from common.kube.resource import Resource
@@ -182,6 +183,8 @@ class Kind(Generic[SpecT]):
     """Where maintenance windows, hibernation and rebalancing are set, if the kind has them."""
     optional: bool = False
     """Whether the operator also runs without this kind, since the RBAC and the CRDs of earlier releases lack it."""
+    metadata_keys: tuple[MetadataKey, ...] = ()
+    """The application's own labels and annotations, which are checked along with triad's."""
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:

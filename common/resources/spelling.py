@@ -88,6 +88,16 @@ def nearest_field(written: str, struct: types.Type, fits: Callable[[str], bool] 
     return meant
 
 
+def has_field(struct: Hashable, path: str) -> bool:
+    """Whether a Struct has a field such as `nodeSets[].storage.size`."""
+    fields = _fields_of(struct)
+    for name in path.lower().replace("[]", "").split("."):
+        if fields is None or name not in fields:
+            return False
+        fields = fields[name].inner
+    return True
+
+
 class _Matcher:
     def __init__(self, api: LegacyAPI, exact: bool) -> None:
         self._exact = exact

@@ -1,4 +1,6 @@
 # Resource types
+from common.keys.declaration import MetadataKey as MetadataKey
+from common.keys.declaration import ValueType as ValueType
 from common.kube.resource import Resource as Resource
 from common.resources.fields import Conditions as Conditions
 from common.resources.fields import Embedded as Embedded

@@ -5,13 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
-from msgspec.structs import replace
-
 from common.control.key import Key
-from common.control.metadata.sources import annotation_problem, requested_entries
+from common.control.metadata.sources import requested_entries
 from common.control.operator import World
-from common.control.plan import Manifest, Plan
-from common.control.verdict import failing
+from common.control.plan import Manifest
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, ObjectMeta, RawObject
@@ -25,7 +22,6 @@ from common.workload.pod_template import as_mapping
 
 BUILT_HASH = "triad.dev/built-hash"
 """Annotation of a Job with the hash of its manifest before the entries were added."""
-_CONDITION = "AnnotationsValid"
 _MONITORS = (POD_MONITOR.kind, SERVICE_MONITOR.kind)
 _POD_METADATA = ("spec", "template", "metadata")
 
@@ -38,15 +34,6 @@ def built_hash(job: ObjectMeta) -> str:
 def plain_metadata(meta: ObjectMeta) -> JsonDict:
     """Return the labels and annotations of a cached object as in a manifest."""
     return {"labels": meta.labels, "annotations": meta.annotations}
-
-
-def with_annotation_problem(plan: Plan, resource: CustomResource) -> Plan:
-    """Report an invalid annotation together with those that the rules found."""
-    if not plan.conditions or (problem := annotation_problem(resource)) is None:
-        return plan
-    found = [finding for condition in plan.conditions if condition.type == _CONDITION for finding in condition.findings]
-    others = (condition for condition in plan.conditions if condition.type != _CONDITION)
-    return replace(plan, conditions=(*others, failing(_CONDITION, [*found, problem])))
 
 
 class Labeler:

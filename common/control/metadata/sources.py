@@ -3,25 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import lru_cache
 
-import msgspec
-import yaml
-
+from common.control.annotations.values import parse_metadata
 from common.control.key import Key
 from common.control.operator import World
-from common.control.plan import SpecFinding
-from common.resources.fields import in_plain_words
+from common.keys import user_keys
 from common.resources.kind import CustomResource
 from common.workload.common_metadata import CommonMetadata, Entries, entries_of, merge_entries
-from common.workload.yaml_loader import Loader
-
-METADATA_ANNOTATION = "triad.dev/common-metadata"
-"""Stands in for the field in the kinds whose CRD may belong to another project."""
-
-
-class _Strict(CommonMetadata, forbid_unknown_fields=True, frozen=True):
-    """No schema rejects a misspelled field in an annotation."""
 
 
 def requested_entries(resource: CustomResource, world: World) -> Entries | None:
@@ -51,18 +39,6 @@ def cluster_name(resource: CustomResource) -> str:
     return getattr(spec, "cluster_name", "") or getattr(spec, "prometheus_name", "")
 
 
-def annotation_problem(resource: CustomResource) -> SpecFinding | None:
-    """Return what is wrong with the annotation, if anything."""
-    problem = _annotated(resource)
-    if not isinstance(problem, str):
-        return None
-    message = (
-        f"Annotation {METADATA_ANNOTATION}: {problem}. The generated objects keep their labels and annotations "
-        "until it has a value such as {labels: {team: shop}}"
-    )
-    return SpecFinding("InvalidAnnotation", message, f"metadata.annotations.{METADATA_ANNOTATION}")
-
-
 def _clusters(resource: CustomResource, world: World) -> Iterator[CustomResource]:
     if name := cluster_name(resource):
         named = (world.resource(Key(kind, resource.metadata.namespace, name)) for kind in world.custom)
@@ -78,17 +54,6 @@ def own_entries(resource: CustomResource) -> Entries | None:
 
 
 def _annotated(resource: CustomResource) -> CommonMetadata | str:
-    text = resource.metadata.annotations.get(METADATA_ANNOTATION)
+    text = resource.metadata.annotations.get(user_keys.COMMON_METADATA, "")
     applies = resource.kind.operations == "annotations" or resource.kind.family == "restore"
-    return _parse(text) if text and applies else CommonMetadata()
-
-
-@lru_cache(maxsize=256)
-def _parse(text: str) -> CommonMetadata | str:
-    """Return the entries, or what is wrong with them."""
-    try:
-        return msgspec.convert(yaml.load(text, Loader), _Strict)  # noqa: S506 - a safe loader
-    except msgspec.ValidationError as error:
-        return in_plain_words(str(error).replace("`$.", "`"))[:300]
-    except (yaml.YAMLError, RecursionError, ValueError):
-        return "it is not valid YAML or JSON"
+    return parse_metadata(text) if applies else CommonMetadata()

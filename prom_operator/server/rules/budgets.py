@@ -5,16 +5,16 @@ The API server refuses to evict a pod that two budgets select, so the operator's
 
 from __future__ import annotations
 
+from common.control.annotations.check import invalid_value
 from common.control.verdict import failing
 from common.kube.resource import DISRUPTION_BUDGET
-from common.sdk import Apply, Condition, Delete, Manifest, Plan, SpecFinding, Step, format_names
+from common.sdk import Apply, Condition, Delete, Manifest, Plan, Step, format_names
 from common.workload.manifests import disruption_budget, owner_reference
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.full_rollouts import full_stateful_sets
 
 BUDGETED = "DisruptionBudgetApplied"
-_FIELD = f"metadata.annotations[{BUDGET_ANNOTATION}]"
 
 
 def reconcile_budgets(observed: Workload) -> Plan:
@@ -52,9 +52,8 @@ def _budget(observed: Workload, name: str, shard: int) -> Manifest:
 def _condition(observed: Workload, value: str) -> Condition | None:
     if value == "false":
         return None
-    if value != "true":
-        message = f'{_FIELD}: {value!r} is not valid; use "true" or "false"'
-        return failing(BUDGETED, [SpecFinding("InvalidAnnotation", message, _FIELD)])
+    if (invalid := invalid_value(BUDGET_ANNOTATION, observed.meta.annotations)) is not None:
+        return failing(BUDGETED, [invalid])
     if observed.budgets.forbidden:
         message = "The operator may not list PodDisruptionBudgets. Apply the RBAC rules of this release"
         return Condition(BUDGETED, "False", "BudgetsForbidden", message)

@@ -22,9 +22,7 @@ from prom_operator.server.rules.status import combine_plans
 
 REQUEUE_UNWATCHED_SECONDS = 60.0
 """No event says that a snapshot request is gone, or that a Pending pod has become a case for a repair."""
-_CONDITIONS = frozenset(
-    {BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, ROOM, "AnnotationsValid", "Degraded"}
-)
+_CONDITIONS = frozenset({BALANCED, BUDGETED, HIBERNATED, MAINTENANCE_PENDING, OPERATIONS, ROOM, "Degraded"})
 
 
 def with_routine_status(observed: Workload, plan: Plan, decided: Sequence[Operation] = ()) -> Plan:

@@ -1,0 +1,137 @@
+"""Finds the labels and annotations of a resource that are meant for triad but have no effect. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from functools import cache, lru_cache
+from itertools import islice
+
+from common.control.annotations.values import value_problem
+from common.control.plan import SpecFinding
+from common.keys import DECLARED, PREFIX
+from common.keys.declaration import MetadataKey, On, ValueType
+from common.kube.objects import ObjectMeta
+from common.resources.kind import Kind
+from common.resources.spelling import has_field
+from common.resources.typos import corrected, letters
+from common.resources.validate import format_path
+
+REASON = "InvalidAnnotation"
+MAX_FINDINGS = 20
+_DOMAIN = PREFIX.removesuffix("/")
+_OTHER_DOMAIN = re.compile(r"(data\.)?triad(\.[a-z]+)?|.+\.triad\.dev", re.IGNORECASE)
+
+
+def check_metadata(kind: Kind, meta: ObjectMeta) -> list[SpecFinding]:
+    """Return the findings about a resource's labels and annotations. Those of other tools have none."""
+    return list(islice((finding for _, finding in faulty_keys(kind, meta)), MAX_FINDINGS))
+
+
+def faulty_keys(kind: Kind, meta: ObjectMeta) -> Iterator[tuple[str, SpecFinding]]:
+    """Yield each finding with the key that was meant, or else with the one that was written."""
+    for section, entries in (("annotations", meta.annotations), ("labels", meta.labels)):
+        for key in sorted(entries):
+            meant = _meant(kind, key)
+            if meant is None and key.startswith(PREFIX):
+                yield key, _finding(section, key, _unknown(kind, section))
+            elif meant is not None and (problem := _problem(kind, meta, section, key, meant)):
+                # kustomize's commonAnnotations give the settings of a cluster to its monitors and snapshots too.
+                is_harmless = key == meant.key and not _applies(meant, kind) and not _runs_pods(kind)
+                yield meant.key, _finding(section, key, problem, error=not is_harmless)
+
+
+def invalid_value(key: str, annotations: Mapping[str, str]) -> SpecFinding | None:
+    """Return the finding about the value of one of triad's annotations, if there is one."""
+    problem = value_problem(DECLARED[key].value, annotations[key]) if key in annotations else ""
+    return _finding("annotations", key, problem) if problem else None
+
+
+def _finding(section: str, key: str, problem: str, *, error: bool = True) -> SpecFinding:
+    field = format_path(("metadata", section, key))
+    return SpecFinding(REASON, f"{field}: {problem}", field, error)
+
+
+@cache
+def _declared(kind: Kind) -> dict[str, MetadataKey]:
+    return {**DECLARED, **{own.key: own for own in kind.metadata_keys}}
+
+
+@lru_cache(maxsize=1024)
+def _meant(kind: Kind, key: str) -> MetadataKey | None:
+    """Return the declaration of a key, or that of the setting whose name or prefix it misspells."""
+    declared = _declared(kind)
+    if key in declared:
+        return declared[key]
+    settings = (found for found in declared.values() if found.set_by_user)
+    return next((setting for setting in settings if _misspells(key, setting.key)), None)
+
+
+def _misspells(key: str, known: str) -> bool:
+    prefix, _, name = key.rpartition("/")
+    known_prefix, _, known_name = known.rpartition("/")
+    if not prefix:  # a single word, such as kubectl's label `run`, may be anyone's
+        return letters(key) == letters(known) or (name == known_name and "-" in name)
+    has_prefix = corrected(prefix, [known_prefix]) or (known_prefix == _DOMAIN and _OTHER_DOMAIN.fullmatch(prefix))
+    return bool(has_prefix and corrected(name, [known_name]))
+
+
+def _problem(kind: Kind, meta: ObjectMeta, section: str, key: str, meant: MetadataKey) -> str:
+    right_section = "labels" if meant.is_label else "annotations"
+    if not meant.set_by_user:
+        return _reserved(kind, meant, is_misplaced=section != right_section)
+    if not _applies(meant, kind):
+        return _without_effect(kind, meant)
+    text = getattr(meta, section)[key]
+    is_own_uid = meant.value is ValueType.UID and text == meta.uid != ""
+    invalid = "" if is_own_uid else value_problem(meant.value, text)
+    if (section, key) == (right_section, meant.key):
+        return invalid
+    if meant.key in getattr(meta, right_section):
+        return f"Has no effect, and metadata.{right_section} already has {meant.key}. Remove it"
+    if section != right_section:
+        remedy = f"Has no effect here. Set {meant.key} in metadata.{right_section} instead"
+    elif invalid:
+        remedy = f"Unknown {section.removesuffix('s')}. Rename it to {meant.key}"
+    else:
+        return f"Unknown {section.removesuffix('s')}. Did you mean {meant.key}?"
+    return f"{remedy}, and correct its value: {invalid}" if invalid else remedy
+
+
+def _reserved(kind: Kind, meant: MetadataKey, *, is_misplaced: bool) -> str:
+    """A resource that triad generates can have any of its labels."""
+    if not is_misplaced and (meant.is_label or _applies(meant, kind)):
+        return ""
+    noun = "a label" if meant.is_label else "an annotation"
+    return f"Has no effect here. It is {noun} that the operator sets ({', '.join(meant.on)}). Remove it"
+
+
+def _without_effect(kind: Kind, meant: MetadataKey) -> str:
+    field = next((field for field in meant.fields if has_field(kind.spec, field)), None)
+    remedy = f"Set spec.{field} instead" if field else f"It applies to {', '.join(meant.on)}. Remove it"
+    return f"Has no effect on this {kind.resource.kind}. {remedy}"
+
+
+def _unknown(kind: Kind, section: str) -> str:
+    settings = (found for found in DECLARED.values() if found.set_by_user and _applies(found, kind))
+    names = ", ".join(sorted(found.key.removeprefix(PREFIX) for found in settings))
+    known = f", or use one of this kind's annotations: {names}" if names else ""
+    return f"Unknown {section.removesuffix('s')}. Remove it{known}"
+
+
+def _runs_pods(kind: Kind) -> bool:
+    """Monitors and rules are neither runs nor auxiliary, but no operator reconciles them."""
+    return kind.is_cluster and (kind.operations is not None or kind.resource.group != "monitoring.coreos.com")
+
+
+def _applies(declared: MetadataKey, kind: Kind) -> bool:
+    groups = {kind.resource.kind, On.RESOURCES, On.GENERATED}
+    if kind.family == "user":
+        groups.add(On.USERS)
+    if kind.one_shot is not None:
+        groups.add(On.SNAPSHOTS if kind.one_shot.overwrites is None else On.RESTORES)
+    if _runs_pods(kind):
+        groups.add(On.SERVERS if kind.operations == "annotations" else On.CLUSTERS)
+    if kind.operations is not None:
+        groups.add(On.WITH_WINDOWS)
+    return not groups.isdisjoint(declared.on)

@@ -1,0 +1,117 @@
+"""Checks the value of an annotation, and parses those that hold YAML. Pure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from contextlib import suppress
+from functools import lru_cache
+from typing import TypeVar
+
+import msgspec
+import yaml
+
+from common.control.condition import epoch, timestamp
+from common.keys.declaration import Value, ValueType
+from common.kube.quantity import QuantityError, to_bytes
+from common.resources.corrections import did_you_mean
+from common.resources.fields import QUANTITY_PATTERN, Timestamp, in_plain_words
+from common.resources.plausibility import size_mistake
+from common.resources.typos import corrected
+from common.resources.validate import find_faults
+from common.workload.common_metadata import CommonMetadata
+from common.workload.maintenance_window import MaintenanceWindow
+from common.workload.yaml_loader import Loader
+
+T = TypeVar("T")
+
+MAX_WINDOWS_LENGTH = 4096
+_MAX_PROBLEM_LENGTH = 300
+_WINDOWS_EXAMPLE = '[{schedule: "0 2 * * sat", duration: 4h, timeZone: Europe/Berlin}]'
+_TIME_EXAMPLE = "a time such as 2026-01-31T12:00:00Z"
+_YEAR_9999 = epoch("9999-01-01T00:00:00Z")
+"""A later time may be in year 10000 in UTC, which cannot be formatted."""
+_FORMATS: dict[ValueType, tuple[Callable[[str], object], str]] = {
+    ValueType.NUMBER: (re.compile("0|[1-9][0-9]*").fullmatch, "a whole number such as 42"),
+    ValueType.UID: (re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}").fullmatch, "the resource's metadata.uid"),
+    ValueType.TIME: (lambda text: epoch(msgspec.convert(text, Timestamp)) < _YEAR_9999, _TIME_EXAMPLE),
+    ValueType.DATE: (lambda text: timestamp(epoch(text)), _TIME_EXAMPLE),
+    ValueType.JSON: (lambda text: msgspec.json.decode(text, type=msgspec.Raw), "valid JSON"),
+}
+"""A test that raises or returns a false value for invalid text, and what is expected."""
+
+
+def value_problem(value: Value, text: str) -> str:
+    """Return what is wrong with the text and how to fix it, or an empty string."""
+    if isinstance(value, tuple):
+        meant = corrected(text, value)
+        return "" if text in value else _ignored(text, " or ".join(value), f"Did you mean {meant}?" if meant else "")
+    if value is ValueType.SIZE:
+        return _size_problem(text)
+    if value is ValueType.WINDOWS and isinstance(windows := parse_windows(text), str):
+        return f"{windows} Maintenance waits until it is a list such as {_WINDOWS_EXAMPLE}"
+    if value is ValueType.METADATA and isinstance(metadata := parse_metadata(text), str):
+        return (
+            f"{metadata} The generated objects keep their labels and annotations "
+            "until it has a value such as {labels: {team: shop}}"
+        )
+    if value not in _FORMATS:
+        return ""
+    is_valid, expected = _FORMATS[value]
+    with suppress(ValueError, OverflowError, RecursionError):
+        if is_valid(text):
+            return ""
+    return _ignored(text, expected)
+
+
+def _size_problem(text: str) -> str:
+    with suppress(QuantityError):
+        if to_bytes(text) > 0:
+            return size_mistake(text)
+    return _ignored(text, "a size such as 200Gi", did_you_mean(text, QUANTITY_PATTERN))
+
+
+def _ignored(text: str, expected: str, suggestion: str = "") -> str:
+    problem = f"{text[:40]!r} is ignored; use {expected}"
+    return f"{problem}. {suggestion}" if suggestion else problem
+
+
+class _StrictWindow(MaintenanceWindow, forbid_unknown_fields=True, frozen=True):
+    """No schema rejects a misspelled field in an annotation."""
+
+
+class _StrictMetadata(CommonMetadata, forbid_unknown_fields=True, frozen=True):
+    """No schema rejects a misspelled field in an annotation."""
+
+
+@lru_cache(maxsize=256)
+def parse_windows(text: str) -> tuple[MaintenanceWindow, ...] | str:
+    """Return the windows, or a sentence about what is wrong with them."""
+    if len(text) > MAX_WINDOWS_LENGTH:
+        return f"It is longer than {MAX_WINDOWS_LENGTH} characters."
+    return _parse(text, tuple[_StrictWindow, ...])
+
+
+@lru_cache(maxsize=256)
+def parse_metadata(text: str) -> CommonMetadata | str:
+    """Return the entries, or a sentence about what is wrong with them."""
+    return _parse(text, _StrictMetadata) if text else CommonMetadata()
+
+
+def _parse(text: str, type_: type[T]) -> T | str:
+    try:
+        raw = yaml.load(text, Loader)  # noqa: S506 - a safe loader
+    except (yaml.YAMLError, RecursionError, ValueError):
+        return "It is not valid YAML or JSON."
+    try:
+        return msgspec.convert(raw, type_)
+    except msgspec.ValidationError as error:
+        problem = (_first_fault(raw, type_) or in_plain_words(str(error).replace("`$", "`")))[:_MAX_PROBLEM_LENGTH]
+        return problem if problem.endswith("?") else f"{problem}."
+
+
+def _first_fault(raw: object, type_: object) -> str:
+    with suppress(TypeError, AttributeError):  # unlike JSON, YAML allows keys that are not strings
+        if (fault := next(find_faults(raw, type_, ()), None)) is not None:
+            return f"{fault.field}: {fault.message}" if fault.path else fault.message
+    return ""

@@ -85,6 +85,11 @@ class Document:
         """The namespace, or "" if there is none."""
         return _text(self.object, "metadata", "namespace")
 
+    def texts(self, *path: str) -> dict[str, str]:
+        """Return the string entries of the mapping at a path of keys."""
+        found = value_at(self.object, *path)
+        return {key: text for key, text in found.items() if isinstance(text, str)} if isinstance(found, dict) else {}
+
     def at(self, path: FieldPath | str) -> Position:
         """Return the position of a field such as `spec.nodes[0].size`, or of its nearest parent if it is absent."""
         position = self.position

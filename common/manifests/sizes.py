@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator
 
 from common.kube.resource import CONFIG_MAP, SECRET
-from common.manifests.document import Document, Finding, value_at
+from common.manifests.document import Document, Finding
 
 MAX_REQUEST_BYTES = 3 << 20
 MAX_OBJECT_BYTES = 3 << 19  # the default of etcd's --max-request-bytes
@@ -19,7 +19,7 @@ _GO_ESCAPES = {ord(character): f"\\u{ord(character):04x}" for character in "<>&\
 def check_size(document: Document) -> Iterator[Finding]:
     """Yield a finding for the first limit that an object exceeds."""
     size = _bytes(json.dumps(document.object, ensure_ascii=False, separators=(",", ":")).translate(_GO_ESCAPES))
-    annotations = sum(_bytes(key + text) for key, text in _texts(document, "metadata", "annotations").items())
+    annotations = sum(_bytes(key + text) for key, text in document.texts("metadata", "annotations").items())
     if document.kind in (SECRET.kind, CONFIG_MAP.kind):
         stored = ("The data has", _data_bytes(document), f"a {document.kind} holds", MAX_DATA_BYTES)
     else:
@@ -46,14 +46,9 @@ def _data_bytes(document: Document) -> int:
     sizes = {
         key: len("".join(text.split()).rstrip("=")) * 3 // 4 if name in encoded else _bytes(text)
         for name in ("binaryData", "data", "stringData")
-        for key, text in _texts(document, name).items()
+        for key, text in document.texts(name).items()
     }
     return sum(sizes.values())
-
-
-def _texts(document: Document, *path: str) -> dict[str, str]:
-    found = value_at(document.object, *path)
-    return {key: text for key, text in found.items() if isinstance(text, str)} if isinstance(found, dict) else {}
 
 
 def _bytes(text: str) -> int:

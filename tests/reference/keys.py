@@ -7,12 +7,12 @@ from common.keys.declaration import MetadataKey
 from tests.reference.markdown import codes, table
 
 CHECKS = """\
-`triad plan` and the condition `AnnotationsValid` report an unknown or misspelled key, a key on a kind where it has no effect,
-a label in place of an annotation or the reverse, and an invalid value. For monitors, rules and AlertmanagerConfigs, only
-`triad plan` does. The names in `skip-rules` are reported by the condition `RulesSkipped`.
+`triad plan` and the condition `AnnotationsValid` report an unknown or misspelled key, a key on a kind where it has no
+effect, a label in place of an annotation or the reverse, and an invalid value. For monitors, rules and
+AlertmanagerConfigs, only `triad plan` does. The condition `RulesSkipped` reports the names in `skip-rules`.
 
-A running cluster stays managed. A new one is not created while its request for a restore has no effect, because it would
-start empty."""
+A running cluster stays managed. A new one is not created while its request for a restore has no effect, because it
+would start empty."""
 VALUES = """\
 Put every value in quotes. A size is written as `200Gi`, and a time as `2026-01-31T12:00:00Z`. See also the formats of
 [windows](../maintenance-windows.md) and of [labels and annotations](../labels.md)."""

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from common.cli.api import MAX_CONNECTIONS
 from common.cli.applications import Application, applications
+from common.cli.preview.annotations import annotation_findings
 from common.cli.preview.dry_run import dry_run
 from common.cli.preview.effects import predict, prepared_operator, submitted
 from common.cli.preview.forecast import Edit, Forecast
@@ -18,19 +19,18 @@ from common.cli.preview.namesakes import with_namesakes
 from common.cli.preview.pod_references import with_pod_references
 from common.cli.preview.result import Preview, with_findings
 from common.cli.session import Session
-from common.cli.status.values import value
 from common.control.executor import needed_steps
 from common.control.key import Key
 from common.control.offline import build_world
-from common.control.plan import Refused, SpecFinding
+from common.control.plan import Refused
 from common.control.planner import compute_plan
 from common.kube.apply import Applier
 from common.kube.resource import CONFIG_MAP, NAMESPACE, SECRET, STATEFUL_SET, STORAGE_CLASS, Resource
 from common.manifests.check import check_documents
 from common.manifests.document import Document, Finding
+from common.manifests.sizes import check_size
 from common.resources.kind import Kind
 
-MAX_DATA_BYTES = 1 << 20
 INPUTS = (SECRET, CONFIG_MAP, NAMESPACE, STORAGE_CLASS)
 """The built-in kinds that users write and operators read."""
 
@@ -42,21 +42,8 @@ def check_files(documents: Sequence[Document], namespace: str | None) -> list[Fi
         if namespace and resource.namespaced and document.namespace not in ("", namespace):
             message = f"{document.namespace} differs from --namespace {namespace}. Remove one of them"
             findings.append(document.finding("metadata.namespace", "metadata.namespace", message, error=True))
-        if resource in (SECRET, CONFIG_MAP) and (size := _data_bytes(document)) > MAX_DATA_BYTES:
-            message = f"The data has {size:,} bytes, but a {document.kind} holds at most {MAX_DATA_BYTES:,}. Split it"
-            findings.append(document.finding((), "", message, error=True))
+        findings += check_size(document)
     return findings
-
-
-def _data_bytes(document: Document) -> int:
-    encoded = ("binaryData", "data") if document.kind == SECRET.kind else ("binaryData",)
-    sizes = {
-        key: len(text.rstrip("=")) * 3 // 4 if name in encoded else len(text.encode(errors="replace"))
-        for name in ("binaryData", "data", "stringData")
-        for key, text in value(document.object, dict, name).items()
-        if isinstance(text, str)
-    }
-    return sum(sizes.values())
 
 
 def has_resources(previews: Sequence[Preview]) -> bool:
@@ -103,7 +90,7 @@ def _checked(previews: Sequence[Preview], namespace: str) -> list[Preview]:
     """Add the findings, including those about monitors and rules that none of the previewed servers selects."""
     selected = {subject for preview in previews for subject in preview.forecast.selected}
     unselected = [p.document for p in previews if p.document and not p.failed and p.subject not in selected]
-    found: list[SpecFinding] = []
+    found = list(annotation_findings(previews, _kinds()))
     for application in applications():
         kinds = {(kind.resource.api_version, kind.resource.kind) for kind in application.operator().dependents}
         if documents := [document for document in unselected if (document.api_version, document.kind) in kinds]:

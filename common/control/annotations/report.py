@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control import accepted_spec, one_shot, verdict
+from common.control import one_shot, verdict
 from common.control.annotations.check import REASON, check_metadata, faulty_keys
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Plan, Refused
 from common.keys import DECLARED, user_keys
-from common.kube.resource import POD, STATEFUL_SET
+from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 
 CONDITION = "AnnotationsValid"
@@ -30,9 +30,7 @@ def refuse_missed_restore(key: Key, resource: CustomResource, world: World) -> N
 
     Only a new cluster restores, so correcting the annotation after an empty start would be too late.
     """
-    if accepted_spec.accepted_json(resource) or world.owned(key, STATEFUL_SET) or world.owned(key, POD):
-        return
-    if not _could_request_restore(resource):
+    if any(world.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)) or not _could_request_restore(resource):
         return
     for meant, finding in faulty_keys(resource.kind, resource.metadata):
         if _requests_restore(meant):

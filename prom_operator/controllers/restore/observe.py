@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.metadata.sources import METADATA_ANNOTATION
+from common.keys import user_keys
 from common.resources.decode import decode
 from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
 from common.snapshot.arguments import key_prefix
@@ -59,8 +59,8 @@ def _assignment(restore: ObjectMeta, settings: Settings) -> dict[str, dict[str, 
         "labels": {name: value for name, value in restore.labels.items() if name in selected},
         "annotations": {CONTROLLER_ID: settings.controller_id} if settings.controller_id else {},
     }
-    if METADATA_ANNOTATION in restore.annotations:
-        metadata["annotations"][METADATA_ANNOTATION] = restore.annotations[METADATA_ANNOTATION]
+    if user_keys.COMMON_METADATA in restore.annotations:
+        metadata["annotations"][user_keys.COMMON_METADATA] = restore.annotations[user_keys.COMMON_METADATA]
     return {field: values for field, values in metadata.items() if values}
 
 

@@ -4,8 +4,9 @@ import msgspec
 import pytest
 
 from common.control.metadata.manifests import Labeler, built_hash
-from common.control.metadata.sources import METADATA_ANNOTATION, requested_entries
+from common.control.metadata.sources import requested_entries
 from common.control.operator import World
+from common.keys import user_keys
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.objects import Job
 from common.kube.resource import CERTIFICATE, JOB, POD_MONITOR, SERVICE, Resource
@@ -111,7 +112,9 @@ def test_a_job_keeps_its_pod_template_and_is_not_taken_for_outdated(world, befor
 
 def test_the_owners_of_a_shared_service_agree(world):
     owners = [
-        add(world, PROMETHEUS, {}, name, annotations={METADATA_ANNOTATION: f"labels: {{team: {name}, {name}: x}}"})
+        add(
+            world, PROMETHEUS, {}, name, annotations={user_keys.COMMON_METADATA: f"labels: {{team: {name}, {name}: x}}"}
+        )
         for name in "ab"
     ]
     references = [{"kind": "Prometheus", "name": name} for name in "ab"]

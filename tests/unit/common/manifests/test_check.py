@@ -109,7 +109,7 @@ def test_a_mistake_is_one_error(findings, text, expected):
         (f"{CLUSTER}---\n{CLUSTER}", "9: metadata.name: Replaces the EtcdCluster of the same name at "),
         (
             header("EtcdCluster", "etcd.database.coreos.com/v1beta2")
-            + "spec:\n  Size: 3\n  version: ''\n  replicas: 3",
+            + "spec:\n  Paused: true\n  version: ''\n  replicas: 3",
             "7: spec.replicas: Has no effect (unknown field; did you mean size?)",
         ),
         (

@@ -12,6 +12,7 @@ from es_operator.cli.migrate.eck_auth import convert_auth
 from es_operator.cli.migrate.eck_nodes import drop_generated
 from es_operator.cli.migrate.settings import as_text, parse_settings, read_setting_variables
 from es_operator.cli.migrate.source import Context, SourceNodes, is_true
+from es_operator.cli.migrate.zones import LABELS_ANNOTATION, convert_node_labels
 from es_operator.objects.settings import HTTP_TLS_SETTING
 from es_operator.observation.settings import flatten_settings
 from es_operator.observation.takeover import ECK_MANAGED_ANNOTATION
@@ -47,6 +48,7 @@ def read(context: Context, sets: list[SourceNodes]) -> Object:
         raise CommandError(f"ECK's resource {name} does not exist, and the settings of the nodes are in it.")
     rest = context.track(ECK_RESOURCE.kind, resource)
     discard(rest, {"metadata": {"annotations": dict.fromkeys(_STATE_ANNOTATIONS, ANY)}})
+    take(rest, "metadata", "annotations", LABELS_ANNOTATION)
     spec = rest["spec"]
     declared = {node_set.pop("name"): node_set for node_set in spec.pop("nodeSets")}
     http_secret = _http_secret(context, name, spec)
@@ -104,6 +106,7 @@ def _read_nodes(context: Context, nodes: SourceNodes, resource: Object, declared
     nodes.transport_secret = f"{stateful_set}-es-transport-certs"
     _discard_applied(declared, nodes.stateful_set["spec"])
     drop_generated(context, nodes)
+    convert_node_labels(context, nodes, resource, declared)
 
 
 def _read_settings(context: Context, nodes: SourceNodes, declared: Object) -> None:

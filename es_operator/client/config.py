@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 from common.workload.pod_template import as_mapping
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client
+from es_operator.client.config_errors import describe_error
 from es_operator.observation import config
 from es_operator.observation.config import REMOTE, SETTING, Item, Recorded, Stored
 
@@ -81,7 +82,7 @@ class ConfigClient:
         """Leave out what changes without a write, such as the indices that use an ILM policy."""
         status, body = await self._client.send("GET", self._path(item))
         if status >= 400:
-            return Stored() if status == 404 else Stored(error=_error(status, body))
+            return Stored() if status == 404 else Stored(error=describe_error(status, body))
         if item.type in (config.COMPONENT, config.TEMPLATE):
             name = "component_template" if item.type == config.COMPONENT else "index_template"
             return Stored(next((found[name] for found in body.get(f"{name}s", ())), None))
@@ -96,15 +97,4 @@ class ConfigClient:
 
     async def _send(self, method: str, path: str, body: object = None) -> str:
         status, response = await self._client.send(method, path, body, LONG_TIMEOUT_SECONDS)
-        return _error(status, response) if status >= 400 and (method, status) != ("DELETE", 404) else ""
-
-
-def _error(status: int, body: object) -> str:
-    """Return the outermost and the innermost reason. OpenSearch's security plugin has its own format."""
-    error = body.get("error", body) if isinstance(body, Mapping) else body
-    reasons = []
-    while isinstance(error, Mapping) and "type" in error:
-        reasons.append(str(error.get("reason")))
-        error = error.get("caused_by")
-    text = ": ".join(dict.fromkeys(reasons[:1] + reasons[-1:])) or str(error)
-    return " ".join(f"{status} {text}".split())[: config.MAX_ERROR_LENGTH]
+        return describe_error(status, response) if status >= 400 and (method, status) != ("DELETE", 404) else ""

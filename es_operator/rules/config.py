@@ -20,8 +20,13 @@ from es_operator.rules.restriction_warnings import restrictive_items
 DRIFT_POLL_SECONDS = 60.0  # no watch reports a change inside the cluster
 CLUSTER_POLL_SECONDS = 10.0
 APPLYING, CONDITION = "Applying", "Synced"
-_REFERABLE = (config.POLICY, config.PIPELINE, config.COMPONENT)
-_INDEXING = (*_REFERABLE, config.TEMPLATE)
+_REFERRING_PATHS = {
+    config.POLICY: (".lifecycle.name", ".policy_id"),
+    config.PIPELINE: (".default_pipeline", ".final_pipeline", ".pipeline.name"),
+    config.COMPONENT: (".composed_of",),
+}
+"""How the paths end at which a body names an item of each type. A field or a filter may have the same name."""
+_INDEXING = (*_REFERRING_PATHS, config.TEMPLATE)
 _REPLACED_BY: Mapping[str, tuple[str, ...]] = {
     config.SETTING: (config.SETTING,),
     config.REMOTE: (config.REMOTE, config.SETTING),
@@ -183,10 +188,9 @@ def is_deleted(observed: ConfigObservation, item: Item) -> bool:
 
 
 def dependencies(item: Item, body: object, candidates: Mapping[Item, object]) -> list[Item]:
-    """Return the policies, pipelines and component templates whose name is a string somewhere in the body."""
-    rank, named = config.TYPES.index(item.type), set(_strings(body))
-    referable = (other for other in candidates if other.type in _REFERABLE and other != item and other.name in named)
-    return [other for other in referable if item.type != config.ROLE_MAPPING and config.TYPES.index(other.type) <= rank]
+    """Return the policies, pipelines and component templates that the body refers to."""
+    named = set(_references(body)) if item.type in _INDEXING else set()
+    return [other for other in candidates if other in named and other != item]
 
 
 def _in_order(bodies: Mapping[Item, object]) -> list[Item]:
@@ -199,9 +203,12 @@ def _in_order(bodies: Mapping[Item, object]) -> list[Item]:
     return sorted(order, key=lambda item: config.TYPES.index(item.type))
 
 
-def _strings(value: object) -> Iterator[str]:
+def _references(value: object, path: str = "") -> Iterator[Item]:
     if isinstance(value, str):
-        yield value
-    elif isinstance(value, list | dict):
-        for part in value.values() if isinstance(value, dict) else value:
-            yield from _strings(part)
+        yield from (Item(type_, value) for type_, endings in _REFERRING_PATHS.items() if path.endswith(endings))
+    elif isinstance(value, list):
+        for part in value:
+            yield from _references(part, path)
+    elif isinstance(value, dict):
+        for name, part in value.items():
+            yield from _references(part, f"{path}.{name}")

@@ -1,4 +1,4 @@
-"""A real node of each release, as a loopback process. It needs Java 17 and Maven."""
+"""A real node of each release, as a loopback process. It needs Java 17, Maven and a conda client."""
 
 import json
 import os
@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from deploy.install.waiting import State, eventually
+from deploy.local import conda
 from deploy.local.images import elasticsearch, opensearch
 from tests.support.ports import free_port
 
@@ -20,6 +21,8 @@ HOST = "127.0.0.1"
 NOBODY = 65534  # the servers refuse to run as root
 TIMEOUT_SECONDS = 300
 RELEASES = ("elasticsearch-6.8.23", "elasticsearch-7.17.29", "elasticsearch-8.19.0", "opensearch-2.19.4")
+WITH_MODULES = "opensearch-2.19.1"
+"""conda-forge's build has the ingest, Painless and analysis modules, which Maven's lacks. It has no plugins."""
 
 
 class Node:
@@ -54,12 +57,23 @@ class Node:
             self._process.wait()
 
 
-def install(node, folder):
-    """Unpack and configure the server, and return its program."""
-    product, version = node.release.split("-")
+def unpack(release, folder):
+    product, version = release.split("-")
+    if release == WITH_MODULES:
+        # Copies, because `Node.own` would change the owner of hard links in the package cache.
+        conda.create(folder / "conda", [f"{product}={version}"], "--no-deps", "--copy")
+        (folder / "conda" / "libexec" / product).rename(folder / release)
+        (folder / release / "plugins").mkdir()
+        return
     pinned = (elasticsearch.ARCHIVES | opensearch.ARCHIVES)[version]
     group = f"org.{product}.distribution.{'zip' if version.startswith('6') else 'integ-test-zip'}"
     elasticsearch.extract(elasticsearch.downloaded(group, f"{product}:{version}", pinned), folder)
+
+
+def install(node, folder):
+    """Unpack and configure the server, and return its program."""
+    product, version = node.release.split("-")
+    unpack(node.release, folder)
     home = folder / node.release
     for module in (home / "modules").iterdir():
         if version.startswith("6") and module.name not in (

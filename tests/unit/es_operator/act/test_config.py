@@ -59,6 +59,13 @@ async def test_rejected_item_blocks_only_those_that_name_it(config, server):
     assert await config.apply(ingestPipelines={"a": calling("bad"), "bad": EMPTY, "c": EMPTY}) == {}
 
 
+async def test_field_with_the_name_of_a_pipeline_does_not_keep_it(config, server):
+    tagging = {"processors": [{"set": {"field": "b", "value": "b"}}]}
+    await config.apply(ingestPipelines={"a": tagging, "b": EMPTY})
+    assert await config.apply(ingestPipelines={"a": tagging}) == {}
+    assert f"{PIPELINES}b" not in server.stored
+
+
 async def test_item_that_another_still_names_is_not_deleted(config, server):
     await config.apply(ingestPipelines={"a": calling("b"), "b": EMPTY})
     assert await config.apply(ingestPipelines={"a": calling("b")}) == {"spec.ingestPipelines[b]": "ItemRejected"}

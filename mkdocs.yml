@@ -107,6 +107,7 @@ nav:
           - Use other repositories: elasticsearch/repositories.md
       - Migrate:
           - Take over a running cluster: elasticsearch/takeover.md
+          - Remove the source of a takeover: elasticsearch/remove-source.md
           - Certificates after a takeover: elasticsearch/takeover-certificates.md
           - Use the legacy API: elasticsearch/legacy-api.md
       - Failure modes: elasticsearch/failure-modes.md

@@ -28,6 +28,7 @@ from es_operator.rules import (
     bootstrap,
     cluster_settings,
     companions,
+    helm_release,
     hibernation,
     initial_restore,
     keystore,
@@ -111,7 +112,11 @@ REMEDIATION_RULES = (
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one cluster, or raise Refused if manual action is required."""
-    return user_revocation.with_user_problems(observed, _plan_with_status(observed))
+    try:
+        plan = user_revocation.with_user_problems(observed, _plan_with_status(observed))
+    except Refused as refused:
+        return refused_with_steps(refused, helm_release.protect_from_release(observed))
+    return helm_release.with_release_protection(observed, plan)
 
 
 def _plan_with_status(observed: Observation) -> Plan:

@@ -1,1 +1,1 @@
-"""Helm releases that triad takes objects over from. Pure: the caller reads the Secrets."""
+"""Helm releases that triad takes objects over from. Only `lookup` does I/O."""

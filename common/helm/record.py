@@ -44,6 +44,8 @@ class ReleaseRecord(Struct, frozen=True):
     objects: tuple[ReleaseObject, ...] = ()
     hooks: tuple[str, ...] = ()
     """The names of its hooks, which are not among the objects."""
+    damaged: bool = False
+    """Whether it stands for a record that cannot be decoded, which may have any object."""
 
     def find(self, kind: str, name: str) -> ReleaseObject | None:
         """Return the object with this kind and name."""

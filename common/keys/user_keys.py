@@ -107,6 +107,12 @@ IGNORE_EARLIER_BACKUPS = setting(
     BOOLEAN,
     "Accepts that the cluster lacks the data of earlier backups.",
 )
+HELM_RELEASE_REMOVED = setting(
+    "helm-release-removed",
+    ["ElasticsearchCluster"],
+    BOOLEAN,
+    "Confirms after a takeover that a chart without a release record has been removed.",
+)
 RECOVER_BRANCH = setting(
     "recover-branch",
     [On.CLUSTERS, "Prometheus"],

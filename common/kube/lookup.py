@@ -70,9 +70,17 @@ class Lookup:
         """Return the object without the cache, for a short operation that changes it. Raises Forbidden."""
         return await self._client.get_as(resource, namespace, name, type_)
 
-    async def live_list(self, resource: Resource, namespace: str, type_: type[T], label_selector: str = "") -> list[T]:
+    async def live_list(
+        self,
+        resource: Resource,
+        namespace: str,
+        type_: type[T],
+        label_selector: str = "",
+        *,
+        only_metadata: bool = False,
+    ) -> list[T]:
         """Return the objects without the cache. Raises Forbidden."""
-        return (await self._client.list_(resource, namespace, type_, label_selector))[0]
+        return (await self._client.list_(resource, namespace, type_, label_selector, only_metadata))[0]
 
     async def _cached(self, key: _CacheKey, fetch: Callable[[], Awaitable[X]], ttl: float = CACHE_TTL_SECONDS) -> X:
         since, found = self._known.get(key, (float("-inf"), None))

@@ -46,6 +46,10 @@ rules:
   - apiGroups: [elasticsearch.k8s.elastic.co]
     resources: [elasticsearches]
     verbs: [get]
+  # After a takeover, keep or recreate the pods' ServiceAccount when its Helm release is removed.
+  - apiGroups: [""]
+    resources: [serviceaccounts]
+    verbs: [get, create, patch]
   - apiGroups: [autoscaling]
     resources: [horizontalpodautoscalers]
     verbs: [list]

@@ -14,6 +14,7 @@ from common.sdk import PVC, STATEFUL_SET, Call, Conflict, CustomResource, Key, S
 from common.sdk import Client as Kubernetes
 from common.workload.pvc_expansion import expand_pvc
 from es_operator.act.auth import FileRealmWriter, load_users, set_secret_owners
+from es_operator.act.helm_release import act_on_release
 from es_operator.act.keystore import write_keystore, write_legacy_s3_secret
 from es_operator.act.node_shutdown import delete_own_record, register_shutdown
 from es_operator.act.preconditions import node_versions, ready_addresses, refresh_cache, require_resource
@@ -36,6 +37,7 @@ from es_operator.client.security_index import SecurityIndexClient
 from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
 from es_operator.observation import calls, settings
 from es_operator.observation.auth import LoadUsers
+from es_operator.observation.helm_release import HelmCall
 from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, ConfirmTakeover, ReleaseClaims
 from es_operator.observation.tls import HTTP, PublishCertificate
 from es_operator.observation.users import InvalidateCredentials
@@ -84,6 +86,8 @@ async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) 
         await confirm_takeover(kubernetes, key, world)
     elif isinstance(call, AdoptClientObjects):
         await adopt_client_objects(kubernetes, key, world, call)
+    elif isinstance(call, HelmCall):
+        await act_on_release(kubernetes, key, world, call)
     elif isinstance(call, calls.RecordInitialRestore):
         await write_initial_restore(kubernetes, key, world, call)
     elif isinstance(call, calls.ConfirmStop):

@@ -29,7 +29,7 @@
     DataStreamsAllocatable: Set to `False` when no node is in the hot tier.
     KibanaAvailable: Whether every Kibana pod is ready.
     ExporterAvailable: Whether the exporter's pod is ready.
-    TakenOver: Whether a takeover is final. It is present while `spec.takeover` is set.
+    TakenOver: Whether a takeover is final. It is present while `spec.takeover` is set or the source's chart remains.
 - title: Elasticsearch rejected specs
   text: These are reasons of `Accepted=False`.
   entries:
@@ -210,8 +210,7 @@
     TakeoverStopped: A restarted node has not come back as it was, the health is worse than before, or something else
       controls the nodes again. | Correct the cause that the message names, or go back with its commands.
     AwaitingCommit: Every node has restarted and joined, and you can still go back. | Set `spec.takeover.commit`.
-    HelmReleaseExists: Uninstalling the source's Helm release would delete the StatefulSets. | Delete the release's
-      Secrets with the command in the message.
+    HelmReleaseExists: The source's Helm release still has the StatefulSets. | Remove the chart as the message says.
     Committed: The takeover is final.
     TakeoverUnfinished: The edit is not possible before the takeover is final. | Revert it, or set
       `spec.takeover.commit`.
@@ -333,6 +332,11 @@
     ReleaseClaims: Removes ECK's owner reference from the PVCs of a takeover's source.
     ConfirmTakeover: Checks with live reads that a takeover can be committed.
     AdoptNodes: Labels the pods and PVCs of a takeover's source.
+    OwnPods: Makes the cluster a second owner of its pods, so that they outlive a StatefulSet that Helm deletes.
+    KeepReleaseObject: Annotates an object that the cluster needs, so that Helm, Argo CD and Flux do not prune it.
+    CopyReleaseObjects: Copies the objects of a Helm release that the cluster needs into a Secret.
+    RecreateReleaseObject: Recreates a deleted object of a Helm release from its copy.
+    DeleteReleaseCopies: Deletes those copies, once the Helm release no longer has the objects.
     AdoptClientObjects: Takes ownership of the source's Services, and releases its Secrets from ECK.
     SyncItems: Writes and deletes the items of an ElasticsearchConfig.
     RecordInitialRestore: Records on the PVCs that the initial restore has ended, which opens the cluster to clients.

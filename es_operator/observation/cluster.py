@@ -24,6 +24,7 @@ from es_operator.observation.auth import NO_AUTH, AuthObservation
 from es_operator.observation.backup import BackupObservation
 from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState, FullDisks, Health, Node
 from es_operator.observation.environment import AuxiliaryObject, Environment, LegacyOptions
+from es_operator.observation.helm_release import HelmObservation
 from es_operator.observation.layout import Layout, NodeGroup
 from es_operator.observation.node_labels import NodeLabels
 from es_operator.observation.repositories import RepositoryObservation
@@ -89,6 +90,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
     full_disks: FullDisks = FullDisks()
     reported_full: bool = False
     source: Source = Source()
+    helm: HelmObservation = HelmObservation()
     operations: Operations = Operations()
     imbalance: balance.Imbalance | None = None
     """A Kubernetes node with so many masters that losing it would lose the quorum."""

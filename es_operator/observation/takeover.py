@@ -106,8 +106,6 @@ class Source(Struct, frozen=True, kw_only=True):
     """The UID of each Service in spec.extraServices that the commit adopts. Likewise for the next two."""
     budgets: Mapping[str, str] = {}
     secrets: Mapping[str, str] = {}
-    releases: tuple[str, ...] = ()
-    """The releases that Helm still has a record of."""
 
 
 class AdoptNodes(Call, frozen=True):

@@ -27,6 +27,7 @@ from es_operator.observation.workloads import Pod
 from es_operator.observe.auth import observe_auth, read_credentials, with_security_index
 from es_operator.observe.cache import node_pods, observe_cached
 from es_operator.observe.elasticsearch import observe_elasticsearch, observe_full_disks
+from es_operator.observe.helm_release import with_helm_releases
 from es_operator.observe.metrics import HEALTH_METRICS
 from es_operator.observe.repositories import with_repositories
 from es_operator.observe.takeover import with_eck_pvcs, with_source, with_source_nodes
@@ -41,6 +42,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
     """Observe one cluster."""
     observed = await with_source(await observe_security(key, resource, world), world)
     observed = await with_imbalance(await with_cluster_state(observed, world), world)
+    observed = await with_helm_releases(observed, world)
     return await with_volume_expansion(await with_eck_pvcs(observed, resource, world), world)
 
 

@@ -50,7 +50,7 @@ async def with_source(observed: Observation, world: World) -> Observation:
     source = Source(stateful_sets=tuple(found for found in sets if found is not None))
     if (record := _record(observed, source)) is None:
         return replace(observed, source=source)
-    source = replace(source, record=record, releases=await _known_releases(observed, record, lookup))
+    source = replace(source, record=record)
     if record.committed:
         return replace(observed, source=source)
     pods = await _unlabeled_pods(observed, source, lookup)
@@ -167,11 +167,6 @@ async def _with_client_objects(
 def _is_deleted_with_eck(meta: kube.ObjectMeta) -> bool:
     owned = any(owner.api_version.startswith(ECK_RESOURCE.group) for owner in meta.owner_references)
     return owned or not meta.labels.keys().isdisjoint(ECK_OWNER_LABELS)
-
-
-async def _known_releases(observed: Observation, record: TakeoverRecord, lookup: Lookup) -> tuple[str, ...]:
-    namespace = observed.key.namespace
-    return tuple([name for name in record.releases if await lookup.names(SECRET, namespace, f"owner=helm,name={name}")])
 
 
 async def with_source_nodes(client: Client, observed: Observation) -> Observation:

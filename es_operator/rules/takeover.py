@@ -20,6 +20,7 @@ from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, Con
 from es_operator.observation.upgrade import Release
 from es_operator.rules import takeover_checks as checks
 from es_operator.rules.bootstrap import desired_config_map
+from es_operator.rules.helm_advice import release_condition
 from es_operator.rules.takeover_release import AUTOSCALERS_NOT_CHECKED, release_problems, release_pvcs
 from es_operator.rules.takeover_verdict import STOPPED, TAKING_OVER, scaling_warning, take_baseline, takeover_verdict
 from es_operator.rules.tls import handshake_failure
@@ -178,6 +179,8 @@ def jobs_blocker(observed: Observation) -> Reason | None:
 
 def takeover_condition(observed: Observation) -> Condition | None:
     """Report how far the takeover has come, and what the user has to do next."""
+    if (condition := release_condition(observed, CONDITION)) is not None:
+        return condition
     requested, record = observed.hub.takeover, observed.takeover_record
     if requested is None:
         return None
@@ -185,12 +188,6 @@ def takeover_condition(observed: Observation) -> Condition | None:
         return Condition(CONDITION, "False", TAKING_OVER, "The source is not checked without a connection to it")
     if record is None or not record.committed:
         return _uncommitted_condition(observed, requested.commit)
-    if releases := observed.source.releases:
-        message = (
-            f"`helm uninstall {releases[0]}` would delete this cluster's StatefulSets. Make Helm forget the release: "
-            f"`kubectl delete secret -n {observed.key.namespace} -l owner=helm,name={releases[0]}`."
-        )
-        return Condition(CONDITION, "False", "HelmReleaseExists", message)
     source = f"ECK's resource {record.eck} can be deleted, and " if record.eck else ""
     return Condition(CONDITION, "True", "Committed", f"The takeover is final: {source}spec.takeover can be removed")
 

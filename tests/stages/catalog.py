@@ -112,6 +112,12 @@ RELEASE = (
     _e2e("es-s3", "es", "s3_access restore"),
     _e2e("es-recovery", "es", "recovery"),
     _e2e("es-takeover", "es", "takeover_certificates takeover"),
+    _e2e("es-helm-uninstall", "es", "helm_uninstall"),
+    Stage(
+        "helm-releases",
+        ".venv/bin/python -m pytest tests/integration/helm_releases",
+        ("tests/integration/helm_releases",),
+    ),
     _e2e("es-clients", "clients", "elasticsearch"),
     _e2e("es-config", "es", "config options node_attributes"),
     Stage(

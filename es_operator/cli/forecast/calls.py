@@ -8,6 +8,7 @@ from common.users.observation import WriteBinding
 from es_operator.observation import calls
 from es_operator.observation.auth import LoadUsers
 from es_operator.observation.config import SyncItems
+from es_operator.observation.helm_release import HelmCall
 from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, ConfirmTakeover, ReleaseClaims
 from es_operator.observation.tls import PublishCertificate
 from es_operator.observation.users import InvalidateCredentials
@@ -32,7 +33,7 @@ InertCall = (
     calls.LetWriteAgain | calls.RetryAllocation | calls.Flush | calls.AskForRestore | calls.RecordOnClaims
     | calls.SetSecretOwners | calls.KeepVolumes | calls.TellPods | calls.WriteUsers | calls.KeepKeys | calls.MoveKeys
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
-    | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding | ConfirmTakeover | ReleaseClaims
+    | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding | HelmCall | ConfirmTakeover | ReleaseClaims
     | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.Trust
     | tls.PublishAuthority | PublishCertificate
 )  # fmt: skip

@@ -6,8 +6,10 @@ from msgspec.structs import replace
 
 from common.certificates.observation import ObservedCA, ObservedCertificate
 from common.control.plan import Apply, Delete, Refused
+from common.helm.record import ReleaseRecord
 from es_operator.analyze import analyze
 from es_operator.observation import calls
+from es_operator.observation.helm_release import HelmObservation
 from es_operator.observation.state import ClusterRecord, TakeoverRecord, TlsConfig
 from es_operator.observation.takeover import (
     AdoptClientObjects,
@@ -194,7 +196,8 @@ def test_the_commit_waits_for_the_last_restart_and_is_recorded_last():
 
 
 def test_after_the_commit_the_nodes_get_the_operators_transport_certificate():
-    observed = restarted(COMMIT, record=replace(RECORD, committed=True), releases=("search",))
+    observed = restarted(COMMIT, record=replace(RECORD, committed=True))
+    observed = replaced(observed, helm=HelmObservation(holders=(ReleaseRecord("search"),)))
     assert [call.parts for call in next_calls(observed) if type(call).__name__ == "Certify"] == [(TRANSPORT,)]
     assert {f"Service/{NAME}", "PodDisruptionBudget/c-es"} <= applied(observed).keys()
     assert next(c.reason for c in analyze(observed).conditions if c.type == "TakenOver") == "HelmReleaseExists"

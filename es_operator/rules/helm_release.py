@@ -1,0 +1,95 @@
+"""Keeps a cluster running when the Helm release that it was taken over from is upgraded or removed.
+
+An upgrade or a prune spares annotated objects. `helm uninstall` deletes by name whatever its record lists, so the pods
+get a second owner, and the other objects are recreated from copies. The record itself is never changed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from common.control.plan import merge_plans
+from common.control.retained import WHEN_DELETED, protected
+from common.helm.keep import missing_keep_annotations
+from common.kube.resource import DISRUPTION_BUDGET
+from common.sdk import SERVICE, STATEFUL_SET, Apply, Delete, Plan, Retained, Step
+from es_operator.objects.names import cluster_labels
+from es_operator.observation import helm_release as calls
+from es_operator.observation.cluster import Observation
+from es_operator.observation.helm_release import HelmObservation
+
+RELEASE_POLL_SECONDS = 10.0
+_ALL_VOLUMES = Retained(volumes=lambda name: (WHEN_DELETED,))
+
+
+def protect_from_release(observed: Observation) -> Plan | None:
+    """Return the steps that run in every state of the cluster, also during a pause."""
+    if observed.helm == HelmObservation() or observed.environment.previous_objects:
+        return None
+    steps = (*_repair_steps(observed), *protection_steps(observed))
+    if observed.helm.obsolete_copies:
+        steps += (Step(calls.DeleteReleaseCopies(), "The cluster no longer depends on the Helm release"),)
+    return Plan(steps, requeue_after=RELEASE_POLL_SECONDS)
+
+
+def with_release_protection(observed: Observation, plan: Plan) -> Plan:
+    """Put those steps first, and keep the plan's own from undoing them."""
+    if (protection := protect_from_release(observed)) is None:
+        return plan
+    steps = tuple(filter(None, (_guarded(observed.helm, step) for step in plan.steps)))
+    return merge_plans([protection, replace(plan, steps=steps)])
+
+
+def protection_steps(observed: Observation) -> Iterator[Step]:
+    """Yield what remains to be done before the release can be removed."""
+    helm = observed.helm
+    if helm.unowned_pods:
+        yield Step(calls.OwnPods(helm.unowned_pods), "Keeping the pods if Helm deletes their StatefulSet", quiet=True)
+    yield from _keep_steps(observed)
+    outdated = tuple((found.kind, found.name) for found in helm.objects if not found.copied)
+    if outdated or helm.newly_recorded:
+        why = "Copying the objects of the Helm release that the cluster needs"
+        yield Step(calls.CopyReleaseObjects(outdated, helm.newly_recorded), why, quiet=True)
+
+
+def _keep_steps(observed: Observation) -> Iterator[Step]:
+    """The source's objects stay as they are until the commit. After it, an upgrade resets the labels of a Service."""
+    for found in observed.helm.objects:
+        if found.live is None or (observed.taking_over and found.kind != STATEFUL_SET.kind):
+            continue
+        desired = cluster_labels(observed.key, observed.layout) if found.kind == SERVICE.kind else {}
+        labels = tuple(sorted(desired.items() - found.live.labels.items()))
+        annotations = tuple(missing_keep_annotations(found.live.annotations).items())
+        if labels or annotations:
+            call = calls.KeepReleaseObject(found.kind, found.name, found.live.uid, labels, annotations)
+            yield Step(call, f"Keeping {found.kind} {found.name} when the Helm release no longer has it")
+
+
+def _repair_steps(observed: Observation) -> Iterator[Step]:
+    for found in observed.helm.objects:
+        if found.live is None:
+            why = f"Recreating {found.kind} {found.name} of the Helm release: the cluster needs it"
+            yield Step(calls.RecreateReleaseObject(found.kind, found.name), why)
+    if observed.taking_over or observed.hub.paused or not observed.hub.pod_disruption_budget.enabled:
+        return
+    for meta in observed.helm.budgets:
+        delete = Delete(DISRUPTION_BUDGET.api_version, DISRUPTION_BUDGET.kind, meta.namespace, meta.name, meta.uid)
+        yield Step(delete, f"Deleting the chart's PodDisruptionBudget {meta.name}: a pod with two cannot be evicted")
+
+
+def _guarded(helm: HelmObservation, step: Step) -> Step | None:
+    """A StatefulSet must not own its PVCs. An apply must not create a Service, which would get another address."""
+    if not isinstance(step.action, Apply):
+        return step
+    manifest = step.action.object
+    metadata = manifest["metadata"]
+    services = {found.name: found.live for found in helm.objects if found.kind == SERVICE.kind}
+    if manifest["kind"] == STATEFUL_SET.kind and helm.may_delete_stateful_sets:
+        manifest = protected(manifest, _ALL_VOLUMES)
+    elif manifest["kind"] == SERVICE.kind and metadata["name"] in services:
+        if (live := services[metadata["name"]]) is None:
+            return None
+        manifest = {**manifest, "metadata": {**metadata, "uid": live.uid}}
+    return replace(step, action=replace(step.action, object=manifest))

@@ -230,10 +230,7 @@ def _way_back(observed: Observation) -> str:
     record = observed.takeover_record
     if record is not None and record.eck:
         commands.append(manage_command(namespace, record.eck))
-        source = ""
+        rest = "Then delete the pods one at a time, a broken one first"
     else:
-        source = "Run helm rollback to the release's current revision. "
-    return (
-        f"{scaling_warning(observed)}To go back, run `{' && '.join(commands)}`. {source}Then delete the pods one at a "
-        'time, the broken one first, and finish with "Go back" in the manual.'
-    )
+        rest = "Then delete any broken pod, run helm rollback to the release's current revision"
+    return f'{scaling_warning(observed)}To go back, run `{" && ".join(commands)}`. {rest}, and see "Go back" in the manual.'

@@ -65,7 +65,11 @@ class SourceCluster(Search):
         def addresses():
             return [ip for pod in self.source_pods() if (ip := pod["status"].get("podIP"))]
 
-        eventually(lambda: State(len(addresses()) == 3, str(addresses())), SETTLED_WITHIN, "the addresses of the pods")
+        eventually(
+            lambda: State(len(addresses()) == len(self.source.pods), str(addresses())),
+            SETTLED_WITHIN,
+            "the addresses of the pods",
+        )
         text = "\n".join(f"{ip}:9300" for ip in addresses())
         self.cluster.patch(
             "v1", "ConfigMap", self.namespace, "search-es-unicast-hosts", {"data": {"unicast_hosts.txt": text}}

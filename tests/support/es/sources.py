@@ -243,7 +243,7 @@ def bitnami_chart(namespace):
     return Source("search", released("search", objects), name, authority.certificate.decode())
 
 
-def eck(namespace):
+def eck(namespace, count=3):
     """The first object is ECK's resource. A test makes it the owner of all objects without the soft owner labels."""
     name, group = "search", "search-es-default"
     labels = {"common.k8s.elastic.co/type": "elasticsearch", ECK_LABEL: name}
@@ -253,7 +253,7 @@ def eck(namespace):
     names = [f"search-es-http.{namespace}.es.local", "search-es-http", f"search-es-http.{namespace}.svc"]
     http = secret_data(certificate("search-es-http", http_ca, names=names, usages=[SERVER, CLIENT]), http_ca, http_ca)
     transport = {"ca.crt": transport_ca.certificate}
-    for pod in (f"{group}-{i}" for i in range(3)):
+    for pod in (f"{group}-{i}" for i in range(count)):
         leaf = certificate(pod, transport_ca, names=[f"{pod}.{group}"], usages=[SERVER, CLIENT])
         transport |= {f"{pod}.tls.crt": leaf.certificate + transport_ca.certificate, f"{pod}.tls.key": leaf.key}
     users = {"elastic": PASSWORD, "elastic-internal": "only-for-eck", "shop": "for-the-shop"}
@@ -265,7 +265,7 @@ def eck(namespace):
     spec = {
         "version": VERSION,
         "auth": {"fileRealm": [{"secretName": "shop"}]},
-        "nodeSets": [{"name": "default", "count": 3, "config": config}],
+        "nodeSets": [{"name": "default", "count": count, "config": config}],
     }
     ports = [{"name": "https", "port": 9200}]
     objects = [
@@ -276,19 +276,19 @@ def eck(namespace):
         secret("search-es-http-certs-internal", labels, http),
         secret(f"{group}-es-transport-certs", selector, transport),
         secret("search-es-xpack-file-realm", labels, realm),
-        secret(f"{group}-es-config", selector, {"elasticsearch.yml": json.dumps(_eck_settings(group) | config)}),
+        secret(f"{group}-es-config", selector, {"elasticsearch.yml": json.dumps(_eck_settings(group, count) | config)}),
         make("ConfigMap", "search-es-unicast-hosts", labels, data={"unicast_hosts.txt": ""}),
         service("search-es-http", labels, labels, ports),
         service("search-es-internal-http", labels, labels, ports),
         service("search-es-transport", labels, labels, [{"name": "tls-transport", "port": 9300}], headless=True),
         service(group, selector, selector, ports, headless=True),
         budget("search-es-default", labels, labels),
-        _eck_stateful_set(group, selector),
+        _eck_stateful_set(group, selector, count),
     ]
     return Source(name, objects, "search-es-http", http_ca.certificate.decode())
 
 
-def _eck_settings(group):
+def _eck_settings(group, count):
     return {
         "cluster.name": "search",
         "node.name": "${POD_NAME}",
@@ -296,7 +296,7 @@ def _eck_settings(group):
         "network.publish_host": "${POD_IP}",
         "node.attr.k8s_node_name": "${NODE_NAME}",
         "cluster.routing.allocation.awareness.attributes": "k8s_node_name",
-        "cluster.initial_master_nodes": [f"{group}-{i}" for i in range(3)],
+        "cluster.initial_master_nodes": [f"{group}-{i}" for i in range(count)],
         "discovery.seed_providers": "file",
         "discovery.seed_hosts": [],
         "path.data": f"{HOME}/data",
@@ -318,7 +318,7 @@ def _eck_settings(group):
     }
 
 
-def _eck_stateful_set(group, selector):
+def _eck_stateful_set(group, selector, count):
     mounted = {
         "http-certificates": (f"{HOME}/config/http-certs", "search-es-http-certs-internal"),
         "transport-certificates": (f"{HOME}/config/transport-certs", f"{group}-es-transport-certs"),
@@ -356,7 +356,7 @@ def _eck_stateful_set(group, selector):
     labels = {**selector, "elasticsearch.k8s.elastic.co/version": VERSION}
     pod = {"initContainers": [init], "volumes": volumes}
     options = {"service_name": group, "claim": "elasticsearch-data", "updateStrategy": {"type": "OnDelete"}}
-    return stateful_set(group, labels, selector, container, pod, **options)
+    return stateful_set(group, labels, selector, container, pod, replicas=count, **options)
 
 
 SOURCES = {"eck": eck, "elastic": elastic_chart, "bitnami": bitnami_chart}

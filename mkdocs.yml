@@ -90,6 +90,7 @@ nav:
       - Create a cluster: elasticsearch/clusters.md
       - Operate:
           - Scale: elasticsearch/scaling.md
+          - Zones: elasticsearch/zones.md
           - Upgrade: elasticsearch/upgrades.md
           - Manage settings and templates: elasticsearch/configuration.md
           - Collect metrics: elasticsearch/metrics.md

@@ -5,16 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from common.control.plan import Condition
+from common.helm.keep import PRUNE_PROTECTION as PRUNE_PROTECTION
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta, StatefulSet
 from common.workload.payload import decode_spec
-
-PRUNE_PROTECTION = {
-    "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
-    "argocd.argoproj.io/compare-options": "IgnoreExtraneous",
-    "kustomize.toolkit.fluxcd.io/prune": "disabled",
-}
-"""When Argo CD tracks by label, it treats any ownerless object with its app.kubernetes.io/instance as its own."""
 
 
 def missing_annotations(meta: ObjectMeta) -> dict[str, str]:

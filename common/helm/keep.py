@@ -7,12 +7,13 @@ from collections.abc import Mapping
 from common.workload.names import INSTANCE, MANAGED_BY
 
 RELEASE_ANNOTATION = "meta.helm.sh/release-name"
-KEEP_ANNOTATIONS = {
-    "helm.sh/resource-policy": "keep",
+PRUNE_PROTECTION = {
     "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
     "argocd.argoproj.io/compare-options": "IgnoreExtraneous",
     "kustomize.toolkit.fluxcd.io/prune": "disabled",
 }
+"""When Argo CD tracks by label, it treats any ownerless object with its app.kubernetes.io/instance as its own."""
+KEEP_ANNOTATIONS = {"helm.sh/resource-policy": "keep", **PRUNE_PROTECTION}
 """`helm upgrade`, Argo CD and Flux read these from the live object. `helm uninstall` reads only its stored manifest."""
 
 

@@ -67,6 +67,15 @@ def await_condition(search, type_, reason):
     eventually(reached, SETTLED_WITHIN, f"{type_} with the reason {reason}")
 
 
+def remove_chart(search):
+    """Do what an upgrade to an empty chart and an uninstall do."""
+    for found in search.source.objects:
+        address = (found["apiVersion"], found["kind"], search.namespace, found["metadata"]["name"])
+        live = search.cluster.get(*address)
+        if live and "helm.sh/resource-policy" not in live["metadata"].get("annotations", {}):
+            search.cluster.delete(*address)
+
+
 def identity(search):
     """The node IDs are stored on the volumes. A node without a PVC gets a new one."""
     rows = search.rest().ask("GET", "/_cat/nodes?format=json&full_id=true&h=name,id,node.role")
@@ -145,7 +154,8 @@ def test_a_cluster_is_taken_over_although_the_operator_is_killed_after_each_writ
             )  # as ECK does
         else:
             await_condition(search, "TakenOver", "HelmReleaseExists")
-            kubectl(*shlex.split(search.condition("TakenOver")["message"].split("`")[3])[1:])
+            search.settle(lambda: "helm uninstall" in search.condition("TakenOver")["message"])
+            remove_chart(search)
         search.edit(takeover=None)
         search.settle(lambda: certificates.isdisjoint(map(transport_certificate, search.source_pods())))
 

@@ -11,6 +11,7 @@ from ipaddress import IPv4Address
 
 from es_operator.act.auth import hash_password
 from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
+from tests.support.helm_records import record_data
 
 VERSION, PASSWORD = "8.19.0", "kept-from-the-source"
 IMAGE = f"docker.elastic.co/elasticsearch/elasticsearch:{VERSION}"
@@ -124,7 +125,9 @@ def released(name, objects):
     for found in objects:
         found["metadata"]["annotations"] = {"meta.helm.sh/release-name": name}
         found["metadata"]["labels"]["app.kubernetes.io/managed-by"] = "Helm"
-    return [*objects, secret(f"sh.helm.release.v1.{name}.v1", {"owner": "helm", "name": name}, {"release": ""})]
+    record = record_data(name, *(("elasticsearch", found["kind"], found["metadata"]["name"]) for found in objects))
+    labels = {"owner": "helm", "name": name, "version": "1", "status": "deployed"}
+    return [*objects, secret(f"sh.helm.release.v1.{name}.v1", labels, record)]
 
 
 def elastic_chart(namespace):

@@ -190,6 +190,7 @@ nav:
       - Elasticsearch API: reference/elasticsearch-api.md
       - Prometheus API: reference/prometheus-api.md
       - Conditions and events: reference/conditions.md
+      - Labels and annotations: reference/annotations.md
       - Operations: reference/operations.md
       - Metrics: reference/metrics.md
       - The triad command: reference/triad.md

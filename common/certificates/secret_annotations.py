@@ -10,23 +10,29 @@ import msgspec
 
 from common.certificates.observation import CertificateInfo, ObservedCA, ObservedCertificate, PreviousCA
 from common.control.condition import timestamp
+from common.keys import PREFIX as PREFIX
+from common.keys import core_keys, user_keys
 from common.workload.manifests import decode_or_none
 
-PREFIX = "triad.dev/"
-NOT_BEFORE, NOT_AFTER = f"{PREFIX}not-before", f"{PREFIX}not-after"
-KEY_ID, TRUSTED_KEY_IDS, TRUST_REVISION = f"{PREFIX}key-id", f"{PREFIX}trusted-key-ids", f"{PREFIX}trust-revision"
-ISSUER, FINGERPRINT, SUBJECT = f"{PREFIX}issuer-key-id", f"{PREFIX}fingerprint", f"{PREFIX}subject"
-ROTATION = f"{PREFIX}rotation"
-ISSUING_KEY_ID = f"{PREFIX}issuing-key-id"
+NOT_BEFORE = core_keys.NOT_BEFORE
+NOT_AFTER = core_keys.NOT_AFTER
+KEY_ID = core_keys.KEY_ID
+TRUSTED_KEY_IDS = core_keys.TRUSTED_KEY_IDS
+TRUST_REVISION = core_keys.TRUST_REVISION
+ISSUER = core_keys.ISSUER_KEY_ID
+FINGERPRINT = core_keys.FINGERPRINT
+SUBJECT = core_keys.SUBJECT
+ROTATION = core_keys.ROTATION
+ISSUING_KEY_ID = core_keys.ISSUING_KEY_ID
 """The newest CA that every pod is known to trust."""
-PREVIOUS_CAS = f"{PREFIX}previous-authorities"
-SPENT_REMOVAL = f"{PREFIX}spent-drop-request"
-CROSS_SIGNER = f"{PREFIX}cross-signer"
+PREVIOUS_CAS = core_keys.PREVIOUS_AUTHORITIES
+SPENT_REMOVAL = core_keys.SPENT_DROP_REQUEST
+CROSS_SIGNER = core_keys.CROSS_SIGNER
 LEAF_ANNOTATIONS = frozenset({NOT_BEFORE, NOT_AFTER, ISSUER, FINGERPRINT, SUBJECT, CROSS_SIGNER})
 """Annotations that describe the certificate itself and are kept when only the CA bundle changes."""
-ROTATE_CA = f"{PREFIX}rotate-authority"
+ROTATE_CA = user_keys.ROTATE_AUTHORITY
 """Annotation on the custom resource. Each new value requests a CA rotation."""
-REMOVE_PREVIOUS_CA = f"{PREFIX}drop-former-authority"
+REMOVE_PREVIOUS_CA = user_keys.DROP_FORMER_AUTHORITY
 """Annotation on the custom resource. The value of ROTATE_CA, or a new one after the rotation, ends the overlap."""
 
 

@@ -38,7 +38,7 @@
     Balanced: Set to `False` when losing one node would be an outage, although another node could take a pod. See
       [Rebalancing](../rebalancing.md).
     VolumesHaveRoom: Set to `False` when a nearly full volume cannot [grow](../volume-growth.md) any further.
-    AnnotationsValid: Set to `False` when an annotation for routine operations has an invalid value.
+    AnnotationsValid: Set to `False` when a [label or annotation](annotations.md) is unknown, misplaced or invalid.
     Standby: Set to `True` while all members of a [standby cluster](../etcd/standby.md) are current. Only standbys have it.
     Succeeded: The result of a snapshot or restore resource. It is `Unknown` until the run has ended.
 - title: Reasons of all operators
@@ -117,8 +117,8 @@
       revert the edit.
     NodeCrowded: One node runs so many of the pods that losing it is an outage. | Follow the message.
     Rebalancing: A pod is restarted so that it can leave a crowded node.
-    InvalidAnnotation: An annotation has an invalid value, which starts and stops nothing. | Correct the annotation that
-      the message names.
+    InvalidAnnotation: A label or annotation is unknown, misplaced or invalid. If it requests a restore, a new cluster is
+      not created. | Correct the key that the message names.
 - title: Earlier backups
   text: These reasons appear on `EarlierBackupsIgnored`. See [Recover a lost cluster](../disaster-recovery.md).
   entries:

@@ -18,6 +18,7 @@ import msgspec
 from common.control.condition import merge_conditions
 from common.control.failures import DENIALS
 from common.control.plan import Condition, Reason
+from common.keys import core_keys
 from common.kube.json_types import JsonDict
 from common.limits.compression import decompress
 from common.resources.decode import decode_spec
@@ -26,7 +27,7 @@ from common.resources.kind import CustomResource, Kind, SpecT
 from common.workload.manifests import decode_or_none
 
 FIELD = "lastAcceptedSpec"
-ANNOTATION = "triad.dev/last-accepted-spec"
+ANNOTATION = core_keys.LAST_ACCEPTED_SPEC
 CONDITION = "SpecRecorded"
 MAX_SPEC_BYTES = 4 << 20  # the API server accepts no request over 3 MiB
 MAX_ENCODED_BYTES = 96 * 1024  # all annotations of an object share 256 KiB

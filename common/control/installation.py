@@ -21,6 +21,7 @@ from common.control.failure_log import FailureLog, Subject
 from common.control.failures import tolerated
 from common.control.key import Key
 from common.control.operator import Operator, World
+from common.keys import core_keys
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, NotFound, TooManyRequests, Unauthorized, Unreachable
 from common.resources.decode import decode
@@ -28,9 +29,9 @@ from common.resources.kind import CustomResource
 
 log = logging.getLogger(__name__)
 
-HOLDER = "triad.dev/installation"
+HOLDER = core_keys.INSTALLATION
 """`<namespace of the installation>/<UID of the resource>`. The UID makes it void on a copy of the resource."""
-PROBE = "triad.dev/installation-probe"
+PROBE = core_keys.INSTALLATION_PROBE
 
 RESOURCES_PER_SWEEP = 1000  # a larger fleet is swept less often, so that the share of CPU time stays the same
 SWEEP_SECONDS = 3.0

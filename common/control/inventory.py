@@ -13,6 +13,7 @@ import msgspec
 
 from common.control.condition import epoch
 from common.control.plan import Condition, Plan, Reason
+from common.keys import core_keys
 from common.kube.objects import Object
 from common.kube.resource import CONFIG_MAP, PVC, SECRET, Resource
 from common.resources.kind import CustomResource
@@ -21,7 +22,7 @@ from common.workload.manifests import decode_or_none
 if TYPE_CHECKING:
     from common.control.operator import World
 
-ANNOTATION = "triad.dev/inventory"
+ANNOTATION = core_keys.INVENTORY
 IMPORT_TIMEOUT_SECONDS = 120
 POLL_SECONDS = 2.0
 _RESOURCES = {resource.kind: resource for resource in (PVC, CONFIG_MAP, SECRET)}

@@ -13,13 +13,14 @@ import msgspec
 
 from common.control import accepted_spec
 from common.control.plan import Apply, Condition, Plan, Step
+from common.keys import core_keys
 from common.kube.objects import Object
 from common.kube.resource import STATEFUL_SET
 from common.resources.decode import decode_uncorrected
 from common.resources.kind import CustomResource, LegacyAPI
 from common.workload.manifests import json_digest
 
-ANNOTATION = "triad.dev/legacy-corrections"
+ANNOTATION = core_keys.LEGACY_CORRECTIONS
 """APPLIED, or `deferred-` and the digest of the spec whose next change applies them."""
 APPLIED = "applied"
 

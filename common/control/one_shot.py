@@ -14,6 +14,7 @@ import msgspec
 from common.control.operator import World
 from common.control.plan import Condition, Plan, Reason
 from common.control.readiness import DERIVED_CONDITIONS
+from common.keys import core_keys, user_keys
 from common.kube.json_types import JsonDict
 from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
@@ -21,8 +22,8 @@ from common.workload.manifests import decode_or_none
 from common.workload.names import INSTANCE
 from common.workload.payload import stored_data
 
-ANNOTATION = "triad.dev/run-record"
-RUN = "triad.dev/run"
+ANNOTATION = core_keys.RUN_RECORD
+RUN = user_keys.RUN
 """Annotation set by users: a new value makes the same manifest a new run."""
 FINAL_PHASES = frozenset({"Succeeded", "Failed"})
 HISTORY_ENTRIES = 1000  # for each namespace and application

@@ -19,6 +19,7 @@ from common.control.failures import FAILED, FAILED_CREATE, Failure
 from common.control.key import Key
 from common.control.operator import World
 from common.control.remedies import remedy_for
+from common.keys import core_keys
 from common.kube.client import Client
 from common.kube.errors import MAX_MESSAGE_LENGTH, ApiError, Forbidden
 from common.kube.objects import CronJob, Deployment, Job, Object, ObjectMeta, Pod, StatefulSet
@@ -38,7 +39,7 @@ log = logging.getLogger(__name__)
 GRACE_SECONDS = 3.0  # a new namespace lacks its ServiceAccount for a moment, and a replaced PVC is still being deleted
 RETRY_SECONDS = 20.0
 SCHEDULE_POLL_SECONDS = 45.0  # no watch reports that a CronJob has not created a Job
-RETRY_ANNOTATION = "triad.dev/retry-pod-creation"
+RETRY_ANNOTATION = core_keys.RETRY_POD_CREATION
 """Any update of a workload ends the backoff of its controller, which otherwise grows to 1,000 s."""
 _MANUAL_JOB = "cronjob.kubernetes.io/instantiate"
 _DENIED = re.compile(r"is forbidden|is invalid|denied the request")

@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from common.control.plan import Call
+from common.keys import core_keys
 from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta, OwnerReference
 from common.kube.resource import CRON_JOB, DEPLOYMENT, JOB, POD, STATEFUL_SET
@@ -18,7 +19,7 @@ from common.workload.pod_template import as_mappings
 POLICY = "persistentVolumeClaimRetentionPolicy"
 WHEN_DELETED = "whenDeleted"
 WHEN_SCALED = "whenScaled"
-WHEN_SCALED_DOWN_ANNOTATION = "triad.dev/when-scaled-down"
+WHEN_SCALED_DOWN_ANNOTATION = core_keys.WHEN_SCALED_DOWN
 """The policy of a StatefulSet whose operator deletes the PVCs of removed pods itself."""
 _POLICY_PATHS = {
     WHEN_DELETED: ("spec", POLICY, WHEN_DELETED),

@@ -61,20 +61,21 @@ DECLARED: dict[str, MetadataKey] = {}
 
 def setting(name: str, on: list[str], value: Value, doc: str, *, fields: tuple[str, ...] = ()) -> str:
     """Declare an annotation that users set, and return its key."""
-    return _declare(MetadataKey(PREFIX + name, value, doc, tuple(on), fields=fields))
+    return declare(MetadataKey(PREFIX + name, value, doc, tuple(on), fields=fields))
 
 
 def record(name: str, on: list[str], value: Value, doc: str) -> str:
     """Declare an annotation that triad sets, and return its key."""
-    return _declare(MetadataKey(PREFIX + name, value, doc, tuple(on), set_by_user=False))
+    return declare(MetadataKey(PREFIX + name, value, doc, tuple(on), set_by_user=False))
 
 
 def label(name: str, on: list[str], value: Value, doc: str) -> str:
     """Declare a label that triad sets, and return its key."""
-    return _declare(MetadataKey(PREFIX + name, value, doc, tuple(on), is_label=True, set_by_user=False))
+    return declare(MetadataKey(PREFIX + name, value, doc, tuple(on), is_label=True, set_by_user=False))
 
 
-def _declare(declared: MetadataKey) -> str:
+def declare(declared: MetadataKey) -> str:
+    """Add a declaration, and return its key. The name `*` stands for any name under a prefix."""
     if DECLARED.setdefault(declared.key, declared) != declared:
         raise ValueError(f"{declared.key} is declared twice")
     return declared.key

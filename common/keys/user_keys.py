@@ -1,6 +1,6 @@
-"""The annotations that users set."""
+"""The annotations and labels that users set."""
 
-from common.keys.declaration import BOOLEAN, On, ValueType, setting
+from common.keys.declaration import BOOLEAN, MetadataKey, On, ValueType, declare, setting
 
 # Routine operations
 MAINTENANCE_WINDOWS = setting(
@@ -141,3 +141,14 @@ SKIP_SAFETY_SNAPSHOT = setting(
     "skip-safety-snapshot", ["EtcdRestore"], BOOLEAN, "Restores in place without taking a snapshot first."
 )
 RUN = setting("run", [On.SNAPSHOTS, On.RESTORES], ValueType.TEXT, "A new value makes the same manifest a new run.")
+
+# Kubernetes nodes
+TOPOLOGY = declare(
+    MetadataKey(
+        "topology.triad.dev/*",
+        ValueType.TEXT,
+        "A label of any name that Elasticsearch nodes may take as an attribute.",
+        on=("Node",),
+        is_label=True,
+    )
+)

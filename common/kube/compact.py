@@ -11,10 +11,10 @@ from collections.abc import Iterator, MutableMapping
 import msgspec
 from msgspec import Raw, Struct, field
 
+from common.keys import PREFIX
 from common.kube.objects import Object, ObjectMeta
 
 _MANAGED_BY = "app.kubernetes.io/managed-by"
-_OWN_PREFIX = "triad.dev/"
 
 ObjectKey = tuple[str, str]
 
@@ -49,7 +49,7 @@ def decode_identity(raw: Raw | bytes) -> Object:
 def decode_own_or_identity(operator: str, raw: Raw | bytes) -> Object:
     """Decode the metadata of an object with a label or annotation of triad, and only the identity of any other."""
     head = _HEAD.decode(raw).metadata
-    if head.labels.get(_MANAGED_BY) == operator or any(_OWN_PREFIX in key for key in (*head.labels, *head.annotations)):
+    if head.labels.get(_MANAGED_BY) == operator or any(PREFIX in key for key in (*head.labels, *head.annotations)):
         return _OBJECT.decode(raw)
     return _identity(head.namespace, head.name, head.uid, head.resource_version)
 

@@ -15,13 +15,14 @@ from typing import Any
 import msgspec
 from msgspec import Raw
 
+from common.keys import core_keys
 from common.kube.objects import PAYLOAD, OwnerReference, RawObject
 from common.kube.quantity import QuantityError, parse
 from common.kube.unstructured import Unstructured
 
-APPLIED_HASH = "triad.dev/applied-hash"
+APPLIED_HASH = core_keys.APPLIED_HASH
 """Annotation with the hash of the last applied manifest, which makes a removed field show up as a difference."""
-PREEXISTING = "triad.dev/preexisting"
+PREEXISTING = core_keys.PREEXISTING
 """Annotation of a managed object that someone else created. It gets no owner and is never deleted."""
 
 Manifest = Mapping[str, Any]

@@ -16,6 +16,7 @@ import msgspec
 from msgspec import UNSET, Raw, Struct, UnsetType, field
 from msgspec.structs import force_setattr
 
+from common.keys import core_keys
 from common.kube.json_types import JsonDict
 from common.kube.shared_labels import INTERN_CACHE_SIZE, shared_labels
 
@@ -25,7 +26,7 @@ TEXT_CACHE_SIZE = 1024
 MAX_SHARED_TEXT_LENGTH = 512
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 """Client-side `kubectl apply` copies the whole object into this annotation, which no operator reads."""
-HIBERNATED_REPLICAS = "triad.dev/hibernated-replicas"
+HIBERNATED_REPLICAS = core_keys.HIBERNATED_REPLICAS
 
 
 class OwnerReference(Struct, rename="camel", frozen=True):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from common.keys import label_keys
 from common.kube.client import Client
 from common.kube.compare import APPLIED_HASH, PREEXISTING, Manifest
 from common.kube.errors import Conflict, Invalid, NameTaken
@@ -12,7 +13,9 @@ from common.kube.objects import Object, ObjectMeta, Secret
 from common.kube.resource import Resource, resource_of
 from common.kube.unstructured import OWNER_NAMESPACE
 
-_MANAGED_BY, _INSTANCE, _KIND = "app.kubernetes.io/managed-by", "app.kubernetes.io/instance", "triad.dev/kind"
+_MANAGED_BY = "app.kubernetes.io/managed-by"
+_INSTANCE = "app.kubernetes.io/instance"
+_KIND = label_keys.KIND
 
 OWN_API_GROUP = "data.triad.dev/"
 _PREDECESSOR_MARKS = {

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import msgspec
 
+from common.keys import label_keys
 from common.kube.json_types import JsonDict
 from common.kube.objects import RawObject
 
-OWNER_NAMESPACE = "triad.dev/namespace"
+OWNER_NAMESPACE = label_keys.NAMESPACE
 """Label of a cluster-scoped object, which cannot have an owner reference to its namespaced resource."""
 
 

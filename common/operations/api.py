@@ -6,16 +6,17 @@ from typing import Annotated, Literal
 
 from msgspec import Meta
 
+from common.keys import user_keys
 from common.resources.fields import Quantity, doc
 from common.workload.maintenance_window import MAX_WINDOW_SECONDS as MAX_WINDOW_SECONDS
 from common.workload.maintenance_window import MIN_WINDOW_SECONDS as MIN_WINDOW_SECONDS
 from common.workload.maintenance_window import MaintenanceWindow as MaintenanceWindow
 
-WINDOWS_ANNOTATION = "triad.dev/maintenance-windows"
-HIBERNATED_ANNOTATION = "triad.dev/hibernated"
-REBALANCING_ANNOTATION = "triad.dev/rebalancing"
-MAX_SIZE_ANNOTATION = "triad.dev/storage-max-size"
-OPEN_UNTIL_ANNOTATION = "triad.dev/maintenance-until"
+WINDOWS_ANNOTATION = user_keys.MAINTENANCE_WINDOWS
+HIBERNATED_ANNOTATION = user_keys.HIBERNATED
+REBALANCING_ANNOTATION = user_keys.REBALANCING
+MAX_SIZE_ANNOTATION = user_keys.STORAGE_MAX_SIZE
+OPEN_UNTIL_ANNOTATION = user_keys.MAINTENANCE_UNTIL
 """Opens a maintenance window until this time. It applies to every kind."""
 
 MaintenanceWindows = Annotated[

@@ -9,9 +9,10 @@ from msgspec.structs import replace
 
 from common.control.outcome import format_names
 from common.control.plan import Condition, Plan
+from common.keys import core_keys
 from common.workload.manifests import json_digest
 
-ANNOTATION = "triad.dev/rebalanced"
+ANNOTATION = core_keys.REBALANCED
 """The situation in which a pod was last restarted, and the pod's UID. The scheduler may put it on the same node."""
 REBALANCING = "Rebalancing"
 

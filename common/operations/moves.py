@@ -14,12 +14,13 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.control.plan import Reason
+from common.keys import core_keys
 from common.kube.json_types import JsonMapping
 from common.kube.quantity import to_bytes
 from common.workload.manifests import decode_or
 from common.workload.pvc import ObservedPVC
 
-ANNOTATION = "triad.dev/volume-moves"
+ANNOTATION = core_keys.VOLUME_MOVES
 MOVING_VOLUMES = "MovingVolumes"
 DATA_DOES_NOT_FIT = "DataDoesNotFit"
 _MEBIBYTE = 1 << 20

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.control.plan import Delete, Manifest, Refused
+from common.keys import core_keys
 from common.kube.objects import ObjectMeta
 from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, JOB, POD, PVC, SECRET, SERVICE, STATEFUL_SET, Resource
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import ClusterObservation
 from common.workload.manifests import owned_object
 
-MARKER = "triad.dev/extra-object"
+MARKER = core_keys.EXTRA_OBJECT
 """An annotation whose value is the object's name, so that a user's copy under another name is not deleted."""
 _DEFAULT_KINDS = (SERVICE, CONFIG_MAP, DISRUPTION_BUDGET)
 _RESERVED_KINDS = (STATEFUL_SET, POD, PVC, SECRET, JOB)

@@ -10,6 +10,7 @@ from common.certificates.spec import DesiredCertificates, Subject, dns_names
 from common.control.key import Key
 from common.control.plan import Manifest
 from common.control.pvc_protection import PRUNE_PROTECTION
+from common.keys import core_keys
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.kube.quantity import to_bytes
@@ -32,12 +33,12 @@ from common.workload.common_metadata import entries_of, with_pod_metadata
 from common.workload.pod_template import merge_pod_template
 from common.workload.templates import Templates
 
-DIGEST = "triad.dev/template-digest"
-TRUST = "triad.dev/trust-revision"
-EXPIRES = "triad.dev/certificate-expires"
-STORAGE_CLASS = "triad.dev/storage-class"
-STORAGE_SIZE = "triad.dev/storage-size"
-RESOURCE_UID = "triad.dev/resource-uid"
+DIGEST = core_keys.TEMPLATE_DIGEST
+TRUST = core_keys.TRUST_REVISION
+EXPIRES = core_keys.CERTIFICATE_EXPIRES
+STORAGE_CLASS = core_keys.STORAGE_CLASS
+STORAGE_SIZE = core_keys.STORAGE_SIZE
+RESOURCE_UID = core_keys.RESOURCE_UID
 APPLYING = "Applying the spec"
 CERTIFICATE_SECONDS = 365 * 86400.0
 JOB_SECONDS = 6 * 3600

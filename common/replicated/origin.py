@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from common.control.storage import AnnotateClaim
+from common.keys import core_keys
 from common.replicated.api import SnapshotInfo
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member
@@ -16,11 +17,11 @@ from common.snapshot.lineage.model import Ancestry
 from common.workload.manifests import decode_or_none
 
 KEY = "TRIAD_ORIGIN"
-DATA_ID = "triad.dev/data-id"
-ORIGIN = "triad.dev/data-origin"
-RESTORE_TARGET = "triad.dev/restore-target"
+DATA_ID = core_keys.DATA_ID
+ORIGIN = core_keys.DATA_ORIGIN
+RESTORE_TARGET = core_keys.RESTORE_TARGET
 """On a PVC that was created for a restore."""
-REPLICATED_DATA_ID = "triad.dev/replicated-data-id"
+REPLICATED_DATA_ID = core_keys.REPLICATED_DATA_ID
 """On the state, once all PVCs have had this ID. From then on, a PVC without one is new."""
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
+from common.keys import core_keys
 from common.kube.json_types import JsonDict
 from common.kube.resource import CRD
 from common.resources.kind import DEFAULT_STATUS, Column, Kind
@@ -14,7 +15,7 @@ from common.resources.schema import ANYTHING, Schema, structural_schema
 MANAGED_BY = "app.kubernetes.io/managed-by"
 MANAGED_BY_TRIAD = "triad"
 """The operators only update CRDs whose MANAGED_BY label has this value."""
-REVISION = "triad.dev/schema-revision"
+REVISION = core_keys.SCHEMA_REVISION
 
 
 def build_crds(kinds: Iterable[Kind]) -> list[JsonDict]:

@@ -15,9 +15,10 @@ from msgspec.structs import replace
 
 from common.control.condition import timestamp
 from common.control.outcome import format_names
+from common.keys import user_keys
 
 COVERAGE_SHRANK = "CoverageShrank"
-RELEASE_ANNOTATION = "triad.dev/release-backups-until"
+RELEASE_ANNOTATION = user_keys.RELEASE_BACKUPS_UNTIL
 """Its value is a time. Backups up to that time expire normally, even if no newer one has their data."""
 TimeRange = tuple[int, int]
 """The start and the exclusive end, in milliseconds since the epoch."""

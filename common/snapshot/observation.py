@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.control.key import Key
+from common.keys import label_keys
 from common.kube.json_types import JsonDict
 from common.kube.objects import ObjectMeta
 from common.operations.gate import Gate
@@ -19,8 +20,8 @@ from common.snapshot.cron_times import CronTimes
 from common.snapshot.observed_copies import ObservedCopies
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult
 
-SCHEDULE_LABEL = "triad.dev/schedule"
-ON_DEMAND_LABEL = "triad.dev/snapshot"
+SCHEDULE_LABEL = label_keys.SCHEDULE
+ON_DEMAND_LABEL = label_keys.SNAPSHOT
 """These labels name the schedule or the on-demand resource that a Job belongs to."""
 SNAPSHOTS_CONDITION = "SnapshotsSucceed"
 """Its message names the failed Jobs, which records that their events were emitted."""

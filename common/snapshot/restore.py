@@ -6,14 +6,15 @@ import json
 from typing import Any
 
 from common.control.plan import Call
+from common.keys import core_keys, user_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.workload.manifests import owner_reference, to_unstructured
 
-CREATED_BY_RESTORE = "triad.dev/restore-uid"
+CREATED_BY_RESTORE = core_keys.RESTORE_UID
 """The annotation that holds the UID of the restore that created a cluster."""
-SKIP_INITIAL_RESTORE = "triad.dev/skip-initial-restore"
+SKIP_INITIAL_RESTORE = user_keys.SKIP_INITIAL_RESTORE
 """Its value is the resource's UID, so that a copy in Git does not skip the next recovery too."""
 
 

@@ -19,6 +19,7 @@ from msgspec import Struct
 from common.control.condition import timestamp
 from common.control.key import Key
 from common.control.plan import Condition
+from common.keys import user_keys
 from common.kube.json_types import JsonMapping
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
@@ -34,7 +35,7 @@ from common.snapshot.result import BaseResult
 
 CONDITION = "EarlierBackupsIgnored"
 IGNORED_METRIC = "earlier_backups_ignored"
-DISMISS_ANNOTATION = "triad.dev/ignore-earlier-backups"
+DISMISS_ANNOTATION = user_keys.IGNORE_EARLIER_BACKUPS
 APPLICATION = "backup-search"
 """The label of the Jobs. Their pods have the labels of a snapshot Job's, so that the same NetworkPolicies apply."""
 SEARCHING, SEARCH_FAILED, SELECTED = "SearchingBackups", "BackupSearchFailed", "BackupSelected"

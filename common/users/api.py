@@ -7,12 +7,13 @@ from typing import Annotated, TypeVar
 from msgspec import Struct
 
 from common.control.accepted_spec import LastAcceptedSpec
+from common.keys import user_keys
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, ObjectName, ObservedGeneration, doc
 from common.resources.kind import AGE, Column, Kind, Readiness, ValidationRule
 from common.workload.common_metadata import CommonMetadata
 
-ROTATE_CREDENTIALS = "triad.dev/rotate-credentials"
+ROTATE_CREDENTIALS = user_keys.ROTATE_CREDENTIALS
 """Annotation on a user resource. Each new value replaces its credentials, and revokes the previous ones."""
 SYNCED = "Synced"
 ALLOWED_NAMESPACES_FIELD = "spec.auth.allowedNamespaces"

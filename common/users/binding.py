@@ -13,6 +13,7 @@ from common.certificates.generate import issue_certificate
 from common.certificates.parse import InvalidCertificate, check_key_pair, only_certificates, parse_certificate
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
 from common.certificates.signers import client_signer
+from common.keys import core_keys
 from common.kube.compare import with_applied_hash
 from common.kube.json_types import JsonDict
 from common.kube.objects import Secret
@@ -24,7 +25,7 @@ from common.users.application import Connection, CopiedCertificate, IssuedCertif
 from common.workload.manifests import encode_data, owned_object
 
 PROVIDER = "triad"
-KEYS = "triad.dev/keys"
+KEYS = core_keys.KEYS
 """Lists the keys that the operator wrote. Keys that others add are left alone."""
 
 

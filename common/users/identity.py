@@ -10,14 +10,15 @@ import hashlib
 import re
 
 from common.certificates.spec import MAX_COMMON_NAME_LENGTH
+from common.keys import core_keys
 from common.kube.objects import ObjectMeta, Secret
 from common.resources.kind import CustomResource
 from common.users.api import ROTATE_CREDENTIALS
 from common.workload.manifests import has_previous_owner
 from common.workload.names import INSTANCE, KIND
 
-IDENTITY = "triad.dev/user-identity"
-ROTATION = "triad.dev/rotation"
+IDENTITY = core_keys.USER_IDENTITY
+ROTATION = core_keys.ROTATION
 USERNAME_KEY = "username"
 PASSWORD_KEY = "password"  # noqa: S105
 PASSWORD_BYTES = 24

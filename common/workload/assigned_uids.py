@@ -6,13 +6,14 @@ from collections.abc import Iterable, Mapping
 
 from msgspec import Raw
 
+from common.keys import user_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import ObjectMeta, Pod, StatefulSet
 from common.workload.names import KIND
 from common.workload.pod_template import as_mapping
 
 VARIABLE = "TRIAD_ASSIGNED_UIDS"
-ANNOTATION = "triad.dev/assigned-uids"
+ANNOTATION = user_keys.ASSIGNED_UIDS
 """On a resource, "true" or "false" overrides the platform. On a pod template, it records that the IDs are omitted."""
 ID_FIELDS = ("runAsUser", "runAsGroup", "fsGroup")
 _VALUES = {"true": True, "false": False}

@@ -8,13 +8,14 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta, Struct
 
+from common.keys import core_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.fields import doc
 from common.workload.manifests import decode_or
 from common.workload.metadata_keys import check_annotations, check_labels, why_reserved
 from common.workload.pod_template import as_mapping
 
-RECORD = "triad.dev/common-metadata-keys"
+RECORD = core_keys.COMMON_METADATA_KEYS
 """Annotation that lists the keys which were added to an object, so that only these are changed or removed."""
 PARTS = ("labels", "annotations")
 

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 
+from common.keys import label_keys
 from common.resources.kind import InvalidResource
 
 MANAGED_BY = "app.kubernetes.io/managed-by"
 INSTANCE = "app.kubernetes.io/instance"
 APPLICATION = "app.kubernetes.io/name"
-KIND = "triad.dev/kind"
+KIND = label_keys.KIND
 
 MAX_NAME_LENGTH = 52
 """The pod label controller-revision-hash is the StatefulSet's name plus 11 characters, and is limited to 63. The API

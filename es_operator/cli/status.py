@@ -11,6 +11,7 @@ from common.cli.clusters import Cluster
 from common.cli.errors import CommandError
 from common.cli.status.facts import Facts, Summary, known
 from common.cli.status.values import mappings, value
+from common.keys import label_keys
 from common.sdk import ClusterKind
 from es_operator.cli import APPLICATION
 
@@ -44,7 +45,7 @@ def summary(cluster: Cluster) -> Summary:
 
 def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
     """Read the health and the nodes that wait for a change. The labels tell only which nodes can be master."""
-    eligible = (pod for pod in pods if pod["metadata"]["labels"].get("triad.dev/master-eligible") == "true")
+    eligible = (pod for pod in pods if pod["metadata"]["labels"].get(label_keys.MASTER_ELIGIBLE) == "true")
     members: dict[str, dict[str, object]] = {pod["metadata"]["name"]: {"role": "master-eligible"} for pod in eligible}
     for node in mappings(cluster.object, "status", "pendingNodes"):
         change, rule = value(node, str, "change"), value(node, str, "heldBy")

@@ -7,6 +7,7 @@ import json
 from collections.abc import Mapping
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
+from common.keys import label_keys
 from common.sdk import Destination, Key
 from common.snapshot.arguments import (
     bucket_options,
@@ -44,7 +45,7 @@ from es_operator.observation.repositories import key_source
 SNAPSHOT_APPLICATION = "elasticsearch-snapshot"
 RESTORE_APPLICATION = "elasticsearch-restore"
 """Application labels that exclude Job pods from the Services and from the node count."""
-VERIFICATION_LABEL = "triad.dev/trial"
+VERIFICATION_LABEL = label_keys.TRIAL
 """Marks a Job that only verifies the repository."""
 JOB_DEADLINE_SECONDS = 86400.0
 """The first snapshot of several terabytes can take hours."""

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
+from common.keys import es_keys
 from common.sdk import Delete, JsonDict, Manifest, Step
 from common.workload.assigned_uids import has_assigned_uids, without_fixed_ids
 from common.workload.common_metadata import with_pod_metadata
@@ -24,7 +25,7 @@ from es_operator.observation.tls import HTTP
 PORTS = {"kibana": 5601, "cerebro": 9000, "exporter": 9114}
 PULL_POLICIES = ("Always", "IfNotPresent", "Never")
 RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # as in both images
-PASSWORD_ANNOTATION = "triad.dev/password"  # noqa: S105 - an annotation name
+PASSWORD_ANNOTATION = es_keys.PASSWORD
 _KIBANA_HOSTS_SINCE = Version(6, 6, 0)  # older Kibana versions accept only one URL
 
 

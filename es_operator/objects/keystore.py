@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 
 import msgspec
 
+from common.keys import es_keys
 from common.sdk import Secret
 from es_operator.api.versions import Version
 from es_operator.observation.state import SecureSettingsState
@@ -26,7 +27,7 @@ _FORMATS = (
 )
 """The first version that writes each format. A node rewrites a keystore with an older format at startup."""
 _INVALID_NAME_CHARACTERS = re.compile(r"[^a-z0-9-]")
-KEYS_GENERATION_ANNOTATION = "triad.dev/keys-of-generation"
+KEYS_GENERATION_ANNOTATION = es_keys.KEYS_OF_GENERATION
 """The generation of the resource that the Secret's credentials were copied from."""
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from common.keys import es_keys
 from common.sdk import JsonDict, JsonMapping, Manifest, Resources
 from common.workload.client_service import with_service_settings
 from common.workload.manifests import json_digest
@@ -27,7 +28,7 @@ KEY_SETTINGS = {
     "xpack.encryptedSavedObjects.encryptionKey": Version(7, 7, 0),
 }
 """The keys of the Secret with the encryption keys, and the first version that has the setting of that name."""
-HOST_ANNOTATION = "triad.dev/server-host"
+HOST_ANNOTATION = es_keys.SERVER_HOST
 """Records the listen address on the Deployment, for the times when no node has an IP address."""
 DASHBOARDS_HEADERS = {"opensearch.requestHeadersAllowlist": ["authorization", "securitytenant"]}
 """The image's own configuration file has this, and a mounted one replaces it."""
@@ -134,7 +135,7 @@ def _pod_patch(observed: Observation, spec: Kibana, name: str, settings: str) ->
     path = DISTRIBUTIONS[observed.hub.distribution].kibana_config
     container["volumeMounts"] = [{"name": "config", "mountPath": path, "subPath": CONFIG_FILE, "readOnly": True}]
     return {
-        "metadata": {"annotations": {"triad.dev/config-hash": json_digest(settings)}},
+        "metadata": {"annotations": {es_keys.CONFIG_HASH: json_digest(settings)}},
         "spec": {"containers": [container], "volumes": [{"name": "config", "configMap": {"name": name}}]},
     }
 

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.keys import es_keys
 from common.sdk import Resources
 from common.workload.pod_template import as_mapping, find_container
 from es_operator.api.v1 import NodeSet
 from es_operator.objects.names import CONTAINER
 
 DEFAULT_MEMORY = "2Gi"
-DEFAULT_MEMORY_ANNOTATION = "triad.dev/default-memory"
+DEFAULT_MEMORY_ANNOTATION = es_keys.DEFAULT_MEMORY
 """Annotation of the pods and PVCs of a cluster that was created with the default, even if no node set needs it."""
 
 

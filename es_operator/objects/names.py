@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Literal
 
+from common.keys import es_keys, label_keys
 from common.sdk import CustomResource, Key
 from common.workload import names
 from es_operator.api import enterprises_v1
@@ -19,22 +20,22 @@ from es_operator.observation.layout import Companion, Layout, NodeGroup, SecretN
 
 OPERATOR = "es-operator"
 APPLICATION = "elasticsearch"
-GROUP_LABEL = "triad.dev/group"
-MASTER_LABEL = "triad.dev/master-eligible"
-SERVING_LABEL = "triad.dev/serves-clients"
-CLOSED_LABEL = "triad.dev/awaits-initial-restore"
+GROUP_LABEL = label_keys.GROUP
+MASTER_LABEL = label_keys.MASTER_ELIGIBLE
+SERVING_LABEL = label_keys.SERVES_CLIENTS
+CLOSED_LABEL = label_keys.AWAITS_INITIAL_RESTORE
 """No pod has this label, so a Service that selects it has no endpoints."""
-AUXILIARY_LABEL = "triad.dev/beside"
+AUXILIARY_LABEL = label_keys.BESIDE
 """Marks optional objects, which are deleted when the spec no longer requests them."""
 CONTAINER = "elasticsearch"
 RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # as in the official images: user elasticsearch, group root
-FILES_ANNOTATION = "triad.dev/files"
+FILES_ANNOTATION = es_keys.FILES
 """Records on a pod which certificates and users its kubelet was last prompted to sync."""
-ADOPTED_ANNOTATION = "triad.dev/adopted"
+ADOPTED_ANNOTATION = es_keys.ADOPTED
 """Annotation of a pod that the source of a takeover created."""
-DRAINED_ANNOTATION = "triad.dev/drained"
+DRAINED_ANNOTATION = es_keys.DRAINED
 """Annotation of a PVC whose node held no shard when it was removed. The value is the PVC's own UID."""
-CLUSTER_RECORD_ANNOTATION = "triad.dev/cluster-record"
+CLUSTER_RECORD_ANNOTATION = es_keys.CLUSTER_RECORD
 """Annotation of PVCs: the cluster UUID, the newest version that has run and its image, separated by spaces."""
 _INVALID_NAME_CHARACTERS = re.compile(r"[^a-z0-9]+")
 

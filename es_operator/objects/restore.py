@@ -8,6 +8,7 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
+from common.keys import label_keys
 from common.snapshot.arguments import bucket_options, without_empty
 from common.snapshot.jobs import JobTemplate, Manifest, build_cron_job, drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
@@ -37,7 +38,7 @@ from es_operator.observation.restore import Recovery, SnapshotLocation
 from es_operator.observation.upgrade import Release
 
 RESTORE_JOB_SUFFIX = "esrestore"
-RESTORE_LABEL = "triad.dev/restore"
+RESTORE_LABEL = label_keys.RESTORE
 DRILL_STARTUP_SECONDS = 600
 DRILL_TTL_SECONDS = 900
 """Long enough for the operator to read the result, but short because the volume lives as long as the pod."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.certificates.rules import FIRST_TRUST_REVISION
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, certificate_volume
+from common.keys import es_keys
 from common.sdk import JsonDict
 from common.workload.manifests import json_digest
 from es_operator.api.distribution import DISABLE_SECURITY_PLUGIN, DISTRIBUTIONS
@@ -17,7 +18,7 @@ from es_operator.observation.tls import HTTP, TRANSPORT
 
 CONFIG_DIRECTORY = f"{DISTRIBUTIONS['opensearch'].home}/config"
 USERS_VOLUME = "users"
-CERTIFICATES_ANNOTATION = "triad.dev/certificates"
+CERTIFICATES_ANNOTATION = es_keys.CERTIFICATES
 """On the pods of versions that do not reload certificates, a digest whose change causes a rolling restart."""
 FIRST_ISSUE_SECONDS = 60.0  # a cluster's first certificates are issued this soon after its CA
 

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from common.control import retained
 from common.control.pvc_protection import PRUNE_PROTECTION
+from common.keys import core_keys, es_keys
 from common.operations.moves import VolumeSpec
 from common.sdk import JsonDict, Manifest
 from common.workload.common_metadata import with_pod_metadata
@@ -51,16 +52,16 @@ from es_operator.observation.state import (
 from es_operator.observation.upgrade import Release
 from es_operator.observation.workloads import Pod, Workload
 
-VERSION_ANNOTATION = "triad.dev/version"
-IMAGE_ANNOTATION = "triad.dev/original-image"
+VERSION_ANNOTATION = core_keys.VERSION
+IMAGE_ANNOTATION = es_keys.ORIGINAL_IMAGE
 """The image before the mirror was applied, so that a cluster whose upgrade is blocked follows a change of mirror."""
 WHEN_SCALED_DOWN_ANNOTATION = retained.WHEN_SCALED_DOWN_ANNOTATION
 """Records the PVC policy for drained nodes on the StatefulSet, so that it outlives the node set's removal."""
-DEFAULTS_ANNOTATION = "triad.dev/pod-defaults"
+DEFAULTS_ANNOTATION = es_keys.POD_DEFAULTS
 """Annotation of pods that have the preStop hook and the node attribute, which 0.1.0 did not set."""
-TEMPLATE_HASH_ANNOTATION = "triad.dev/template-hash"
+TEMPLATE_HASH_ANNOTATION = es_keys.TEMPLATE_HASH
 """Annotation of workloads that still have the pod defaults of an earlier release."""
-VOLUME_ANNOTATION = "triad.dev/created-for-volume"
+VOLUME_ANNOTATION = es_keys.CREATED_FOR_VOLUME
 """Records the StorageClass and size that a StatefulSet was created for."""
 
 

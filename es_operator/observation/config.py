@@ -9,6 +9,7 @@ from typing import Literal, NamedTuple
 import msgspec
 from msgspec import Struct
 
+from common.keys import es_keys
 from common.sdk import Call, Key, Reason
 from common.workload.manifests import decode_or, decode_or_none, json_digest
 from es_operator.api.v1_config import ElasticsearchConfigSpec
@@ -20,7 +21,7 @@ SETTING, REMOTE, POLICY, PIPELINE, COMPONENT, TEMPLATE, ROLE_MAPPING = TYPES = (
     "indexTemplates", "roleMappings",
 )  # fmt: skip
 """The fields of the spec. An item can depend on those of its own or an earlier type."""
-LEDGER_ANNOTATION = "triad.dev/items"
+LEDGER_ANNOTATION = es_keys.ITEMS
 RECORD_PREFIX = "cluster.metadata.triad.items."
 """The cluster accepts any setting below `cluster.metadata`."""
 MAX_ITEMS = 400  # their ledger has to fit in an annotation, also if each has an error

@@ -6,10 +6,11 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.keys import es_keys
 from common.sdk import Destination
 from common.workload.manifests import decode_or, json_digest
 
-SOURCES_ANNOTATION = "triad.dev/recovery-sources"
+SOURCES_ANNOTATION = es_keys.RECOVERY_SOURCES
 
 
 class RecordedSource(Struct, frozen=True, omit_defaults=True):

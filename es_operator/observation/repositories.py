@@ -7,13 +7,15 @@ from typing import NamedTuple
 
 from msgspec import Struct
 
+from common.keys import core_keys, es_keys
 from common.sdk import ClaimState, Destination, WebIdentity
 from common.snapshot.secret_keys import CREDENTIALS_FILE, key_names
 
 S3_PLUGIN = "repository-s3"
-ACCESS_ANNOTATION = "triad.dev/s3-access"
+ACCESS_ANNOTATION = es_keys.S3_ACCESS
 """Annotation of node pods, with their `NodeAccess` as JSON."""
-PROBE_APPLICATION, PROBED_CLAIM = "backup-volume-probe", "triad.dev/claim"
+PROBE_APPLICATION = "backup-volume-probe"
+PROBED_CLAIM = core_keys.CLAIM
 """The label of the Job that probes a backup PVC, and its annotation with the PVC's name."""
 CA_KEY = "ca.crt"
 DEFAULT_REGION = "us-east-1"

@@ -8,12 +8,14 @@ from typing import Literal
 import msgspec
 from msgspec import Struct, field
 
+from common.keys import es_keys
 from common.workload.manifests import decode_or, decode_or_none
 from es_operator.api.versions import Version
 
-TLS_KEY, TLS_ANNOTATION = "tls", "triad.dev/es-tls"
+TLS_KEY = "tls"
+TLS_ANNOTATION = es_keys.TLS
 """The ConfigMap key, and the workload annotation that is used if the ConfigMap is lost."""
-KEYSTORE_ANNOTATION = "triad.dev/keystore"
+KEYSTORE_ANNOTATION = es_keys.KEYSTORE
 INITIAL_MASTERS_KEY, UUID_KEY, VERSION_KEY, IMAGE_KEY = "initial-master-nodes", "cluster-uuid", "version", "image"
 ABANDONED_MASTERS_KEY = "given-up-masters"
 TAKEOVER_KEY = "takeover"
@@ -22,7 +24,7 @@ SUSPENDED_KEY, RESTART_KEY = "bootstrap-suspended", "bootstrap-restart"
 NODE_LABELS_KEY = "node-labels"
 CURRENT_UUID_KEY = "current-uuid"
 INITIAL_RESTORE_KEY = "initial-restore"
-INITIAL_RESTORE_ANNOTATION = "triad.dev/initial-restore"
+INITIAL_RESTORE_ANNOTATION = es_keys.INITIAL_RESTORE
 """The copy of that ConfigMap entry on the PVCs."""
 
 

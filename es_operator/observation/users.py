@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.keys import es_keys
 from common.sdk import Call
 from common.users.observation import Accounts
 from es_operator.api.user_permissions import Permissions
@@ -13,9 +14,9 @@ from es_operator.api.v1_user import ElasticsearchUserSpec
 
 LEDGER_KEY = "accounts.json"
 """The key of the Ledger in the realm Secret. Only a cluster that has had an account has it."""
-ACCOUNTS_ANNOTATION = "triad.dev/accounts"
+ACCOUNTS_ANNOTATION = es_keys.ACCOUNTS
 """On a realm Secret with a ledger, the digest of its accounts."""
-INVALIDATED_ANNOTATION = "triad.dev/invalidated"
+INVALIDATED_ANNOTATION = es_keys.INVALIDATED
 """On the realm Secret, the `mark` of the last completed InvalidateCredentials."""
 
 

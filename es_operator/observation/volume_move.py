@@ -8,10 +8,11 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.keys import es_keys
 from common.workload.manifests import decode_or
 from es_operator.observation.layout import Layout
 
-MOVE_ANNOTATION = "triad.dev/es-volume-move"
+MOVE_ANNOTATION = es_keys.VOLUME_MOVE
 
 
 class MoveProgress(Struct, frozen=True, omit_defaults=True):

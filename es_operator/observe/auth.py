@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from msgspec.structs import replace
 
 from common.certificates.parse import InvalidCertificate
+from common.keys import es_keys
 from common.kube.secrets import secret_version
 from common.sdk import SECRET, CustomResource, Key, Secret, World
 from common.workload.manifests import json_digest
@@ -24,7 +25,7 @@ from es_operator.observation.tls import HTTP
 from es_operator.observe.tls_sources import is_public, with_public_roots
 from es_operator.observe.users import observe_user_resources
 
-USERS_ANNOTATION = "triad.dev/users"
+USERS_ANNOTATION = es_keys.USERS
 """On the realm Secret, a digest of the users, roles and password versions that it was built from."""
 
 

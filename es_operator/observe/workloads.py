@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.control.pvc_protection import template_annotations
+from common.keys import es_keys
 from common.kube import objects as kube
 from common.operations.moves import VolumeSpec
 from common.workload import volume_refresh
@@ -30,7 +31,7 @@ FAILURE_REASONS = frozenset({
 })  # fmt: skip
 """Container waiting reasons that do not resolve by themselves."""
 START_FAILURE_REASONS = ("StartError", "ContainerCannotRun")
-CONFIG_ANNOTATION = "triad.dev/config-hash"
+CONFIG_ANNOTATION = es_keys.CONFIG_HASH
 # The kubelet keeps the last 2048 bytes of the log. The cause is inside a stack trace, which from 8.0 on is part of a
 # truncated JSON line.
 _BOOTSTRAP_CHECK = re.compile(r"bootstrap check failure \[\d+\] of \[\d+\]: (.+?)(?=\\n|\n|\"|$)")

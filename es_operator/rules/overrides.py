@@ -7,10 +7,11 @@ rolling upgrades".
 from __future__ import annotations
 
 from common.control.outcome import join_names
+from common.keys import user_keys
 from common.sdk import Condition, Reason, format_names
 from es_operator.observation.cluster import Observation
 
-SKIP_ANNOTATION = "triad.dev/skip-rules"
+SKIP_ANNOTATION = user_keys.SKIP_RULES
 SKIPPABLE = frozenset({
     "AllocationDisabled", "ExcludedByHand", "LastShardCopy", "NodesMissing", "OthersFirst", "PodsNotReady",
     "PreparingShutdown", "Recovering", "Red", "SnapshotRuns", "TakeoverStopped",

@@ -1,6 +1,7 @@
 """What the `triad` command knows about etcd. Each command imports only the module that it needs."""
 
 from common.cli.applications import IN_POD_TEMPLATE, RESTARTED_AT
+from common.keys import label_keys
 from common.sdk import Application, ClusterKind, Resource
 
 APPLICATION = Application(
@@ -17,7 +18,7 @@ APPLICATION = Application(
         ClusterKind(
             Resource("etcd.coreos.com", "v1beta1", "Cluster", "clusters"),
             ("etcd-v1beta1", "etcd"),
-            ("pod", "labels", "triad.dev/restarted-at"),  # this kind cannot annotate its pods
+            ("pod", "labels", label_keys.RESTARTED_AT),  # this kind cannot annotate its pods
         ),
     ),
     snapshot=Resource("data.triad.dev", "v1", "EtcdSnapshot", "etcdsnapshots"),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.keys import etcd_keys
 from common.sdk import JsonDict, Key
 from common.workload.names import labels, selector
 from common.workload.templates import Templates
@@ -17,18 +18,18 @@ APPLICATION = "etcd"
 RUN_AS_USER = 65532
 """The UID that etcd runs as, because its image does not set one."""
 
-VERSION_ANNOTATION = "triad.dev/etcd-version"
+VERSION_ANNOTATION = etcd_keys.VERSION
 
-IMAGE_ANNOTATION = "triad.dev/etcd-image"
+IMAGE_ANNOTATION = etcd_keys.IMAGE
 """StatefulSet annotations with the deployed version and image, which apply while the spec's are not allowed."""
 
-PVC_SPEC_ANNOTATION = "triad.dev/etcd-claim"
+PVC_SPEC_ANNOTATION = etcd_keys.CLAIM
 """StatefulSet annotation with the PVC spec that its PVC template was created for."""
 
-QUOTA_ANNOTATION = "triad.dev/etcd-default-quota"
+QUOTA_ANNOTATION = etcd_keys.DEFAULT_QUOTA
 """Annotation of the StatefulSet and the PVCs with the quota that was derived from the volume size, in bytes."""
 
-RELEASE_ANNOTATION = "triad.dev/etcd-release"
+RELEASE_ANNOTATION = etcd_keys.RELEASE
 """Annotation of the resource with the deployed version and image, in case the StatefulSet and the record are lost."""
 
 CONTAINER = "etcd"

@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 from msgspec import Struct, field
 
+from common.keys import label_keys
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.sdk import Apply, Delete, Destination, JobSettings, JsonMapping, Step, StorageLocation
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, format_args, key_prefix, without_empty
@@ -56,12 +57,12 @@ from etcd_operator.observation.restore import (
 
 RESTORE_APPLICATION = "etcd-restore"
 """The application label, which keeps these pods out of the Services and the member count."""
-RESTORE_ID_LABEL = "triad.dev/restore-id"
-RESTORE_PART_LABEL = "triad.dev/restore-part"
-RESTORE_MEMBER_LABEL = "triad.dev/restore-member"
-RESTORE_NAME_LABEL = "triad.dev/restore"
+RESTORE_ID_LABEL = label_keys.RESTORE_ID
+RESTORE_PART_LABEL = label_keys.RESTORE_PART
+RESTORE_MEMBER_LABEL = label_keys.RESTORE_MEMBER
+RESTORE_NAME_LABEL = label_keys.RESTORE
 """Labels with the restore's ID, the Job's type, the pod whose volume it uses, and the EtcdRestore's name."""
-RESTORE_SOURCE_LABEL = "triad.dev/restore-source"
+RESTORE_SOURCE_LABEL = label_keys.RESTORE_SOURCE
 _TTL_SECONDS = 900
 _TTL_WITH_PVC_SECONDS = 30
 

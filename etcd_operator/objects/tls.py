@@ -15,6 +15,7 @@ from common.certificates.spec import (
     dns_names,
     is_ip_address,
 )
+from common.keys import etcd_keys
 from common.sdk import Key
 from common.snapshot.arguments import without_empty
 from etcd_operator.api.ports import CLIENT_PORT
@@ -32,7 +33,7 @@ TLS_MOUNT_DIR = "/etc/etcd/tls"
 ALLOWED_HOSTNAME_SINCE = Version(3, 4, 0)
 """The first version that can distinguish peers from clients when one CA signs both."""
 _STABLE_FLAG_NAMES_SINCE = Version(3, 6, 0)
-TRUST_ANNOTATION = "triad.dev/etcd-trust"
+TRUST_ANNOTATION = etcd_keys.TRUST
 """Pod annotation that identifies the trusted CAs, which etcd reads only at startup."""
 
 

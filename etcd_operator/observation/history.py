@@ -6,11 +6,12 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.keys import etcd_keys
 from common.snapshot.lineage.model import Ancestry, Branch
 from common.workload.manifests import decode_or
 from etcd_operator.observation.stream_report import Promotion
 
-HISTORY_ANNOTATION = "triad.dev/etcd-history"
+HISTORY_ANNOTATION = etcd_keys.HISTORY
 
 
 class PromotionNotice(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):

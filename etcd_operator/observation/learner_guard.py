@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from common.keys import etcd_keys, label_keys
 from common.sdk import JsonDict, JsonMapping
 from common.workload.manifests import json_digest
 
-GUARD_ANNOTATION = "triad.dev/etcd-learner-guard"
+GUARD_ANNOTATION = etcd_keys.LEARNER_GUARD
 """Marks a pod template that has the guard. The pods inherit it, so it outlasts a deleted StatefulSet."""
-SERVING_LABEL = "triad.dev/serves-clients"
+SERVING_LABEL = label_keys.SERVES_CLIENTS
 """Where a learner passes its probe, pods start with "true", so that a restarted voter does not need the operator."""
 PLAIN_PROBE = {"periodSeconds": 5, "successThreshold": 1}
 GUARDED_PROBE = {"periodSeconds": 2, "successThreshold": 2}

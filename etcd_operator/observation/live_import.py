@@ -11,11 +11,12 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
+from common.keys import etcd_keys
 from common.sdk import ObjectMeta
 from common.workload.manifests import decode_or
 from etcd_operator.observation.tls import Credentials
 
-IMPORT_ANNOTATION = "triad.dev/etcd-import"
+IMPORT_ANNOTATION = etcd_keys.IMPORT
 
 ImportStage = Literal["Checking", "Joining", "Promoting", "Removing", "Completed", "Aborting", "Aborted", "Unknown"]
 """Promoting and Removing make up the cutover. Unknown means that the volumes outlived every record of an import, so the

@@ -9,6 +9,7 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
+from common.keys import user_keys
 from common.sdk import ClaimState, Destination, Reason
 from common.snapshot.arguments import default_destination
 from common.snapshot.backup_volumes import volume_problem
@@ -30,7 +31,7 @@ SnapshotLocation = tuple[Destination, str]
 ID_LENGTH = 12
 RESTORE_FROM_FIELD = "spec.restoreFrom"
 """The `asked_by` value of a new cluster's initial restore."""
-SKIP_SAFETY_SNAPSHOT = "triad.dev/skip-safety-snapshot"
+SKIP_SAFETY_SNAPSHOT = user_keys.SKIP_SAFETY_SNAPSHOT
 """An annotation, because it must take effect on an EtcdRestore that is already waiting, in either API group."""
 RESTORING_MEMBERS = "the members of a restore"
 _ALWAYS_IN_ID = frozenset({"snapshotName", "destination", "key", "before", "beforeRevision", "bumpRevision"})

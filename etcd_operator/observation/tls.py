@@ -15,13 +15,14 @@ from msgspec.structs import replace
 
 from common.certificates.rules import FIRST_TRUST_REVISION
 from common.certificates.secret_keys import STANDARD_KEYS, SecretKeys
+from common.keys import etcd_keys
 from common.sdk import ObservedCertificates
 from common.workload.manifests import decode_or
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.observation.tls_keys import CertRole
 
 TlsMode = Literal["Own", "Secrets", "CertManager", "Off"]
-TLS_ANNOTATION = "triad.dev/etcd-tls"
+TLS_ANNOTATION = etcd_keys.TLS
 """Holds the TlsConfig on the StatefulSet, and PVC_PEER_TLS on the PVCs."""
 PVC_PEER_TLS = "peers"
 DEFAULT_TLS_MODE: TlsMode = "Own"

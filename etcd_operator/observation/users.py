@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from common.keys import user_keys
 from common.resources.fields import PasswordSource
 from common.users.observation import Account
 from common.workload.manifests import json_digest
@@ -15,7 +16,7 @@ from etcd_operator.observation.tls import TlsConfig
 
 EtcdAccount = Account[EtcdUserSpec]
 
-ALLOW_FULL_ACCESS = "triad.dev/allow-full-access"
+ALLOW_FULL_ACCESS = user_keys.ALLOW_FULL_ACCESS
 """Annotation on a cluster. `true` lets it disable authentication although EtcdUsers were given certificates."""
 _PERMISSIONS_ENFORCED_SINCE = {(3, 5): Version(3, 5, 33), (3, 6): Version(3, 6, 14), (3, 7): Version(3, 7, 1)}
 """Source: etcd's changelogs, on CVE-2026-33343, CVE-2026-33413 and GHSA-xg4h-6gfc-h4m8."""

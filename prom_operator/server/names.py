@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from common.keys import core_keys, prom_keys
 from common.sdk import Kind, Resource
 from common.workload.names import labels
 from prom_operator.api import agent, alertmanager, thanos_ruler, v1
@@ -19,19 +20,19 @@ MANAGED_BY_LABEL = "managed-by"
 """prometheus-operator finds its StatefulSets by this label. Without it, migrating back would fail to recreate them."""
 RULES_LABEL = "prometheus-name"
 """prometheus-operator finds its rule ConfigMaps by this label."""
-CONFIG_ANNOTATION = "triad.dev/configuration"
+CONFIG_ANNOTATION = prom_keys.CONFIGURATION
 """Pod annotation: the last requested volume refresh."""
-VERSION_ANNOTATION = "triad.dev/version"
+VERSION_ANNOTATION = core_keys.VERSION
 """StatefulSet annotation: the application version of its pods."""
-TEMPLATE_ANNOTATION = "triad.dev/template"
+TEMPLATE_ANNOTATION = prom_keys.TEMPLATE
 """StatefulSet annotation: the digest of the pod template, used to detect a change before applying it."""
-CORRECTED_ANNOTATION = "triad.dev/corrected-template"
+CORRECTED_ANNOTATION = prom_keys.CORRECTED_TEMPLATE
 """StatefulSet annotation: the same digest, or that of the template which waits for the next rollout."""
-RETAINED_ANNOTATION = "triad.dev/retained"
+RETAINED_ANNOTATION = prom_keys.RETAINED
 """StatefulSet annotation: when a surplus shard was scaled down, and the last spec in which it was surplus."""
-PVC_ANNOTATION = "triad.dev/claim"
+PVC_ANNOTATION = core_keys.CLAIM
 """StatefulSet annotation: the digest of the PVC template."""
-PAUSED_ROLLOUT = "triad.dev/partition-before-pause"
+PAUSED_ROLLOUT = prom_keys.PARTITION_BEFORE_PAUSE
 """StatefulSet annotation: the partition to restore after rollouts were paused for a Terminating PVC."""
 
 

@@ -23,13 +23,13 @@ def page() -> Iterator[str]:
     declared = [DECLARED[key] for key in sorted(DECLARED)]
     yield "# Labels and annotations"
     yield CHECKS
-    yield "## Annotations that you set"
+    yield "## What you set"
     yield VALUES
     yield table(
         (*COLUMNS, "Spec field in other kinds"), ((*_row(d), codes(d.fields)) for d in declared if d.set_by_user)
     )
     yield "## Labels that triad sets"
-    yield table(COLUMNS, (_row(d) for d in declared if d.is_label))
+    yield table(COLUMNS, (_row(d) for d in declared if d.is_label and not d.set_by_user))
     yield "## Annotations that triad sets"
     yield "These hold the operators' state. Change one only when a message or this manual says so."
     yield table(COLUMNS, (_row(d) for d in declared if not d.is_label and not d.set_by_user))

@@ -9,6 +9,7 @@ from common.control.key import Key
 from common.control.metadata.sources import requested_entries
 from common.control.operator import World
 from common.control.plan import Manifest
+from common.keys import core_keys
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, ObjectMeta, RawObject
@@ -20,7 +21,7 @@ from common.workload.names import MANAGED_BY
 from common.workload.payload import decode_spec
 from common.workload.pod_template import as_mapping
 
-BUILT_HASH = "triad.dev/built-hash"
+BUILT_HASH = core_keys.BUILT_HASH
 """Annotation of a Job with the hash of its manifest before the entries were added."""
 _MONITORS = (POD_MONITOR.kind, SERVICE_MONITOR.kind)
 _POD_METADATA = ("spec", "template", "metadata")

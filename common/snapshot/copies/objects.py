@@ -5,6 +5,7 @@ from __future__ import annotations
 import msgspec
 from msgspec.structs import replace
 
+from common.keys import core_keys
 from common.snapshot.api import Destination
 from common.snapshot.arguments import TARGET_CREDENTIALS_DIRECTORY, TARGET_MOUNT, lineage_options
 from common.snapshot.copies.names import COPY_APPLICATION, COPY_LABEL
@@ -17,7 +18,7 @@ from common.workload import names
 
 DEADLINE_SECONDS = 21600.0
 """The next run continues where one that exceeds it has stopped."""
-DESTINATION_ANNOTATION = "triad.dev/copy-destination"
+DESTINATION_ANNOTATION = core_keys.COPY_DESTINATION
 
 
 def copy_options(target: Destination, prefix: str) -> dict[str, object]:

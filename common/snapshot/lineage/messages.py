@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.control.outcome import format_names
+from common.keys import user_keys
 from common.snapshot.lineage.decision import Source
 from common.snapshot.lineage.model import Branch
 
-CHOICE_ANNOTATION = "triad.dev/recover-branch"
-IGNORE_PROMOTION = "triad.dev/ignore-promotion"
+CHOICE_ANNOTATION = user_keys.RECOVER_BRANCH
+IGNORE_PROMOTION = user_keys.IGNORE_PROMOTION
 SUPERSEDED = "Superseded"
 
 

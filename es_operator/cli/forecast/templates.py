@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from msgspec import Struct
 
 from common.cli.revisions import Template, is_equivalent, is_stored_as
+from common.keys import es_keys
 from common.kube.compare import covers
 from common.sdk import JsonMapping
 from common.workload.pod_template import as_mapping, as_mappings, find_container
@@ -22,9 +23,9 @@ from es_operator.rules.upgrade import desired_image
 
 _ANNOTATIONS = {
     CONFIG_ANNOTATION: "settings",
-    "triad.dev/secure-settings": "secure settings",
+    es_keys.SECURE_SETTINGS: "secure settings",
     ACCESS_ANNOTATION: "snapshot access",
-    "triad.dev/certificates": "certificates",
+    es_keys.CERTIFICATES: "certificates",
 }
 _CONTAINER_FIELDS = {"image": "image", "resources": "resources", "env": "environment"}
 

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.keys import user_keys
 from common.sdk import Plan, Refused, Step, proceed, timestamp, wait
 from common.snapshot.api import StoredLocation
 from common.snapshot.arguments import key_prefix
@@ -34,7 +35,7 @@ from etcd_operator.rules.restore.stages import start_members
 from etcd_operator.rules.state.first_data import awaits_restore, lineage_decides
 
 PROMOTING = "Promoting"
-PROMOTE_AT_REVISION = "triad.dev/promote-at-revision"
+PROMOTE_AT_REVISION = user_keys.PROMOTE_AT_REVISION
 UNREACHABLE_SECONDS = 30.0
 """How long the members must have been unable to read the backup before they are promoted with what they have."""
 POLL_SECONDS = 10.0

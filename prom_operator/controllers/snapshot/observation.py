@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.keys import label_keys
 from common.operations.growth import grown_volume_bytes
 from common.sdk import Call, Gate, JsonMapping, ObjectMeta, ObservedRun, ObservedSnapshots, Operation, OperationType
 from common.snapshot.lineage.model import Ancestry
@@ -14,10 +15,10 @@ from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.prometheus.objects.replica import Replica
 
-SOURCE_LABEL = "triad.dev/source"
+SOURCE_LABEL = label_keys.SOURCE
 """The replica that a Job reads, such as `shard-0-replica-1`."""
-SERVER_UID_LABEL = "triad.dev/prometheus-uid"
-ROLE_LABEL = "triad.dev/snapshot-role"
+SERVER_UID_LABEL = label_keys.PROMETHEUS_UID
+ROLE_LABEL = label_keys.SNAPSHOT_ROLE
 FALLBACK = "fallback"
 FOLLOW_UP = "follow-up"
 

@@ -6,6 +6,7 @@ import hashlib
 import zlib
 from collections.abc import Iterable, Iterator, Mapping
 
+from common.keys import PREFIX
 from common.sdk import JsonDict, JsonMapping, Manifest, Resource
 from common.workload.assigned_uids import without_fixed_ids
 from common.workload.manifests import encode_data, json_digest, object_metadata, owner_reference, secret_object
@@ -18,7 +19,7 @@ from prom_operator.server.observation.workload import Workload
 TEMPLATES = Templates("prom_operator.server.objects")
 
 
-UNPROPAGATED_PREFIXES = ("kubectl.kubernetes.io/", "triad.dev/")
+UNPROPAGATED_PREFIXES = ("kubectl.kubernetes.io/", PREFIX)
 """Annotations with these prefixes are not copied from a resource to its StatefulSets."""
 OWNER_DELAY_SECONDS = 3.0
 """Delay before a new resource becomes an owner of the Service, so that one write covers many new resources."""

@@ -6,7 +6,9 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-BUDGET_ANNOTATION = "triad.dev/disruption-budget"
+from common.keys import user_keys
+
+BUDGET_ANNOTATION = user_keys.DISRUPTION_BUDGET
 
 
 class Budgets(Struct, frozen=True, kw_only=True):

@@ -11,11 +11,12 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, Struct, UnsetType
 
+from common.keys import prom_keys
 from common.sdk import ObservedPVC
 
-RECORD_ANNOTATION = "triad.dev/move"
+RECORD_ANNOTATION = prom_keys.MOVE
 """On the staging PVC: its MoveRecord."""
-ORIGIN_ANNOTATION = "triad.dev/moved-from"
+ORIGIN_ANNOTATION = prom_keys.MOVED_FROM
 """On the new PVC: the UID of the staging PVC, and the digest of the spec that it was created with."""
 APPLICATION = "prometheus-volume-move"
 

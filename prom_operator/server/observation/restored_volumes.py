@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from common.keys import prom_keys
 from common.sdk import ObjectMeta
 
-STATE_ANNOTATION = "triad.dev/restore-state"
+STATE_ANNOTATION = prom_keys.RESTORE_STATE
 UNFINISHED = "Unfinished"
 """No server has started on the volume, and it may hold only a part of the data."""
 COMPLETE = "Complete"
@@ -14,7 +15,7 @@ ABANDONED = "Abandoned"
 """The user has started the server without waiting for the data."""
 UNKNOWN = "Unknown"
 """The restore recorded no state, and no server was running on the volume when the operator found it."""
-ANCESTRY_ANNOTATION = "triad.dev/ancestry"
+ANCESTRY_ANNOTATION = prom_keys.ANCESTRY
 
 
 def stored_ancestry(pvcs: Iterable[ObjectMeta]) -> str:

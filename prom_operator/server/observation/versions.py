@@ -6,10 +6,11 @@ from collections.abc import Sequence
 
 from msgspec import Struct
 
+from common.keys import prom_keys
 from common.sdk import Version
 from prom_operator.config.version import image_tag, parse
 
-VERSIONS_ANNOTATION = "triad.dev/running-versions"
+VERSIONS_ANNOTATION = prom_keys.RUNNING_VERSIONS
 """Resource annotation, such as `prometheus=v3.14.0,thanos-sidecar=v0.42.5`: the versions that the spec leaves out.
 
 It outlives the StatefulSets and pods, and is part of an exported resource.

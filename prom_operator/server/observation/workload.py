@@ -9,6 +9,7 @@ from typing import Any, ClassVar, TypeVar
 from msgspec import Struct
 from msgspec.structs import replace
 
+from common.keys import prom_keys
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.balance import Imbalance
 from common.operations.hibernation import hibernation_blocker, hibernation_operation, resume_operation
@@ -53,7 +54,7 @@ from prom_operator.server.observation.writes import PodWrites, reports_full_volu
 
 INPUT_HASH = "prometheus-operator-input-hash"
 """prometheus-operator's annotation: a digest of its inputs. It rewrites the pod template when the digest changes."""
-ADOPTION_ANNOTATION = "triad.dev/inherited"
+ADOPTION_ANNOTATION = prom_keys.INHERITED
 """Our annotation: the same digest, followed by `AdoptedTemplate.valid_for`."""
 STORAGE_SHRINKS = "StorageShrinks"
 VERSION_LABEL = "app.kubernetes.io/version"

@@ -6,12 +6,13 @@ old PVC has been deleted. Without a provisioner, that can leave the replica stop
 
 from __future__ import annotations
 
+from common.keys import user_keys
 from common.operations.moves import named_volume_problem
 from common.sdk import Reason, Refused
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.storage import replaced_pvcs
 
-STATIC_MOVES_ANNOTATION = "triad.dev/static-volume-moves"
+STATIC_MOVES_ANNOTATION = user_keys.STATIC_VOLUME_MOVES
 REQUEUE_REFUSED_SECONDS = 60.0
 """No watch reports a new StorageClass."""
 _FIELD = "spec.storage.volumeClaimTemplate.spec"

@@ -18,7 +18,8 @@ NOT_KEYS = re.compile(r"(data|example)\.triad\.dev/\w*v1|\w+\.data\.triad\.dev/.
 
 def keys_in(path):
     text = path.read_text().replace("annotations.triad", " triad").replace("\\.", ".")
-    return {found[0] for found in KEY.finditer(text) if not NOT_KEYS.fullmatch(found[0])}
+    keys = (found[0] for found in KEY.finditer(text) if f"{found[1]}/*" not in DECLARED)
+    return {key for key in keys if not NOT_KEYS.fullmatch(key)}
 
 
 def test_every_key_is_declared():

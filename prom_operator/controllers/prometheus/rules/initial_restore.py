@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control.storage import AnnotateClaim
+from common.keys import user_keys
 from common.sdk import Condition, ObjectMeta, Plan, Refused, Step, format_names, wait
 from common.snapshot.restore import (
     CREATED_BY_RESTORE,
@@ -33,7 +34,8 @@ from prom_operator.server.observation.restored_volumes import (
     stored_ancestry,
 )
 
-ANNOTATION, OPTIONAL = "triad.dev/restore-from", "optional"
+ANNOTATION = user_keys.RESTORE_FROM
+OPTIONAL = "optional"
 PROMETHEUS = Application(package="prom_operator", reference="prometheus", restores_in_place=False)
 
 

@@ -94,5 +94,5 @@ def test_running_cluster_stays_managed_and_reports_the_mistake_until_it_is_fixed
     assert not planned.rejects_spec
     assert find_applied(planned, "StatefulSet", "prometheus-p")["spec"]["replicas"] == 2
     assert [c.status for c in planned.conditions if c.type == "AnnotationsValid"] == ["False"]
-    cluster.put(edited)
+    cluster.put(prometheus(replicas=2))
     assert "AnnotationsValid" not in [c.type for c in cluster.settle().conditions]

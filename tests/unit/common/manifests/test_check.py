@@ -109,8 +109,8 @@ def test_a_mistake_is_one_error(findings, text, expected):
         (f"{CLUSTER}---\n{CLUSTER}", "9: metadata.name: Replaces the EtcdCluster of the same name at "),
         (
             header("EtcdCluster", "etcd.database.coreos.com/v1beta2")
-            + "spec:\n  Paused: true\n  version: ''\n  replicas: 3",
-            "7: spec.replicas: Has no effect (unknown field; did you mean size?)",
+            + "spec:\n  Size: 3\n  version: ''\n  suspend: true",
+            "7: spec.suspend: Has no effect (unknown field; did you mean paused?)",
         ),
         (
             CLUSTER + "  podTemplate: {spec: {containers: [{name: etcd, env: [{name: A, value: on}]}]}}",

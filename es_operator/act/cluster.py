@@ -14,6 +14,7 @@ from common.sdk import PVC, STATEFUL_SET, Call, Conflict, CustomResource, Key, S
 from common.sdk import Client as Kubernetes
 from common.workload.pvc_expansion import expand_pvc
 from es_operator.act.auth import FileRealmWriter, load_users, set_secret_owners
+from es_operator.act.eck_records import delete_eck_records
 from es_operator.act.helm_release import act_on_release
 from es_operator.act.keystore import write_keystore, write_legacy_s3_secret
 from es_operator.act.node_shutdown import delete_own_record, register_shutdown
@@ -38,7 +39,13 @@ from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
 from es_operator.observation import calls, settings
 from es_operator.observation.auth import LoadUsers
 from es_operator.observation.helm_release import HelmCall
-from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, ConfirmTakeover, ReleaseClaims
+from es_operator.observation.takeover import (
+    AdoptClientObjects,
+    AdoptNodes,
+    ConfirmTakeover,
+    DeleteEckRecords,
+    ReleaseClaims,
+)
 from es_operator.observation.tls import HTTP, PublishCertificate
 from es_operator.observation.users import InvalidateCredentials
 from es_operator.observe.cluster import current_credentials, observe, observe_security
@@ -120,6 +127,8 @@ async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kuber
                 await load_users(SecurityIndexClient(client), kubernetes, key.namespace, call)
             case InvalidateCredentials():
                 await invalidate_credentials(client, kubernetes, key, world, call)
+            case DeleteEckRecords():
+                await delete_eck_records(client)
             case calls.RegisterShutdown():
                 await register_shutdown(client, call)
             case calls.DeleteShutdown(node_id=node_id):

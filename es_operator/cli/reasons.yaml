@@ -330,6 +330,7 @@
     MoveKeys: Copies plain-text S3 keys from a legacy resource to a Secret.
     CreateKibanaKeys: Creates the Secret with Kibana's encryption keys.
     ReleaseClaims: Removes ECK's owner reference from the PVCs of a takeover's source.
+    DeleteEckRecords: Deletes ECK's desired nodes and restart records from Elasticsearch.
     ConfirmTakeover: Checks with live reads that a takeover can be committed.
     AdoptNodes: Labels the pods and PVCs of a takeover's source.
     OwnPods: Makes the cluster a second owner of its pods, so that they outlive a StatefulSet that Helm deletes.

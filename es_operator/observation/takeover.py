@@ -121,6 +121,10 @@ class ReleaseClaims(Call, frozen=True):
     claims: tuple[tuple[str, str], ...]
 
 
+class DeleteEckRecords(Call, frozen=True):
+    """Delete ECK's desired nodes and restart records from Elasticsearch."""
+
+
 class ConfirmTakeover(Call, frozen=True):
     """Fail unless live reads show that the takeover may be committed."""
 

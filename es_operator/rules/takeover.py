@@ -16,7 +16,7 @@ from common.kube.resource import DISRUPTION_BUDGET
 from common.sdk import Action, Apply, Condition, Delete, Plan, Reason, Refused, Step, format_names, proceed, wait
 from es_operator.objects.workloads import workload_manifest
 from es_operator.observation.cluster import Observation
-from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, ConfirmTakeover
+from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, ConfirmTakeover, DeleteEckRecords
 from es_operator.observation.upgrade import Release
 from es_operator.rules import takeover_checks as checks
 from es_operator.rules.bootstrap import desired_config_map
@@ -165,7 +165,10 @@ def commit(observed: Observation, release: Release) -> Plan | None:
     if source.services or source.secrets:
         actions.append(AdoptClientObjects(tuple(source.services.items()), tuple(source.secrets.items())))
     final = replace(observed, source=replace(source, record=replace(record, committed=True, baseline=None)))
-    plan = proceed(TAKING_OVER, "Committing the takeover", *(actions or [Apply(desired_config_map(final, release))]))
+    if not actions:
+        actions = [DeleteEckRecords()] if record.eck else []
+        actions.append(Apply(desired_config_map(final, release)))
+    plan = proceed(TAKING_OVER, "Committing the takeover", *actions)
     confirmation = Step(ConfirmTakeover(), "Confirming that the takeover can be committed", quiet=True)
     return replace(plan, steps=(confirmation, *plan.steps))
 

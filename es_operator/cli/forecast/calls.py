@@ -9,7 +9,13 @@ from es_operator.observation import calls
 from es_operator.observation.auth import LoadUsers
 from es_operator.observation.config import SyncItems
 from es_operator.observation.helm_release import HelmCall
-from es_operator.observation.takeover import AdoptClientObjects, AdoptNodes, ConfirmTakeover, ReleaseClaims
+from es_operator.observation.takeover import (
+    AdoptClientObjects,
+    AdoptNodes,
+    ConfirmTakeover,
+    DeleteEckRecords,
+    ReleaseClaims,
+)
 from es_operator.observation.tls import PublishCertificate
 from es_operator.observation.users import InvalidateCredentials
 
@@ -35,7 +41,7 @@ InertCall = (
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
     | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding | HelmCall | ConfirmTakeover | ReleaseClaims
     | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.Trust
-    | tls.PublishAuthority | PublishCertificate
+    | tls.PublishAuthority | PublishCertificate | DeleteEckRecords
 )  # fmt: skip
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

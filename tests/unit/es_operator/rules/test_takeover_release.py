@@ -2,7 +2,7 @@
 
 import pytest
 
-from es_operator.observation.takeover import Autoscaler, ConfirmTakeover, ReleaseClaims
+from es_operator.observation.takeover import Autoscaler, ConfirmTakeover, DeleteEckRecords, ReleaseClaims
 from tests.support.es.observations import condition, next_calls
 from tests.support.es.takeovers import NODES, owned_pvc, taking_over, with_source
 
@@ -38,3 +38,8 @@ def test_the_operators_retention_policy_and_unrelated_autoscalers_are_no_obstacl
 def test_autoscalers_that_may_not_be_listed_are_reported_as_not_checked():
     assert ConfirmTakeover() in next_calls(restarted(autoscalers=None))
     assert "Autoscalers were not checked" in condition(restarted(autoscalers=None), "TakenOver").message
+
+
+def test_ecks_records_in_the_cluster_are_deleted_only_by_a_confirmed_commit():
+    assert next_calls(restarted()) == [ConfirmTakeover(), DeleteEckRecords()]
+    assert DeleteEckRecords() not in next_calls(restarted(eck_manages=True))

@@ -152,12 +152,12 @@ class EsWorld(World[EsChecker]):
                     continue
                 found = self.api.get(resource, volume[kind][field])
                 data = {} if found is None else msgspec.json.decode(found.data)
-                (item,) = volume[kind]["items"]
-                if item["key"] not in data:
+                keys = [item["key"] for item in volume[kind]["items"]]
+                if missing := [key for key in keys if key not in data]:
                     if before:
                         return before
-                    raise CannotRun("ContainerCreating", f"MountVolume.SetUp failed: {item['key']} is not there")
-                text = data[item["key"]] if kind == "configMap" else text
+                    raise CannotRun("ContainerCreating", f"MountVolume.SetUp failed: {missing[0]} is not there")
+                text = data[keys[0]] if kind == "configMap" else text
         return text
 
 

@@ -127,8 +127,6 @@ async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kuber
                 await load_users(SecurityIndexClient(client), kubernetes, key.namespace, call)
             case InvalidateCredentials():
                 await invalidate_credentials(client, kubernetes, key, world, call)
-            case DeleteEckRecords():
-                await delete_eck_records(client)
             case calls.RegisterShutdown():
                 await register_shutdown(client, call)
             case calls.DeleteShutdown(node_id=node_id):
@@ -159,6 +157,8 @@ async def _call_elasticsearch(client: Client, call: Call) -> None:
             await client.migrate_features()
         case calls.LetWriteAgain():
             await client.clear_read_only_blocks()
+        case DeleteEckRecords():
+            await delete_eck_records(client)
         case calls.RetryAllocation():
             await client.retry_allocation()
         case _:

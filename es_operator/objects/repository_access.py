@@ -13,7 +13,7 @@ from common.snapshot.job_pods import AZURE_IDENTITY_LABEL, backup_volume
 from common.snapshot.jobs import Manifest, build_job, job_name
 from common.snapshot.search import Location, listing_template
 from common.workload import names
-from common.workload.pod_template import merge_pod_template
+from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version
 from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_target, with_node_user
@@ -56,7 +56,7 @@ def plugin_installer(
     required = access.plugin and access.identity is not None
     plugins = [*observed.hub.plugins, repositories.S3_PLUGIN] if required else observed.hub.plugins
     plugins = effective_plugins(observed, group, release.version, plugins)
-    if not plugins and not access.plugin:
+    if not plugins and not access.plugin and not _needs_plugins_volume(group):
         return None
     return TEMPLATES.render(
         "plugins",
@@ -69,6 +69,14 @@ def plugin_installer(
         resources=group.node_set.resources,
         **DISTRIBUTIONS[observed.hub.distribution].template_values,
     )
+
+
+def _needs_plugins_volume(group: NodeGroup) -> bool:
+    """Whether a container of the podTemplate mounts the installer's volume, and not one of the user with that name."""
+    spec = as_mapping(group.node_set.pod_template.get("spec"))
+    containers = [*as_mappings(spec.get("initContainers")), *as_mappings(spec.get("containers"))]
+    mounted = [mount.get("name") for container in containers for mount in as_mappings(container.get("volumeMounts"))]
+    return "plugins" in mounted and all(volume.get("name") != "plugins" for volume in as_mappings(spec.get("volumes")))
 
 
 def with_repository_access(

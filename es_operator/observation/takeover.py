@@ -7,7 +7,7 @@ from typing import Literal
 
 from msgspec import Struct
 
-from common.sdk import Call, ObjectMeta, Resource
+from common.sdk import Call, JsonMapping, ObjectMeta, Resource
 from es_operator.observation.state import TakeoverRecord
 from es_operator.observation.workloads import Workload
 
@@ -26,13 +26,14 @@ class Origin(Struct, frozen=True):
     """The name of ECK's resource, or of the Helm release."""
 
 
-def origin_of(name: str, labels: Mapping[str, str]) -> Origin | None:
-    """Recognize a StatefulSet by its name and its labels. The value of `app` tells Elastic's chart from others."""
+def origin_of(labels: Mapping[str, str], pod: JsonMapping) -> Origin | None:
+    """Recognize a StatefulSet by its labels and its pod spec. A chart's name does not help: an alias replaces it."""
+    variables = {variable["name"] for container in pod.get("containers", ()) for variable in container.get("env", ())}
     if ECK_CLUSTER_LABEL in labels:
         return Origin("ECK", labels[ECK_CLUSTER_LABEL])
-    if labels.get("chart", "").startswith("elasticsearch") and labels.get("app") == name and "release" in labels:
+    if {"app", "chart", "release"} <= labels.keys() and {"node.name", "cluster.name"} <= variables:
         return Origin("Elastic", labels["release"])
-    if labels.get("helm.sh/chart", "").startswith("elasticsearch-") and "app.kubernetes.io/component" in labels:
+    if "ELASTICSEARCH_IS_DEDICATED_NODE" in variables and "app.kubernetes.io/component" in labels:
         return Origin("Bitnami", labels.get("app.kubernetes.io/instance", ""))
     return None
 

@@ -83,7 +83,7 @@ async def _source_set(observed: Observation, group: NodeGroup, lookup: Lookup) -
     roots = (m for m in mounts if m["name"] in (workload.claims or ()) and not {"subPath", "subPathExpr"} & m.keys())
     return SourceSet(
         workload=workload,
-        origin=origin_of(group.name, found.metadata.labels),
+        origin=origin_of(found.metadata.labels, pod),
         selector=spec["selector"].get("matchLabels", {}),
         labels=spec["template"]["metadata"].get("labels", {}),
         secrets=frozenset(v["secret"]["secretName"] for v in pod.get("volumes", ()) if "secret" in v),

@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 
 from common.cli.ledger import ANY
+from common.workload import names
 from es_operator.cli.migrate.generated import drop_container, drop_mounts, drop_probes, drop_volume
 from es_operator.cli.migrate.plugins import is_installable
 from es_operator.cli.migrate.security import read_password, secret_key_at
 from es_operator.cli.migrate.settings import VERIFICATION_SETTING, read_settings_file
 from es_operator.cli.migrate.source import HOME, Context, SourceNodes, is_below, is_true, official_image
+from es_operator.objects.names import APPLICATION
 
 _HOME = "/opt/bitnami/elasticsearch"
 _PREFIX = "ELASTICSEARCH_"
@@ -50,6 +52,11 @@ def read(context: Context, sets: list[SourceNodes]) -> None:
             context.block(
                 f"Only Bitnami's image reads the variable {name}. Put its effect in config or secureSettings."
             )
+    if (chart := sets[0].labels.get(names.APPLICATION)) != APPLICATION:
+        context.block(
+            f"Because of an alias or nameOverride, the source selects its pods by {names.APPLICATION}={chart}. The "
+            "operator needs that label for itself, and a selector cannot change. Restore a snapshot instead."
+        )
     _share_host_names(context, sets)
     context.lose(
         "Bitnami's image, its bundled plugins and its scripts. The nodes run Elastic's image of the same version."
@@ -104,8 +111,8 @@ def _read_security(context: Context, nodes: SourceNodes) -> None:
         context.lose("The verification of host names between nodes. They verify each other's CA.")
     if is_true(_take(nodes, "ENABLE_FIPS_MODE")):
         context.block(f"{_PREFIX}ENABLE_FIPS_MODE: the operator's keystore and password hashes do not meet FIPS 140.")
-    for name in ("elasticsearch-certificates", "elasticsearch-secrets"):
-        drop_volume(context, nodes, name)
+    drop_volume(context, nodes, "elasticsearch-certificates", [f"{_HOME}/config/certs"])
+    drop_volume(context, nodes, "elasticsearch-secrets", [f"{_HOME}/secrets"])
 
 
 def _replace_init_containers(context: Context, nodes: SourceNodes) -> None:

@@ -10,6 +10,7 @@ from common.workload.names import APPLICATION, KIND
 from es_operator.api.v1 import RESOURCE
 from es_operator.api.versions import image_tag, parse_version
 from es_operator.cli.migrate import bitnami, eck, elastic
+from es_operator.cli.migrate.neighbors import check_autoscalers, report_releases
 from es_operator.cli.migrate.node_set import node_set
 from es_operator.cli.migrate.pod import avoid_operator_names
 from es_operator.cli.migrate.security import security
@@ -41,6 +42,9 @@ def find(api: Api, namespace: str, name: str) -> Migration | None:
         "metadata": {"name": name, "namespace": namespace},
         "spec": _spec(context, sets, name, auth),
     }
+    check_autoscalers(context, sets)
+    if origin.tool != "ECK":
+        report_releases(context, sets)
     for line in context.ledger.remainder():
         context.lose(line)
     return context.result
@@ -52,7 +56,8 @@ def _find_sets(context: Context, name: str) -> list[SourceNodes]:
     for found in context.api.list_(STATEFUL_SET, context.namespace):
         own_name = found["metadata"]["name"]
         labels = found["metadata"].get("labels") or {}
-        if KIND in labels or (origin := origin_of(own_name, labels)) is None:
+        pod = found.get("spec", {}).get("template", {}).get("spec", {})
+        if KIND in labels or (origin := origin_of(labels, pod)) is None:
             continue
         key = _cluster_key(found, origin)
         clusters.setdefault(key, []).append((found, origin))
@@ -62,7 +67,13 @@ def _find_sets(context: Context, name: str) -> list[SourceNodes]:
     if len(keys) > 1:
         raise CommandError(f"{name} has several clusters. Name one of their StatefulSets: {', '.join(named)}.")
     sets = [SourceNodes.of(context, found, origin) for key in keys for found, origin in clusters[key]]
-    return sorted(sets, key=lambda nodes: nodes.labels.get("app.kubernetes.io/component") != "master")
+    return sorted(sets, key=lambda nodes: not _has_chart_masters(nodes))
+
+
+def _has_chart_masters(nodes: SourceNodes) -> bool:
+    """The certificate and the password of the first node set become those of the cluster."""
+    component = nodes.labels.get("app.kubernetes.io/component")
+    return component == "master" or "cluster.initial_master_nodes" in nodes.variables
 
 
 def _cluster_key(stateful_set: Object, origin: Origin) -> object:

@@ -15,8 +15,8 @@ from es_operator.cli.migrate.source import Context, SourceNodes, is_true
 from es_operator.cli.migrate.zones import LABELS_ANNOTATION, convert_node_labels
 from es_operator.objects.settings import HTTP_TLS_SETTING
 from es_operator.observation.settings import flatten_settings
-from es_operator.observation.takeover import ECK_MANAGED_ANNOTATION
-from es_operator.observe.takeover import ECK_RESOURCE
+from es_operator.observation.takeover import ECK_MANAGED_ANNOTATION, ECK_RESOURCE
+from es_operator.rules.takeover_release import unmanage_command
 
 _STATE_ANNOTATIONS = (
     ECK_MANAGED_ANNOTATION,
@@ -70,9 +70,7 @@ def read(context: Context, sets: list[SourceNodes]) -> Object:
             if any(flatten_settings({field: spec.get(field)}).values()):
                 report(f"spec.{field}: {consequence}")
     context.lose("What a StackConfigPolicy or ECK's license has set stays in the cluster, but is no longer updated.")
-    context.result.steps += _release_steps(
-        resource, f"-n {context.namespace} {ECK_RESOURCE.plural}.{ECK_RESOURCE.group} {name}"
-    )
+    context.result.steps.append(unmanage_command(context.namespace, name))
     return convert_auth(context, name, spec.get("auth") or {})
 
 
@@ -130,12 +128,3 @@ def _discard_applied(declared: Object, applied: Object) -> None:
         "volumeClaimTemplates": applied.get("volumeClaimTemplates"),
     }
     discard(declared, known)
-
-
-def _release_steps(resource: Object, target: str) -> Iterator[str]:
-    """ECK removes its owner reference from the PVCs only while it still manages the cluster."""
-    if resource["spec"].get("volumeClaimDeletePolicy") != "DeleteOnScaledownOnly":
-        patch = '{"spec":{"volumeClaimDeletePolicy":"DeleteOnScaledownOnly"}}'
-        yield f"kubectl patch {target} --type merge -p '{patch}'"
-    if (resource["metadata"].get("annotations") or {}).get(ECK_MANAGED_ANNOTATION) != "false":
-        yield f"kubectl annotate {target} {ECK_MANAGED_ANNOTATION}=false"

@@ -7,7 +7,7 @@ import re
 from common.cli.ledger import ANY, matches
 from es_operator.cli.migrate.generated import drop_container, drop_mounts, drop_probes, drop_volume
 from es_operator.cli.migrate.settings import discard_settings
-from es_operator.cli.migrate.source import Context, SourceNodes
+from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, SourceNodes
 
 _INTERNAL = "/mnt/elastic-internal"
 _SCRIPT = {"command": ["bash", "-c", re.compile(rf"{_INTERNAL}/scripts/[\w-]+\.sh")]}
@@ -43,23 +43,24 @@ _SHARED_VOLUMES = {
     "elastic-internal-elasticsearch-plugins-local": "plugins",
 }
 """The operator's volumes with the same purpose. Its init containers fill them before those of the user run."""
-_VOLUMES = (
-    *_SHARED_VOLUMES,
-    "downward-api",
-    "file-settings",
-    "elastic-internal-client-cert",
-    "elastic-internal-client-trust-bundle",
-    "elastic-internal-elasticsearch-bin-local",
-    "elastic-internal-elasticsearch-config",
-    "elastic-internal-http-certificates",
-    "elastic-internal-probe-user",
-    "elastic-internal-remote-certificate-authorities",
-    "elastic-internal-scripts",
-    "elastic-internal-secure-settings",
-    "elastic-internal-transport-certificates",
-    "elastic-internal-unicast-hosts",
-    "elastic-internal-xpack-file-realm",
-)
+_VOLUMES = {
+    "downward-api": [f"{_INTERNAL}/downward-api"],
+    "file-settings": [f"{CONFIG}/operator"],
+    "elastic-internal-elasticsearch-config-local": [CONFIG],
+    "elastic-internal-elasticsearch-plugins-local": [PLUGINS],
+    "elastic-internal-elasticsearch-bin-local": [f"{HOME}/bin"],
+    "elastic-internal-client-cert": [f"{CONFIG}/client-cert"],
+    "elastic-internal-client-trust-bundle": [f"{CONFIG}/client-trust-bundle"],
+    "elastic-internal-http-certificates": [f"{CONFIG}/http-certs"],
+    "elastic-internal-remote-certificate-authorities": [f"{CONFIG}/transport-remote-certs"],
+    "elastic-internal-transport-certificates": [f"{CONFIG}/transport-certs"],
+    "elastic-internal-elasticsearch-config": [f"{_INTERNAL}/elasticsearch-config"],
+    "elastic-internal-scripts": [f"{_INTERNAL}/scripts"],
+    "elastic-internal-secure-settings": [f"{_INTERNAL}/secure-settings"],
+    "elastic-internal-unicast-hosts": [f"{_INTERNAL}/unicast-hosts"],
+    "elastic-internal-xpack-file-realm": [f"{_INTERNAL}/xpack-file-realm"],
+    "elastic-internal-probe-user": [f"{_INTERNAL}/probe-user", f"{_INTERNAL}/pod-mounted-users"],
+}
 
 
 def drop_generated(context: Context, nodes: SourceNodes) -> None:
@@ -77,8 +78,8 @@ def drop_generated(context: Context, nodes: SourceNodes) -> None:
         container["env"] = [variable for variable in container["env"] if not matches([variable], variables)]
     for mount in (mount for container in nodes.others for mount in container["volumeMounts"]):
         mount["name"] = _SHARED_VOLUMES.get(mount["name"], mount["name"])
-    for name in _VOLUMES:
-        drop_volume(context, nodes, name)
+    for name, paths in _VOLUMES.items():
+        drop_volume(context, nodes, name, paths)
     nodes.gone.add(_INTERNAL)
 
 

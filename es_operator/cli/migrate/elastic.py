@@ -52,7 +52,7 @@ def _read_keystore(context: Context, nodes: SourceNodes) -> None:
         if secret.get("items"):
             context.block(f"Secure settings: all keys of Secret {secret['secretName']} would be added, by their names.")
     for name in (*names, "source-keystore"):
-        drop_volume(context, nodes, name)
+        drop_volume(context, nodes, name, [f"{CONFIG}/elasticsearch.keystore"])
 
 
 def _read_security(context: Context, nodes: SourceNodes) -> None:
@@ -65,7 +65,8 @@ def _read_security(context: Context, nodes: SourceNodes) -> None:
         nodes.transport_secret = _take_certificate(context, nodes, "transport")
     elif not nodes.version.startswith(("6.", "7.")):
         nodes.settings.setdefault("xpack.security.enabled", True)
-    drop_volume(context, nodes, "elasticsearch-certs")
+    if nodes.transport_secret == f"{nodes.stateful_set['metadata']['name']}-certs":
+        drop_volume(context, nodes, "elasticsearch-certs", [f"{CONFIG}/certs"])
 
 
 def _take_certificate(context: Context, nodes: SourceNodes, part: str) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 
 from common.cli.api import Object
 from common.cli.ledger import ANY, discard
@@ -58,18 +58,19 @@ def drop_mounts(context: Context, nodes: SourceNodes, container: Object, matches
         _drop_unused(context, nodes, mount["name"])
 
 
-def drop_volume(context: Context, nodes: SourceNodes, name: str) -> None:
-    """Remove a volume and its mounts. ECK gives every init container the node's mounts, needed or not."""
-    paths = {mount["mountPath"] for mount in nodes.container["volumeMounts"] if mount["name"] == name}
-    nodes.gone |= {path.rstrip("/") for path in paths if path not in _STILL_THERE}
-    for container in nodes.others:
-        inherits = nodes.origin.tool == "ECK" and container in nodes.pod["initContainers"]
-        if any(m["name"] == name and not (inherits and m["mountPath"] in paths) for m in container["volumeMounts"]):
-            context.block(
-                f"Container {container['name']} mounts the volume {name}, which the new pods lack. In podTemplate, "
-                "mount one of your own, or the operator's http-tls for the certificate."
-            )
+def drop_volume(context: Context, nodes: SourceNodes, name: str, own_paths: Collection[str]) -> None:
+    """Remove a volume and its mounts. One that is not at the tool's own paths is the user's, and blocks."""
+    # ECK gives every init container the node's mounts, needed or not.
+    given = [nodes.container, *(nodes.pod["initContainers"] if nodes.origin.tool == "ECK" else ())]
     for container in nodes.containers:
+        for path in (mount["mountPath"].rstrip("/") for mount in container["volumeMounts"] if mount["name"] == name):
+            if container not in given or path not in own_paths:
+                context.block(
+                    f"Container {container['name']} mounts the volume {name} at {path}, and the new pods lack it. In "
+                    "podTemplate, mount one of your own, or the operator's http-tls for the certificate."
+                )
+            elif path not in _STILL_THERE:
+                nodes.gone.add(path)
         drop_mounts(context, nodes, container, lambda mount: mount["name"] == name)
     _drop_unused(context, nodes, name)
 

@@ -14,6 +14,7 @@ from es_operator.cli.migrate.plugins import convert_installers
 from es_operator.cli.migrate.pod import pod_template
 from es_operator.cli.migrate.pod_checks import check_pod
 from es_operator.cli.migrate.source import HOME, Context, SourceNodes, without_empty
+from es_operator.rules.takeover_release import retain_command
 
 TEMPLATE_HASH = {"common.k8s.elastic.co/template-hash": ANY}
 _DATA_PATHS = (f"{HOME}/data", "/bitnami/elasticsearch/data")
@@ -97,6 +98,8 @@ def _storage(context: Context, nodes: SourceNodes, claim: Object) -> Object:
     if storage["storageClassName"] == "":
         context.lose(f"The empty storageClassName of node set {nodes.name}. New PVCs get the default class.")
     policy = nodes.rest["spec"].get("persistentVolumeClaimRetentionPolicy", {})
+    if policy.get("whenDeleted") == "Delete":
+        context.result.steps.append(retain_command(context.namespace, nodes.stateful_set["metadata"]["name"]))
     if nodes.origin.tool != "ECK" and policy.get("whenScaled") != "Delete":  # ECK itself deletes those PVCs
         storage["whenScaledDown"] = "Retain"
     return without_empty(storage)

@@ -12,7 +12,7 @@ from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, Sourc
 
 _TOOL = re.compile(rf"((\./|{HOME}/)?bin/)?elasticsearch-plugin")
 _SHELL = re.compile(r"(/usr/bin/env |(/usr)?/bin/)?(ba)?sh( -[eux]+)* -[eux]*c[eux]*")
-_NO_EFFECT = re.compile(r"\s*(#.*|set( -[eux]+| -[eux]*o pipefail)+)?\s*")
+_SHELL_OPTIONS = re.compile(r"(set( -[eux]+| -[eux]*o pipefail)+)?")
 _FLAGS = ("-b", "--batch", "-s", "--silent", "-v", "--verbose")
 _OPERATOR_MOUNTS = [{"name": "settings", "mountPath": CONFIG}, {"name": "plugins", "mountPath": PLUGINS}]
 
@@ -35,9 +35,9 @@ def installed_plugins(command: list[str]) -> list[str]:
 
 
 def _statements(script: str) -> list[list[str]]:
-    lines = (line for line in script.splitlines() if not _NO_EFFECT.fullmatch(line))
+    lines = (line for line in script.splitlines() if not line.lstrip().startswith("#"))
     parts = re.split(r"&&|;|\n", "\n".join(lines).replace("\\\n", ""))
-    return [shlex.split(part) for part in parts if "#" in part or not _NO_EFFECT.fullmatch(part)]
+    return [shlex.split(part) for part in parts if not _SHELL_OPTIONS.fullmatch(part.strip())]
 
 
 def convert_installers(context: Context, nodes: SourceNodes) -> None:

@@ -10,7 +10,16 @@ from es_operator.cli.migrate.generated import CONTAINER_DEFAULTS, account
 from es_operator.cli.migrate.source import Context, SourceNodes, without_empty
 from es_operator.objects.names import CONTAINER
 
-_OPERATOR_VOLUMES = ("settings", "config", "keystore", "plugins", "transport-tls", "http-tls", "file-realm")
+_OPERATOR_VOLUMES = (
+    "settings",
+    "config",
+    "keystore",
+    "plugins",
+    "transport-tls",
+    "http-tls",
+    "file-realm",
+    "node-attributes",
+)
 _OPERATOR_CONTAINERS = ("settings", "plugins", "s3-access")
 _OPERATOR_VARIABLES = [
     {"name": name, "valueFrom": {"fieldRef": {"apiVersion": "v1", "fieldPath": path}}}

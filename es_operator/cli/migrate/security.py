@@ -45,6 +45,11 @@ def security(context: Context, name: str, sets: list[SourceNodes], services: lis
     context.converted |= {("Secret", secret) for secret in mounted}
     if first.https and (others := sorted({nodes.http_secret for nodes in sets} - {http, ""})):
         context.lose(f"The HTTP certificates in Secret {', '.join(others)}. All nodes serve that of {http}.")
+    references = [nodes.password for nodes in sets if nodes.password]
+    if len({context.secret(found["name"]).get(found["key"]) for found in references}) > 1:
+        context.block(
+            "The node sets have different passwords for elastic. Set spec.auth.elasticPasswordSecret to the clients'."
+        )
     if first.password is None:
         context.block(
             "The password of elastic is not in a Secret. Put it in one, and set spec.auth.elasticPasswordSecret."

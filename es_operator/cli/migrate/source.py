@@ -7,11 +7,12 @@ in the ledger goes into the report.
 from __future__ import annotations
 
 import base64
+import copy
 import posixpath
 from dataclasses import dataclass, field
 
 from common.cli.api import Api, Object
-from common.cli.ledger import Ledger, take
+from common.cli.ledger import ANY, Ledger, discard, take
 from common.cli.migration import Migration
 from common.sdk import CONFIG_MAP, SECRET
 from es_operator.api.distribution import DISTRIBUTIONS
@@ -21,6 +22,16 @@ from es_operator.observation.takeover import Origin
 HOME = DISTRIBUTIONS["elasticsearch"].home
 CONFIG = f"{HOME}/config"
 PLUGINS = f"{HOME}/plugins"
+_KEY_REFERENCE = {"name": ANY, "key": ANY, "optional": ANY}
+_VARIABLE = {
+    "name": ANY,
+    "value": ANY,
+    "valueFrom": {
+        "fieldRef": {"apiVersion": "v1", "fieldPath": ANY},
+        "secretKeyRef": _KEY_REFERENCE,
+        "configMapKeyRef": _KEY_REFERENCE,
+    },
+}
 
 
 @dataclass
@@ -144,6 +155,9 @@ class SourceNodes:
         """Remove a variable of the node, and return its last definition, which is empty if it has none."""
         found = [variable for variable in self.container["env"] if variable["name"] == name]
         self.container["env"] = [variable for variable in self.container["env"] if variable not in found]
+        unread = {"env": copy.deepcopy(found)}
+        discard(unread, {"env": [_VARIABLE]})
+        self.rest.setdefault("env", []).extend(unread.get("env", ()))
         return found[-1] if found else {}
 
     def take_literal(self, name: str, default: str = "") -> str:

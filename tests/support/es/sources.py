@@ -325,13 +325,18 @@ def _eck_stateful_set(group, selector, count):
     mounted = {
         "http-certificates": (f"{HOME}/config/http-certs", "search-es-http-certs-internal"),
         "transport-certificates": (f"{HOME}/config/transport-certs", f"{group}-es-transport-certs"),
-        "xpack-file-realm": ("/mnt/elastic-internal/realm", "search-es-xpack-file-realm"),
-        "elasticsearch-config": ("/mnt/elastic-internal/config", f"{group}-es-config"),
+        "xpack-file-realm": ("/mnt/elastic-internal/xpack-file-realm", "search-es-xpack-file-realm"),
+        "elasticsearch-config": ("/mnt/elastic-internal/elasticsearch-config", f"{group}-es-config"),
     }
     local, hosts = "elastic-internal-elasticsearch-config-local", "elastic-internal-unicast-hosts"
     volumes = [{"name": f"elastic-internal-{v}", "secret": {"secretName": name}} for v, (_, name) in mounted.items()]
     volumes += [{"name": local, "emptyDir": {}}, {"name": hosts, "configMap": {"name": "search-es-unicast-hosts"}}]
-    files = ("realm/users", "realm/users_roles", "config/elasticsearch.yml", "hosts/unicast_hosts.txt")
+    files = (
+        "xpack-file-realm/users",
+        "xpack-file-realm/users_roles",
+        "elasticsearch-config/elasticsearch.yml",
+        "unicast-hosts/unicast_hosts.txt",
+    )
     links = " ".join(f"/mnt/elastic-internal/{file}" for file in files)
     init = {
         "name": "elastic-internal-init-filesystem",
@@ -352,7 +357,7 @@ def _eck_stateful_set(group, selector, count):
         "volumeMounts": [
             {"name": "elasticsearch-data", "mountPath": f"{HOME}/data"},
             {"name": local, "mountPath": f"{HOME}/config"},
-            {"name": hosts, "mountPath": "/mnt/elastic-internal/hosts"},
+            {"name": hosts, "mountPath": "/mnt/elastic-internal/unicast-hosts"},
             *({"name": f"elastic-internal-{volume}", "mountPath": path} for volume, (path, _) in mounted.items()),
         ],
     }  # fmt: skip

@@ -5,14 +5,11 @@ import json
 
 import pytest
 
+from common.cli.errors import CommandError
 from es_operator.cli.migrate import find
-from tests.support.es.migration import Reads, migrate, node_container
+from tests.support.es.migration import Reads, migrate, node_container, pod
 from tests.support.es.observations import resource
 from tests.support.es.sources import PASSWORD, SOURCES, budget, make, secret, service, variables
-
-
-def pod(source):
-    return source.of_kind("StatefulSet")[0]["spec"]["template"]["spec"]
 
 
 def eck_spec(source):
@@ -67,7 +64,7 @@ def test_eck_keeps_its_awareness_users_and_plugins_and_is_released():
     assert spec["auth"]["users"] == [
         {"name": "shop", "passwordSecret": {"name": "shop", "key": "password"}, "roles": ["viewer"]}
     ]
-    assert ["DeleteOnScaledownOnly" in migration.steps[1], "managed=false" in migration.steps[2]] == [True, True]
+    assert ["managed=false" in step for step in migration.steps] == [False, True]
 
 
 def test_a_role_is_converted_only_if_it_grants_no_more():
@@ -137,3 +134,30 @@ def test_a_service_with_one_pod_is_named_because_its_clients_would_fail():
     warning = "Service search-elasticsearch is down"
     assert warning in str(migrate("bitnami", edit)[1].steps)
     assert warning not in str(migrate("bitnami")[1].steps)
+
+
+def test_bitnamis_password_file_is_traced_to_its_secret():
+    def edit(source):
+        set_variables(source, ELASTICSEARCH_PASSWORD=None, ELASTICSEARCH_PASSWORD_FILE="/own/elasticsearch-password")
+        sources = [{"secret": {"name": name}} for name in ("search-elasticsearch", "tls-passwords")]
+        pod(source)["volumes"].append({"name": "own", "projected": {"sources": sources}})
+        node_container(source)["volumeMounts"].append({"name": "own", "mountPath": "/own"})
+
+    _, migration = migrate("bitnami", edit)
+    assert migration.blockers == []
+    assert migration.manifest["spec"]["auth"]["elasticPasswordSecret"]["name"] == "search-elasticsearch"
+
+
+def test_a_chart_with_an_alias_is_recognized():
+    def edit(source):
+        source.objects = json.loads(json.dumps(source.objects).replace('"chart": "elasticsearch"', '"chart": "index"'))
+
+    assert len(migrate("elastic", edit)[1].manifest["spec"]["extraServices"]) == 2
+
+
+def test_a_release_with_two_clusters_needs_the_name_of_a_stateful_set():
+    source = SOURCES["elastic"]("ns")
+    api = Reads(source.objects + json.loads(json.dumps(source.of_kind("StatefulSet")).replace("logs", "audit")))
+    with pytest.raises(CommandError, match="logs-master, audit-master"):
+        find(api, "ns", "search")
+    assert len(find(api, "ns", "logs-master").manifest["spec"]["nodeSets"]) == 1

@@ -40,7 +40,7 @@ def render(migration: Migration, output: str | None) -> None:
     """Print the manifest, and the lists on standard error. With an output format, print all as one document."""
     write_data(migration.manifest if output is None else msgspec.to_builtins(migration), output or "yaml")
     sections = (
-        ("Edit the manifest first:", migration.blockers),
+        ("Resolve first:", migration.blockers),
         ("Not carried over:", migration.not_carried_over),
         ("Before you apply it:", migration.steps),
     )

@@ -159,8 +159,9 @@ def schemas(directory: Path) -> None:
 def migrate(session: Session, name: str, output: str | None) -> int:
     """Print the ElasticsearchCluster that takes over a running cluster, and list what it cannot carry over.
 
-    NAME is that of ECK's Elasticsearch resource, or of a release of Elastic's or Bitnami's Helm chart. Nothing is
-    changed. The manifest goes to standard output. The exit code is 1 if it must be edited before it can be applied.
+    NAME is that of ECK's Elasticsearch resource, of a Helm release with Elastic's or Bitnami's chart, or of one of
+    their StatefulSets. Nothing is changed. The manifest goes to standard output. The exit code is 1 if something must
+    be resolved before it can be applied.
 
     \b
       triad migrate search > search.yaml

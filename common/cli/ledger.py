@@ -46,7 +46,7 @@ class Ledger:
 
     def remainder(self) -> list[str]:
         """Return a line with the remaining paths of each copy that has any."""
-        found = ((title, ", ".join(_paths(rest, ""))) for title, rest in self._entries)
+        found = ((title, ", ".join(dict.fromkeys(_paths(rest, "")))) for title, rest in self._entries)
         return [f"{title}: {paths}" for title, paths in found if paths]
 
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 from common.cli.api import Object
 from common.cli.errors import CommandError
 from common.cli.ledger import ANY, discard, take
@@ -52,7 +50,7 @@ def read(context: Context, sets: list[SourceNodes]) -> Object:
     spec = rest["spec"]
     declared = {node_set.pop("name"): node_set for node_set in spec.pop("nodeSets")}
     http_secret = _http_secret(context, name, spec)
-    secure_settings = list(_secure_settings(context, spec))
+    secure_settings = _secure_settings(context, name, spec)
     for nodes in sets:
         nodes.name = nodes.stateful_set["metadata"]["name"].removeprefix(f"{name}-es-")
         nodes.http_secret = http_secret
@@ -83,12 +81,17 @@ def _http_secret(context: Context, name: str, spec: Object) -> str:
     return str(own) if has_leaf else f"{name}-es-http-certs-internal"
 
 
-def _secure_settings(context: Context, spec: Object) -> Iterator[str]:
+def _secure_settings(context: Context, name: str, spec: Object) -> list[str]:
+    """ECK merges all entries into one Secret, including those of a StackConfigPolicy."""
+    secrets = []
     for entry in spec.get("secureSettings") or ():
-        secret = entry.pop("secretName")
+        secrets.append(entry.pop("secretName"))
         if entry.get("entries"):
-            context.block(f"Secure settings: all keys of Secret {secret} would be added, by their names.")
-        yield secret
+            context.block(f"Secure settings: all keys of Secret {secrets[-1]} would be added, by their names.")
+    carried = {key for secret in secrets for key in context.secret(secret)}
+    if missing := sorted(context.secret(f"{name}-es-secure-settings").keys() - carried):
+        context.block(f"The keystore would lack {', '.join(missing)}. Add a Secret with that to spec.secureSettings.")
+    return secrets
 
 
 def _read_nodes(context: Context, nodes: SourceNodes, resource: Object, declared: Object) -> None:

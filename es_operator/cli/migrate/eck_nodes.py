@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import re
 
-from common.cli.ledger import ANY, matches
+from common.cli.ledger import ANY, discard, matches
 from es_operator.cli.migrate.generated import drop_container, drop_mounts, drop_probes, drop_volume
 from es_operator.cli.migrate.settings import discard_settings
 from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, SourceNodes
 
 _INTERNAL = "/mnt/elastic-internal"
 _SCRIPT = {"command": ["bash", "-c", re.compile(rf"{_INTERNAL}/scripts/[\w-]+\.sh")]}
+_KEYSTORE_SCRIPT = {"command": ["/usr/bin/env", "bash", "-c", re.compile(r".*init-keystore\.ok.*", re.DOTALL)]}
+_CLAIM_PLACEHOLDER = {"name": ANY, "persistentVolumeClaim": {"claimName": "claim-name-placeholder"}}
+_PROBE_USERS = {"secret": {"items": [{"key": re.compile("elastic-internal-(probe|pre-stop)"), "path": ANY}]}}
 _READINESS = {"exec": _SCRIPT, "initialDelaySeconds": 10, "periodSeconds": 5, "timeoutSeconds": 5}
 _SETTINGS = {
     "discovery.seed_providers": "file",
@@ -37,7 +40,7 @@ _PROBE_VARIABLES = {
     "NSS_SDB_USE_CACHE": "no",
 }
 _INIT_RESOURCES = {"cpu": re.compile("100m|500m"), "memory": re.compile("50Mi|196Mi")}
-_INIT_CONTAINER = {"command": ANY, "resources": {"requests": _INIT_RESOURCES, "limits": _INIT_RESOURCES}}
+_INIT_CONTAINER = {"resources": {"requests": _INIT_RESOURCES, "limits": _INIT_RESOURCES}}
 _SHARED_VOLUMES = {
     "elastic-internal-elasticsearch-config-local": "settings",
     "elastic-internal-elasticsearch-plugins-local": "plugins",
@@ -70,14 +73,17 @@ def drop_generated(context: Context, nodes: SourceNodes) -> None:
     drop_probes(context, nodes, {"readinessProbe": _READINESS})
     if matches(nodes.container.get("lifecycle", {}).get("preStop"), {"exec": _SCRIPT}):
         del nodes.container["lifecycle"]["preStop"]
-    for name in ("init-filesystem", "init-keystore", "suspend"):
-        drop_container(context, nodes, f"elastic-internal-{name}", _INIT_CONTAINER)
+    for name, script in (("init-filesystem", _SCRIPT), ("init-keystore", _KEYSTORE_SCRIPT), ("suspend", _SCRIPT)):
+        drop_container(context, nodes, f"elastic-internal-{name}", _INIT_CONTAINER | script)
     _drop_monitoring(context, nodes)
     variables = [{"name": name, "value": value} for name, value in _PROBE_VARIABLES.items()]
     for container in nodes.containers:
         container["env"] = [variable for variable in container["env"] if not matches([variable], variables)]
     for mount in (mount for container in nodes.others for mount in container["volumeMounts"]):
         mount["name"] = _SHARED_VOLUMES.get(mount["name"], mount["name"])
+    nodes.pod["volumes"] = [volume for volume in nodes.pod["volumes"] if not matches(volume, _CLAIM_PLACEHOLDER)]
+    for volume in (found for found in nodes.pod["volumes"] if found["name"] == "elastic-internal-probe-user"):
+        discard(volume, _PROBE_USERS)
     for name, paths in _VOLUMES.items():
         drop_volume(context, nodes, name, paths)
     nodes.gone.add(_INTERNAL)

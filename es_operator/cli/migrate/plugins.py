@@ -13,7 +13,7 @@ from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, Sourc
 _TOOL = re.compile(rf"((\./|{HOME}/)?bin/)?elasticsearch-plugin")
 _SHELL = re.compile(r"(/usr/bin/env |(/usr)?/bin/)?(ba)?sh( -[eux]+)* -[eux]*c[eux]*")
 _SHELL_OPTIONS = re.compile(r"(set( -[eux]+| -[eux]*o pipefail)+)?")
-_FLAGS = ("-b", "--batch", "-s", "--silent", "-v", "--verbose")
+_FLAGS = ("-b", "--batch", "-p", "--purge", "-s", "--silent", "-v", "--verbose")
 _OPERATOR_MOUNTS = [{"name": "settings", "mountPath": CONFIG}, {"name": "plugins", "mountPath": PLUGINS}]
 
 
@@ -28,10 +28,14 @@ def installed_plugins(command: list[str]) -> list[str]:
         statements = _statements(command[-1]) if _SHELL.fullmatch(" ".join(command[:-1])) else [command]
     except ValueError:
         return []
-    if not all(words[1:2] == ["install"] and _TOOL.fullmatch(words[0]) for words in statements):
-        return []
-    plugins = [word for words in statements for word in words[2:] if word not in _FLAGS]
-    return plugins if all(map(is_installable, plugins)) else []
+    last_verbs: dict[str, str] = {}
+    for words in statements:
+        if words[1:2] not in (["install"], ["remove"]) or not _TOOL.fullmatch(words[0]):
+            return []
+        last_verbs |= {word: words[1] for word in words[2:] if word not in _FLAGS}
+    # Removing a plugin before its installation only makes the script repeatable.
+    understood = all(verb == "install" and is_installable(plugin) for plugin, verb in last_verbs.items())
+    return list(last_verbs) if understood else []
 
 
 def _statements(script: str) -> list[list[str]]:

@@ -91,6 +91,7 @@ def add_to_realm(source, key, text):
     [
         ("eck", lambda s: add_to_realm(s, "users", b"ns-beat-user:hash\n"), "User ns-beat-user"),
         ("eck", lambda s: add_to_realm(s, "service_tokens", b"elastic/kibana/a:hash\n"), "token elastic/kibana/a"),
+        ("eck", lambda s: s.objects.append(secret("search-es-secure-settings", {}, {"a.b": PASSWORD})), "lack a.b"),
         ("elastic", lambda s: set_variables(s, ELASTIC_PASSWORD=PASSWORD), "not in a Secret"),
         ("elastic", lambda s: set_variables(s, **{"xpack.security.http.ssl.certificate": None}), "No mounted Secret"),
         ("elastic", lambda s: set_variables(s, **{"http.port": "9201"}), "http.port is 9201"),

@@ -16,6 +16,7 @@ def converted(script):
     [
         f"{INSTALL} --batch \"a\" 'b'",
         f"#!/bin/sh\nset -euo pipefail\n{INSTALL} -b a &&\n{INSTALL} \\\n b\n",
+        f"bin/elasticsearch-plugin remove --purge a; {INSTALL} a b",
         f"set -e; {INSTALL} a; {INSTALL} b",
     ],
 )
@@ -31,6 +32,7 @@ def test_plain_installs_are_converted(script):
     [
         f"for p in a b; do {INSTALL} $p; done",
         f"{INSTALL} a\ntouch config/file",
+        f"bin/elasticsearch-plugin remove b; {INSTALL} a",
         f"{INSTALL} a || true",
         f"{INSTALL} a; # ; {INSTALL} b",
         f"{INSTALL} file:///mnt/a.zip",

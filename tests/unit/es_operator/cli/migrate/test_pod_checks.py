@@ -43,6 +43,15 @@ def test_a_dependency_on_the_source_blocks(kind, edit, expected):
     assert expected in blocker
 
 
+def test_the_placeholder_for_the_data_volume_of_eck_is_dropped():
+    def edit(source):
+        add_eck_init_container(source, "own", "true")
+        claim = {"claimName": "claim-name-placeholder"}
+        pod(source)["volumes"].append({"name": "elasticsearch-data", "persistentVolumeClaim": claim})
+
+    assert "persistentVolumeClaim" not in str(migrate("eck", edit)[1])
+
+
 def test_an_init_container_of_eck_gets_the_operators_directories():
     _, migration = migrate("eck", script("echo a > config/words.txt"))
     (container,) = migration.manifest["spec"]["nodeSets"][0]["podTemplate"]["spec"]["initContainers"]

@@ -76,6 +76,8 @@
       `status.import.differences`, and [resolve or ignore each entry](../etcd/import.md#differences-from-the-source).
     SourceNotChecked: The pods of an import's source were not found or could not be read. | Compare their settings with
       the spec, and add `pods` to `spec.importFrom.ignore`.
+    SourceServiceBroken: A Service of an import's source was given the new pods, and an upgrade of its chart has left it
+      without any. | [Set its selector again](../etcd/import.md#2-move-the-clients).
     SourceStillInstalled: The import has completed, but a Helm release can start the source again. |
       [Remove the chart](../etcd/import-bitnami.md#3-move-the-clients-and-remove-the-chart).
     SourceStillServes: The import has completed, but a Service leads to ready pods of the source. Its clients may be

@@ -245,7 +245,7 @@ async def _build_observation(
     to_members = partial(_observe_members, observed, ages=ages, stranded=gone)
     observed = replace(observed, members=to_members(report))
     observed = await with_source(observed, report, running, to_members, world, lookup)
-    observed = replace(observed, source_workload=await observe_source_workload(observed, world, lookup))
+    observed = replace(observed, source_workload=await observe_source_workload(observed, lookup))
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
     accounts = await observe_accounts(USER_POLICY, resource, world)
     observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login, accounts))

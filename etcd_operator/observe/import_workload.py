@@ -11,12 +11,13 @@ from urllib.parse import urlsplit
 from msgspec.structs import replace
 
 from common.helm.keep import release_of
-from common.helm.record import ReleaseRecord, UnreadableRecord, decode_record, newest_record, record_selector
+from common.helm.lookup import current_records
+from common.helm.record import ReleaseRecord
 from common.kube.errors import Forbidden
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import PodStatus
 from common.kube.resource import CRON_JOB
-from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET, Object, ObjectMeta, World
+from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET, JsonMapping, Object, ObjectMeta
 from common.workload.names import INSTANCE, MANAGED_BY
 from etcd_operator.objects.names import OPERATOR
 from etcd_operator.objects.secrets import pod_template_secrets, read_secrets
@@ -35,7 +36,7 @@ class _WholePod(_Whole, kw_only=True):
     status: PodStatus = PodStatus()
 
 
-async def observe_source_workload(observed: Observation, world: World, lookup: Lookup | None) -> SourceWorkload:
+async def observe_source_workload(observed: Observation, lookup: Lookup | None) -> SourceWorkload:
     """Return the source's objects for as long as the spec has `importFrom`."""
     state = observed.import_state
     requested = observed.spec.import_from
@@ -46,7 +47,7 @@ async def observe_source_workload(observed: Observation, world: World, lookup: L
     namespace = observed.key.namespace
     urls = (*requested.endpoints, *state.sources, *(member.url for member in observed.source_members))
     names = frozenset(_service_names(urls, namespace))
-    read = partial(_read_workload, namespace, names, world, lookup)
+    read = partial(_read_workload, namespace, names, lookup)
     try:
         workload = await lookup.derived(STATEFUL_SET, namespace, f"behind {sorted(names)}", read)
     except LookupForbidden:
@@ -66,7 +67,7 @@ def _service_names(urls: Iterable[str], namespace: str) -> Iterator[str]:
                     yield service
 
 
-async def _read_workload(namespace: str, names: frozenset[str], world: World, lookup: Lookup) -> SourceWorkload:
+async def _read_workload(namespace: str, names: frozenset[str], lookup: Lookup) -> SourceWorkload:
     services = await lookup.live_list(SERVICE, namespace, _Whole, _NOT_OURS)
     named = [service for service in services if service.metadata.name in names]
     stateful_sets = await lookup.live_list(STATEFUL_SET, namespace, _Whole, _NOT_OURS)
@@ -82,7 +83,7 @@ async def _read_workload(namespace: str, names: frozenset[str], world: World, lo
         stateful_set=meta,
         pod_specs=(stateful_set.spec["template"]["spec"], *workload.pod_specs),
         cron_jobs=tuple(job.metadata.name for job in cron_jobs if _same_chart(job.metadata, meta)),
-        record=await _read_record(meta, world, lookup),
+        record=await _read_record(meta, lookup),
     )
 
 
@@ -102,7 +103,7 @@ def _same_chart(one: ObjectMeta, other: ObjectMeta) -> bool:
 
 
 async def _read_pods(namespace: str, services: list[_Whole], lookup: Lookup) -> SourceWorkload:
-    specs = {}
+    specs: dict[str, JsonMapping] = {}
     found = []
     for service in services:
         selector = service.spec.get("selector", {})
@@ -120,17 +121,19 @@ def _is_ready(pod: _WholePod) -> bool:
     return any(condition.type == "Ready" and condition.status == "True" for condition in pod.status.conditions)
 
 
-async def _read_record(meta: ObjectMeta, world: World, lookup: Lookup) -> ReleaseRecord | None:
+async def _read_record(meta: ObjectMeta, lookup: Lookup) -> ReleaseRecord | None:
     release = release_of(meta.labels, meta.annotations)
     if not release:
         return None
     try:
-        revisions = await lookup.live_list(SECRET, meta.namespace, Object, record_selector(release))
-        name = newest_record({found.metadata.name: found.metadata.labels for found in revisions})
-        secret = await world.secret(meta.namespace, name) if name else None
-        return None if secret is None else decode_record(secret.data)
-    except (Forbidden, UnreadableRecord):
+        records = await current_records(lookup, meta.namespace, release)
+    except Forbidden:
         return None
+    if not records or any(record.damaged for record in records):
+        return None
+    # After a failed upgrade, two revisions count.
+    objects = tuple(found for record in records for found in record.objects)
+    return ReleaseRecord(release, objects, hooks=tuple(hook for record in records for hook in record.hooks))
 
 
 async def _release_secrets(observed: Observation, workload: SourceWorkload, lookup: Lookup) -> tuple[str, ...]:
@@ -145,6 +148,6 @@ async def _release_secrets(observed: Observation, workload: SourceWorkload, look
     else:
         selector = ",".join(f"{key}={workload.stateful_set.labels.get(key, '')}" for key in _CHART_LABELS)
         with suppress(LookupForbidden):
-            deleted.update(await lookup.names(SECRET, observed.key.namespace, selector))
+            deleted.update(await lookup.names(SECRET, observed.key.namespace, f"{selector},{_NOT_OURS}"))
     used = {*read_secrets(observed.key.name, observed.spec), *pod_template_secrets(observed.spec.pod_template)}
     return tuple(sorted(used & deleted))

@@ -1,17 +1,25 @@
-"""Reports a source that is still installed after the cutover. Its pods can form a second cluster."""
+"""Reports what keeps the source's clients from the new members: its Services, and pods that form a second cluster."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from common.sdk import format_names
-from etcd_operator.objects.names import pod_selector
+from common.workload.names import KIND
+from etcd_operator.objects.names import object_labels, pod_selector
 from etcd_operator.observation.cluster import Observation
 
 
 def leftover_risks(observed: Observation) -> Iterator[tuple[str, str]]:
     """Yield the reasons and messages for AtRisk."""
     workload = observed.source_workload
+    for service in workload.services:
+        if _is_merged(observed, service.selector):
+            message = (
+                f"Service {service.name} selects no pod, because its selector has labels of both the source and this "
+                f"cluster, as after a helm upgrade. Replace it with that of Service {observed.key.name}-client"
+            )
+            yield "SourceServiceBroken", message
     if observed.import_state is None or observed.import_state.stage != "Completed":
         return
     if serving := next((service for service in workload.services if service.ready_pods), None):
@@ -26,6 +34,14 @@ def leftover_risks(observed: Observation) -> Iterator[tuple[str, str]]:
             f"again and reset its Services. To prevent that, {', then '.join(_removal_steps(observed))}"
         )
         yield "SourceStillInstalled", message
+
+
+def _is_merged(observed: Observation, selector: Mapping[str, str]) -> bool:
+    """Helm restores the chart's labels in a selector, and keeps those that the user has added."""
+    ours = object_labels(observed.key)
+    if KIND not in selector or selector.get("etcd_cluster") != observed.key.name:
+        return False
+    return any(ours.get(key) != value for key, value in selector.items() if key.startswith("app.kubernetes.io/"))
 
 
 def _removal_steps(observed: Observation) -> Iterator[str]:

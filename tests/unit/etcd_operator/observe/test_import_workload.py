@@ -17,7 +17,7 @@ from etcd_operator.objects.names import pod_selector
 from etcd_operator.observation.live_import import ImportState
 from etcd_operator.observe.import_workload import observe_source_workload
 from etcd_operator.rules.live_import.differences import differences
-from tests.support.etcd.imports import ENDPOINT, checking
+from tests.support.etcd.imports import ENDPOINT, checking, importing
 from tests.support.etcd.observations import cluster
 from tests.support.helm_records import record_data
 
@@ -27,7 +27,7 @@ METADATA = {"name": "old", "namespace": "default", "labels": LABELS}
 
 
 class Release:
-    """Stands in for the API server's lists and the cache of Secrets."""
+    """Stands in for the API server's reads."""
 
     def __init__(self):
         pod = {"metadata": METADATA, "spec": {"containers": [{"name": "etcd"}]}}
@@ -36,20 +36,20 @@ class Release:
             STATEFUL_SET: [{"metadata": METADATA, "spec": {"template": pod}}],
             POD: [{**pod, "status": {"conditions": [{"type": "Ready", "status": "True"}]}}],
             CRON_JOB: [{"metadata": METADATA}, {"metadata": {"name": "unrelated"}}],
-            SECRET: [{"metadata": {"name": "record", "labels": {"version": "1"}}}],
+            SECRET: [{"metadata": {"name": "record", "uid": "etcd-source", "labels": {"version": "1"}}}],
         }
 
-    async def list_(self, kind, _namespace, type_, _selector, **_):
+    async def list_(self, kind, _namespace, type_, *_args, **_options):
         if kind not in self.objects:
             raise Forbidden(403, "Forbidden", "")
         return msgspec.convert(self.objects[kind], list[type_]), ""
 
-    async def secret(self, *_):
+    async def get_as(self, *_):
         objects = [("shop/charts/etcd", kind, "old") for kind in ("StatefulSet", "Secret", "HorizontalPodAutoscaler")]
         return SimpleNamespace(data=record_data("shop", *objects, ("shop", "Ingress", "a"), hooks=["old-pre-upgrade"]))
 
     async def observe(self, observed):
-        return replace(observed, source_workload=await observe_source_workload(observed, self, Lookup(self)))
+        return replace(observed, source_workload=await observe_source_workload(observed, Lookup(self)))
 
 
 async def test_hook_and_secrets_block_and_other_objects_are_named():
@@ -103,3 +103,12 @@ async def test_source_is_a_risk_until_its_chart_is_removed():
     assert "from Service old to db-client, then disable the subchart etcd" in (await risks())["SourceStillInstalled"]
     release.objects[STATEFUL_SET] = []
     assert await risks() == {}
+
+
+@pytest.mark.parametrize("restored", [{}, SELECTOR])
+async def test_selector_that_an_upgrade_has_merged_is_a_risk(restored):
+    release = Release()
+    observed = importing("abc", learner="c")
+    release.objects[SERVICE][0]["spec"]["selector"] = {**pod_selector(observed), **restored}
+    reasons = [condition.reason for condition in analyze(await release.observe(observed)).conditions]
+    assert ("SourceServiceBroken" in reasons) is bool(restored)

@@ -2,12 +2,15 @@
 # A stand-in for the entry point of Bitnami's image: it turns the documented variables of its chart into settings.
 set -euo pipefail
 export ES_PATH_CONF=/opt/bitnami/elasticsearch/config ES_JAVA_OPTS="-Xms$ELASTICSEARCH_HEAP_SIZE -Xmx$ELASTICSEARCH_HEAP_SIZE ${ES_JAVA_OPTS:-}"
-export ELASTIC_PASSWORD=$ELASTICSEARCH_PASSWORD
-cp config/jvm.options config/log4j2.properties "$ES_PATH_CONF"
+ELASTIC_PASSWORD=$(<"$ELASTICSEARCH_PASSWORD_FILE")
+export ELASTIC_PASSWORD
+cp config/log4j2.properties "$ES_PATH_CONF"
+grep -v gc.log config/jvm.options >"$ES_PATH_CONF/jvm.options" # the root file system is read-only
 {
   echo "cluster.name: $ELASTICSEARCH_CLUSTER_NAME"
   echo "node.name: $HOSTNAME"
   echo "path.data: /bitnami/elasticsearch/data"
+  echo "path.logs: /opt/bitnami/elasticsearch/logs"
   echo "network.bind_host: 0.0.0.0"
   echo "network.publish_host: $ELASTICSEARCH_ADVERTISED_HOSTNAME"
   echo "discovery.seed_hosts: [$ELASTICSEARCH_CLUSTER_HOSTS]"

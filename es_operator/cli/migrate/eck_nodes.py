@@ -81,7 +81,9 @@ def drop_generated(context: Context, nodes: SourceNodes) -> None:
         container["env"] = [variable for variable in container["env"] if not matches([variable], variables)]
     for mount in (mount for container in nodes.others for mount in container["volumeMounts"]):
         mount["name"] = _SHARED_VOLUMES.get(mount["name"], mount["name"])
-    nodes.pod["volumes"] = [volume for volume in nodes.pod["volumes"] if not matches(volume, _CLAIM_PLACEHOLDER)]
+    for volume in [found for found in nodes.pod["volumes"] if "persistentVolumeClaim" in found]:
+        if matches(volume, _CLAIM_PLACEHOLDER):
+            nodes.pod["volumes"].remove(volume)
     for volume in (found for found in nodes.pod["volumes"] if found["name"] == "elastic-internal-probe-user"):
         discard(volume, _PROBE_USERS)
     for name, paths in _VOLUMES.items():

@@ -77,6 +77,11 @@ class SourceCluster(Search):
         for pod in self.source.pods:
             self.cluster.patch("v1", "Pod", self.namespace, pod, {"metadata": {"annotations": {"seed-hosts": text}}})
 
+    def publish_desired_nodes(self):
+        size = {"processors": 1, "memory": "1gb", "storage": "1gb"}
+        nodes = [{"settings": {"node.name": pod}, **size} for pod in self.source.pods]
+        self.rest().ask("PUT", f"/_internal/desired_nodes/{self._owners[0]['uid']}/1", {"nodes": nodes})
+
     def own_pvcs(self, owners):
         for name in self.claims():
             self.cluster.patch(

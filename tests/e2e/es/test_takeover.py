@@ -1,4 +1,4 @@
-"""Takeovers of real Elasticsearch nodes from the stand-ins in tests/support/es/sources.py, under client load."""
+"""Takeovers of real Elasticsearch nodes from the stand-ins in tests/support/es/sources, under client load."""
 
 import shlex
 import socket
@@ -16,7 +16,7 @@ from tests.e2e.es.searcher import Searcher
 from tests.e2e.es.takeover_sources import SourceCluster, killed_after_each_write
 from tests.e2e.es.test_opensearch import status
 from tests.support.cli import Triad
-from tests.support.es.sources import ECK_API, SOURCES
+from tests.support.es.sources import ECK_API, PASSWORD, SOURCES
 
 INDEX, IDLE_INDEX = "load", "archive"
 WATERMARK = "cluster.routing.allocation.disk.watermark"
@@ -52,10 +52,9 @@ def migrated(search, triad, tmp_path):
     return tmp_path / "search.yaml", [shlex.split(line)[1:] for line in lines if line.startswith("kubectl ")]
 
 
-def release(search, kubectl, commands):
+def release(kubectl, commands):
     for command in commands:
         kubectl(*command)
-    search.own_pvcs(None)  # as ECK does for the new policy
 
 
 def await_condition(search, type_, reason):
@@ -126,7 +125,9 @@ def test_a_cluster_is_taken_over_although_the_operator_is_killed_after_each_writ
 ):
     search, triad = started(kind, cluster, namespace, kubeconfig), Triad(kubeconfig)
     manifest, commands = migrated(search, triad, tmp_path)
-    release(search, kubectl, commands)
+    if search.is_eck:
+        search.publish_desired_nodes()
+    release(kubectl, commands)
     before, first = identity(search), {pod["metadata"]["uid"] for pod in search.source_pods()}
     certificates = set(map(transport_certificate, search.source_pods()))
 
@@ -180,8 +181,9 @@ def test_a_cluster_is_taken_over_although_the_operator_is_killed_after_each_writ
         assert search.get("Secret", "search-es-default-es-config") is None
         assert all(
             search.get("Secret", f"search-es-{name}")
-            for name in ("elastic-user", "http-certs-public", "http-certs-internal")
+            for name in ("elastic-user", "http-certs-public", "http-certs-internal", "http-ca-internal")
         )
+        assert status(search, "elastic", PASSWORD, "GET /_internal/desired_nodes/_latest") == 404
         assert status(search, "shop", "for-the-shop", f"GET /{INDEX}/_count") == 200
 
 
@@ -200,7 +202,7 @@ def test_the_source_is_untouched_until_it_lets_go_and_can_take_its_pods_back(
     assert not search.pods()
 
     with search.watched(INDEX):
-        release(search, kubectl, commands)
+        release(kubectl, commands)
         await_condition(search, "TakenOver", "AwaitingCommit")
         search.settle()
 

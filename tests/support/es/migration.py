@@ -7,7 +7,7 @@ import yaml
 
 from es_operator.cli.migrate import find
 from es_operator.observation.settings import flatten_settings
-from tests.support.es.sources import HOME, SOURCES
+from tests.support.es.sources import SOURCES
 
 
 class Reads:
@@ -52,11 +52,6 @@ def add_settings(source, settings):
 def add_eck_init_container(source, name, script):
     """ECK gives it the image, variables and mounts of the node, and a read-only root."""
     node = node_container(source)
-    plugins = "elastic-internal-elasticsearch-plugins-local"
-    if all(volume["name"] != plugins for volume in pod(source)["volumes"]):
-        pod(source)["volumes"].append({"name": plugins, "emptyDir": {}})
-        node["volumeMounts"].append({"name": plugins, "mountPath": f"{HOME}/plugins"})
-    inherited = copy.deepcopy({field: node[field] for field in ("image", "env", "volumeMounts")})
-    security = {**node["securityContext"], "readOnlyRootFilesystem": True}
-    container = {"name": name, "command": ["sh", "-c", script], "securityContext": security, **inherited}
+    inherited = copy.deepcopy({field: node[field] for field in ("image", "env", "volumeMounts", "securityContext")})
+    container = {"name": name, "command": ["sh", "-c", script], **inherited}
     pod(source)["initContainers"].append(container)

@@ -39,7 +39,9 @@ def test_the_names_that_nodes_and_clients_depend_on_are_kept(kind, claim, passwo
     assert [f"{s.stateful_set.name}-{i}" for s in hub.node_sets for i in range(s.count)] == source.pods
     assert (hub.node_sets[0].stateful_set.claim_name, hub.auth.elastic_password_secret.name) == (claim, password)
     assert (hub.tls.http_secret, len(hub.extra_services)) == (certificate, services)
-    assert any(f"Secret {certificate}, which expires at 20" in line for line in migration.not_carried_over)
+    renewed = kind == "eck"
+    assert bool(hub.tls.issuer_secret) == renewed
+    assert (f"Secret {certificate}, which expires at 20" in str(migration.not_carried_over)) != renewed
     assert PASSWORD not in str(migration) and "PRIVATE KEY" not in str(migration)
 
 
@@ -58,7 +60,7 @@ def test_eck_keeps_its_awareness_users_and_plugins_and_is_released():
     spec = migration.manifest["spec"]
     (nodes,) = spec["nodeSets"]
     assert nodes["config"]["node.attr.k8s_node_name"] == "${NODE_NAME}"
-    assert [v["name"] for v in nodes["podTemplate"]["spec"]["containers"][0]["env"]] == ["NODE_NAME"]
+    assert [v["name"] for v in nodes["podTemplate"]["spec"]["containers"][0]["env"]] == ["NAMESPACE", "NODE_NAME"]
     assert "elastic-internal" not in json.dumps(spec) and "initContainers" not in nodes["podTemplate"]["spec"]
     assert (spec["plugins"], spec["tls"]) == (["analysis-icu"], {"mode": "Own", "plainHTTP": True})
     assert spec["auth"]["users"] == [

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 
 from common.sdk import JsonMapping, format_names
 from common.workload.common_metadata import with_pod_metadata
-from common.workload.pod_template import as_mappings
+from common.workload.pod_template import as_mapping, as_mappings
 from es_operator.api.v1 import DefaultRoles
 from es_operator.objects.names import CONTAINER
 from es_operator.objects.settings import node_settings
@@ -107,7 +107,7 @@ def _desired_settings(observed: Observation, group: NodeGroup) -> dict[str, str]
 
 
 def _variables(group: NodeGroup) -> dict[object, JsonMapping]:
-    containers = as_mappings((group.node_set.pod_template.get("spec") or {}).get("containers"))
+    containers = as_mappings(as_mapping(group.node_set.pod_template.get("spec")).get("containers"))
     return {v.get("name"): v for c in containers if c.get("name") == CONTAINER for v in as_mappings(c.get("env"))}
 
 
@@ -121,10 +121,10 @@ def _literal(group: NodeGroup, setting: str) -> str | None:
 def _unwritten_annotation(observed: Observation, group: NodeGroup, setting: str) -> str:
     """Return an annotation that the setting reads, but that the pod template lacks. ECK writes node labels to such."""
     template = with_pod_metadata(group.node_set.pod_template, observed.hub)
-    written = (template.get("metadata") or {}).get("annotations") or {}
+    written = as_mapping(as_mapping(template.get("metadata")).get("annotations"))
     for name in _PLACEHOLDER.findall(setting):
-        reference = (_variables(group).get(name, {}).get("valueFrom") or {}).get("fieldRef") or {}
-        path = _ANNOTATION_PATH.fullmatch(reference.get("fieldPath", ""))
+        reference = as_mapping(as_mapping(_variables(group).get(name, {}).get("valueFrom")).get("fieldRef"))
+        path = _ANNOTATION_PATH.fullmatch(str(reference.get("fieldPath")))
         if path and path[1] not in written:
             return path[1]
     return ""

@@ -233,4 +233,5 @@ def _way_back(observed: Observation) -> str:
         rest = "Then delete the pods one at a time, a broken one first"
     else:
         rest = "Then delete any broken pod, run helm rollback to the release's current revision"
-    return f'{scaling_warning(observed)}To go back, run `{" && ".join(commands)}`. {rest}, and see "Go back" in the manual.'
+    script = " && ".join(commands)
+    return f'{scaling_warning(observed)}To go back, run `{script}`. {rest}, and see "Go back" in the manual.'

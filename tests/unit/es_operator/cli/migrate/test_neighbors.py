@@ -30,6 +30,6 @@ def test_the_objects_of_a_parent_chart_are_not_those_of_the_source():
         ]
 
     _, migration = migrate("bitnami", edit)
-    policies = "NetworkPolicy search-elasticsearch-master, NetworkPolicy search-elasticsearch-coordinating"
-    assert f"are deleted with it: {policies}, Ingress public." in str(migration.not_carried_over)
+    policies = "NetworkPolicy search-elasticsearch-coordinating, NetworkPolicy search-elasticsearch-master"
+    assert f"are deleted with it: Ingress public, {policies}." in str(migration.not_carried_over)
     assert "storefront" not in str(migration)

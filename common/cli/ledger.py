@@ -70,7 +70,7 @@ def discard(fields: JsonDict, known: JsonMapping) -> None:
 
 
 def matches(value: object, known: object) -> bool:
-    """Whether all that `value` has is in `known`. The order of list items does not matter."""
+    """Whether all that `value` has is in `known`. Empty fields and the order of list items do not matter."""
     if isinstance(known, re.Pattern):
         return isinstance(value, str) and known.fullmatch(value) is not None
     if isinstance(value, dict) and isinstance(known, dict):

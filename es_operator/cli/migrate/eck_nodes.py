@@ -12,7 +12,7 @@ from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, Sourc
 _INTERNAL = "/mnt/elastic-internal"
 _SCRIPT = {"command": ["bash", "-c", re.compile(rf"{_INTERNAL}/scripts/[\w-]+\.sh")]}
 _KEYSTORE_SCRIPT = {"command": ["/usr/bin/env", "bash", "-c", re.compile(r".*init-keystore\.ok.*", re.DOTALL)]}
-_CLAIM_PLACEHOLDER = {"name": ANY, "persistentVolumeClaim": {"claimName": "claim-name-placeholder"}}
+_CLAIM_PLACEHOLDER = {"claimName": "claim-name-placeholder"}
 _PROBE_USERS = {"secret": {"items": [{"key": re.compile("elastic-internal-(probe|pre-stop)"), "path": ANY}]}}
 _READINESS = {"exec": _SCRIPT, "initialDelaySeconds": 10, "periodSeconds": 5, "timeoutSeconds": 5}
 _SETTINGS = {

@@ -48,8 +48,11 @@ def test_the_placeholder_for_the_data_volume_of_eck_is_dropped():
         add_eck_init_container(source, "own", "true")
         claim = {"claimName": "claim-name-placeholder"}
         pod(source)["volumes"].append({"name": "elasticsearch-data", "persistentVolumeClaim": claim})
+        pod(source)["volumes"].append({"name": "scratch", "emptyDir": {}})
 
-    assert "persistentVolumeClaim" not in str(migrate("eck", edit)[1])
+    _, migration = migrate("eck", edit)
+    assert "persistentVolumeClaim" not in str(migration)
+    assert "scratch" in str(migration.manifest)
 
 
 def test_an_init_container_of_eck_gets_the_operators_directories():

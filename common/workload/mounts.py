@@ -64,6 +64,11 @@ def walk(root: object, path: FieldPath = ()) -> Iterator[tuple[FieldPath, Any]]:
             pending += (((*parent, index), item) for index, item in enumerate(value))
 
 
+def field_name(path: FieldPath) -> str:
+    """Return the last step of a path that is no index."""
+    return next((step for step in reversed(path) if isinstance(step, str)), "")
+
+
 def _required(resource: Resource, source: JsonMapping) -> Iterator[Mount]:
     name = source.get("secretName") or source.get("name")
     if isinstance(name, str) and not source.get("optional"):

@@ -5,23 +5,19 @@ from __future__ import annotations
 import json
 import sys
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 import click
 
 from common.cli.applications import applications
-from common.cli.errors import CommandError
+from common.cli.errors import FAILED, CommandError
 from common.cli.session import Session, output_flag, with_session
 from common.cli.terminal import Styled, note, say, show, warn, write_data
 
 if TYPE_CHECKING:
     from common.cli.preview.result import Report
 
-_NOTHING_TO_CHECK = (
-    "--fail-on has nothing to check: the input neither has nor affects a resource of the operators. "
-    "Check the path, or pass --allow-empty."
-)
-GATE_NAMES = ("restart", "data-loss", "volume-deletion", "blocked")
+GATE_NAMES = ("restart", "data-loss", "volume-deletion", "blocked", "unrendered", "unchecked")
 
 
 def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str, ...]) -> list[str]:
@@ -42,6 +38,8 @@ def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str
     help="File or directory with manifests, or - for standard input. Can be repeated.",
 )
 @click.option("-k", "--kustomize", metavar="DIR", help="Directory with a kustomization. Needs kustomize or kubectl.")
+@click.option("--enable-helm", is_flag=True, help="Let -k run helm, which may download charts.")
+@click.option("--enable-remote", is_flag=True, help="Let -k fetch remote bases and files.")
 @click.option("-R", "--recursive", is_flag=True, help="Also read subdirectories.")
 @click.option("--offline", is_flag=True, help="Validate the manifests and show what they create, without a cluster.")
 @click.option(
@@ -50,10 +48,13 @@ def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str
     multiple=True,
     metavar="EFFECTS",
     callback=_gates,
-    help=f"Exit with 3 if one of these effects is predicted or cannot be ruled out: {', '.join(GATE_NAMES)}.",
+    help=f"Exit with 3 if one of these is found or cannot be ruled out: {', '.join(GATE_NAMES)}.",
 )
 @click.option("--allow-empty", is_flag=True, help="Let --fail-on pass input that concerns none of the operators.")
 @click.option("--allow-new", is_flag=True, help="Trust the namespace, although no cluster of the input exists in it.")
+@click.option(
+    "--assume-unchanged", is_flag=True, help="Trust that variables and encrypted fields keep their live values."
+)
 @click.option(
     "-o",
     "--output",
@@ -70,17 +71,17 @@ def plan(session: Session, output: str | None, **flags: Any) -> int:
     triad plan -f cluster.yaml
     triad plan -k overlays/production --fail-on restart,data-loss
     """
-    request = _Request(**flags)
-    if request.offline and request.gates:
-        raise click.UsageError("--fail-on needs the live cluster to tell what an edit does. Remove --offline.")
-    if bool(request.paths) == bool(request.kustomize):
-        raise click.UsageError("Pass the manifests with either -f or -k.")
-    from common.cli.preview import render, result, review
+    from common.cli.preview import result, run
     from common.control.plan import Refused
     from common.manifests.document import InputError
 
+    request = run.Request(**flags)
+    if request.offline and request.gates_effects:
+        raise click.UsageError("--fail-on needs the live cluster to tell what an edit does. Remove --offline.")
+    if bool(request.paths) == bool(request.kustomize):
+        raise click.UsageError("Pass the manifests with either -f or -k.")
     try:
-        report = _report(session, request)
+        report = run.run(session, request)
     except InputError as invalid:
         report = result.Report(findings=[invalid.finding])
     except (CommandError, Refused) as error:
@@ -89,49 +90,25 @@ def plan(session: Session, output: str | None, **flags: Any) -> int:
         note(Styled("error: ", "bold red") if finding.error else Styled("Warning: ", "yellow"), str(finding))
     for warning in dict.fromkeys(session.api.warnings if report.previews and not request.offline else ()):
         warn(warning)
+    _print(report, output)
+    if report.failure:
+        raise CommandError(report.failure, report.exit_code)
+    return report.exit_code
+
+
+def _print(report: Report, output: str | None) -> None:
+    from common.cli.preview import render, result, review
+
     if output == "markdown":
         sys.stdout.write(review.markdown(report))
     elif output == "github":
         show([line] for line in review.workflow_commands(report))
     elif output and not report.error:
         write_data(result.as_data(report), output)
-    elif report.previews or not report.exit_code:
-        show(render.plan_lines(report.previews))
-    if report.failure:
-        raise CommandError(report.failure, report.exit_code)
-    return report.exit_code
-
-
-class _Request(NamedTuple):
-    paths: tuple[str, ...]
-    kustomize: str | None
-    recursive: bool
-    offline: bool
-    gates: list[str]
-    allow_empty: bool
-    allow_new: bool
-
-
-def _report(session: Session, request: _Request) -> Report:
-    from common.cli.preview import files, kustomize
-    from common.cli.preview.result import Report
-    from common.manifests.read import read_manifests
-
-    kustomize.refuse_unrendered(request.paths, request.recursive, gated=bool(request.gates))
-    documents = (
-        kustomize.build(request.kustomize) if request.kustomize else read_manifests(request.paths, request.recursive)
-    )
-    if not documents:  # such as the output of a failed `helm template`, which must not pass a gate
-        raise CommandError("The input has no objects.")
-    namespace = session.flags.get("namespace")
-    findings = files.check_files(documents, namespace)
-    if any(finding.error for finding in findings):
-        return Report(findings=findings)
-    if request.offline:
-        return Report(files.preview_offline(documents, namespace or "default"), findings)
-    previews = files.preview_live(session, documents, allow_new=request.allow_new)
-    unchecked = bool(request.gates) and not request.allow_empty and not files.has_resources(previews)
-    return Report(previews, findings, request.gates, _NOTHING_TO_CHECK if unchecked else "")
+    elif report.previews or report.exit_code != FAILED:
+        show(render.plan_lines(report))
+    elif not output:
+        show(render.unchecked_lines(report))
 
 
 @click.command()

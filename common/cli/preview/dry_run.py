@@ -69,13 +69,19 @@ def dry_run(api: Api, resource: Resource, namespace: str, document: Document, ki
             cause = f"You may not {verb} {resource.plural}"
         else:  # a quota or an admission policy
             return replace(outcome, rejection=error.message)
-    stored = live or {"metadata": {"uid": str(uuid.uuid4()), "creationTimestamp": timestamp(api.now())}}
-    after = merge_locally(stored, manifest if update is None else update.patch, object_schema(kind) if kind else {})
+    outcome = replace(outcome, messages=(f"{cause}, so the API server has not validated the manifest.",))
+    return merged_locally(api, outcome, manifest if update is None else update.patch, kind)
+
+
+def merged_locally(api: Api, outcome: Outcome, patch: Object, kind: Kind | None) -> Outcome:
+    """Return the outcome of a merge patch without asking the API server."""
+    stored = outcome.before or {"metadata": {"uid": str(uuid.uuid4()), "creationTimestamp": timestamp(api.now())}}
+    after = merge_locally(stored, patch, object_schema(kind) if kind else {})
     try:
         msgspec.convert(after["metadata"], ObjectMeta)
     except msgspec.ValidationError as invalid:
         return replace(outcome, rejection=format_validation_error(str(invalid), "metadata"))
-    return replace(outcome, after=after, messages=(f"{cause}, so the API server has not validated the manifest.",))
+    return replace(outcome, after=after)
 
 
 def _create(api: Api, outcome: Outcome, manifest: Object) -> Outcome:

@@ -35,6 +35,7 @@ from common.operations.table import STATES
 from common.resources.kind import CustomResource
 from common.users.rules import PROVISIONING
 
+REJECTED_RESULT = "The API server rejects the resulting"
 _REPEATED_RESTORE = ("AlreadyRestored", "Imported")
 _VALIDATED_KINDS = frozenset(resource.kind for resource in (SERVICE, DEPLOYMENT, CRON_JOB, STORAGE_CLASS))
 """The other kinds into which the operators copy values that only the API server can judge."""
@@ -149,7 +150,7 @@ async def _validate_objects(client: Client, plan: Plan, edit: Edit, resource: Cu
                 raise Refused(rejection.code, rejection.message) from None
             # The operator checks the StatefulSets of an edit first. Anything else is a failed write.
             reason = "InvalidSpec" if kind == STATEFUL_SET.kind and accepted_spec.stored_spec(resource) else INVALID
-            raise Refused(reason, f"The API server rejects the resulting {kind}: {error.message}") from None
+            raise Refused(reason, f"{REJECTED_RESULT} {kind}: {error.message}") from None
         except Forbidden:
             return (f"You may not patch the resulting {kind}, so the API server has not validated it.",)
     return ()

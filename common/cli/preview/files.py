@@ -3,33 +3,40 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 
 from msgspec.structs import replace
 
-from common.cli.api import MAX_CONNECTIONS
+from common.cli.api import MAX_CONNECTIONS, Api
 from common.cli.applications import Application, applications
 from common.cli.preview.annotations import annotation_findings
-from common.cli.preview.dry_run import dry_run
+from common.cli.preview.coverage import Ledger
+from common.cli.preview.dry_run import Outcome, dry_run
 from common.cli.preview.effects import predict, prepared_operator, submitted
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.live import preview_outcomes
 from common.cli.preview.namesakes import with_namesakes
 from common.cli.preview.pod_references import with_pod_references
+from common.cli.preview.references import LiveClusters, mounts, removed_keys
 from common.cli.preview.result import Preview, with_findings
+from common.cli.preview.unknown.assumptions import Assumptions
 from common.cli.session import Session
 from common.control.executor import needed_steps
 from common.control.key import Key
 from common.control.offline import build_world
-from common.control.plan import Refused
+from common.cli.status.values import value
+from common.control.plan import Refused, SpecFinding
 from common.control.planner import compute_plan
 from common.kube.apply import Applier
+from common.kube.errors import Forbidden
 from common.kube.resource import CONFIG_MAP, NAMESPACE, SECRET, STATEFUL_SET, STORAGE_CLASS, Resource
 from common.manifests.check import check_documents
 from common.manifests.document import Document, Finding
 from common.manifests.sizes import check_size
 from common.resources.kind import Kind
+from common.resources.validate import format_path
 
 INPUTS = (SECRET, CONFIG_MAP, NAMESPACE, STORAGE_CLASS)
 """The built-in kinds that users write and operators read."""
@@ -38,7 +45,7 @@ INPUTS = (SECRET, CONFIG_MAP, NAMESPACE, STORAGE_CLASS)
 def check_files(documents: Sequence[Document], namespace: str | None) -> list[Finding]:
     """Return what is wrong with the documents. `namespace` is the value of -n, which kubectl enforces."""
     findings = check_documents(documents, _kinds())
-    for document, resource in _relevant(documents):
+    for document, resource in relevant(documents):
         if namespace and resource.namespaced and document.namespace not in ("", namespace):
             message = f"{document.namespace} differs from --namespace {namespace}. Remove one of them"
             findings.append(document.finding("metadata.namespace", "metadata.namespace", message, error=True))
@@ -52,32 +59,71 @@ def has_resources(previews: Sequence[Preview]) -> bool:
     return any((preview.api_version, preview.kind) in kinds for preview in previews)
 
 
-def preview_live(session: Session, documents: Sequence[Document], *, allow_new: bool = False) -> list[Preview]:
+def preview_live(
+    session: Session, documents: Sequence[Document], assumed: Assumptions, ledger: Ledger, *, allow_new: bool = False
+) -> list[Preview]:
     """Preview applying the documents. As with kubectl, the last of two with one name wins."""
     api = session.api
     targets = {
         (resource, (document.namespace or session.namespace) if resource.namespaced else "", document.name): document
-        for document, resource in _relevant(documents)
+        for document, resource in relevant(documents)
     }
     kinds = {kind.resource: kind for kind in _kinds()}
     with ThreadPoolExecutor(MAX_CONNECTIONS) as pool:
         runs = [
             pool.submit(dry_run, api, resource, namespace, document, kinds.get(resource))
             for (resource, namespace, _), document in targets.items()
+            if document not in assumed.documents
         ]
-    outcomes = [run.result() for run in runs]
+    outcomes = assumed.added_to([run.result() for run in runs])
+    assumed.unknown_keys.update(_written_by_operators(outcomes, api, ledger))
     # A namespace's users cannot read these, and what the operators then assume is reported with each cluster.
-    previews = preview_outcomes(session, [o for o in outcomes if o.resource.namespaced or not o.unknown])
+    previews = preview_outcomes(session, [o for o in outcomes if o.resource.namespaced or not o.unknown], assumed)
     previews = with_pod_references(session, previews, documents)
     clusters = [kind.resource for application in applications() for kind in application.clusters]
-    return _checked(with_namesakes(session, previews, clusters, allow_new=allow_new), session.namespace)
+    previews = with_namesakes(session, previews, clusters, allow_new=allow_new)
+    return _checked(previews, session.namespace, removed_keys(outcomes, LiveClusters(api)))
+
+
+def _written_by_operators(outcomes: Sequence[Outcome], api: Api, ledger: Ledger) -> Iterator[tuple[str, str, str]]:
+    """Yield the missing mounts that an operator may be about to create, such as the CA of a new cluster."""
+    new = [o for o in outcomes if o.before is None and o.document is not None and is_reconciled(o.document)]
+    given = {(outcome.resource.kind, outcome.namespace, outcome.name) for outcome in outcomes}
+    for outcome in outcomes:
+        for mount, path in mounts(outcome.after or {}).items():
+            identity = (mount.resource.kind, outcome.namespace, mount.name)
+            owner = next((o for o in new if o.namespace == outcome.namespace and _may_write(o, mount.name)), None)
+            if owner is None or outcome.document is None or identity in given:
+                continue
+            with suppress(Forbidden):
+                if api.get(mount.resource, outcome.namespace, mount.name) is None:
+                    problem = f"{mount.resource.kind} {mount.name} does not exist yet"
+                    message = f"{problem}. Create it, unless the operator does for {owner.resource.kind} {owner.name}"
+                    ledger.name(outcome.document, "absent", message, format_path(path))
+                    yield identity
+
+
+def _may_write(owner: Outcome, name: str) -> bool:
+    return f"{name}-".startswith(f"{owner.name}-") or name == value(owner.after, str, "spec", "secretName")
+
+
+def errors_alone(document: Document) -> list[Finding]:
+    """Return the errors of a document that need neither a cluster nor other documents."""
+    if errors := [finding for finding in check_files([document], None) if finding.error]:
+        return errors
+    try:
+        previews = preview_offline([document], "default")
+    except Refused as refused:
+        return [document.locate(str(refused))]
+    errors += (preview.rejection.finding for preview in previews if preview.rejection)
+    return [*errors, *(finding for preview in previews for finding in preview.findings if finding.error)]
 
 
 def preview_offline(documents: Sequence[Document], namespace: str) -> list[Preview]:
     """Preview the resources in a cluster that has nothing but the other documents. Raises Refused for a bad file."""
     previews = [p for application in applications() for p in asyncio.run(_offline(application, documents, namespace))]
     selectable = {kind.resource for application in applications() for kind in application.operator().dependents}
-    others = (_new(document, namespace) for document, resource in _relevant(documents) if resource in selectable)
+    others = (_new(document, namespace) for document, resource in relevant(documents) if resource in selectable)
     return _checked([*previews, *{preview.subject: preview for preview in others}.values()], namespace)
 
 
@@ -86,11 +132,11 @@ def _new(document: Document, namespace: str) -> Preview:
     return Preview(document.api_version, document.kind, namespace, document.name, "create", document=document)
 
 
-def _checked(previews: Sequence[Preview], namespace: str) -> list[Preview]:
+def _checked(previews: Sequence[Preview], namespace: str, more: Iterable[SpecFinding] = ()) -> list[Preview]:
     """Add the findings, including those about monitors and rules that none of the previewed servers selects."""
     selected = {subject for preview in previews for subject in preview.forecast.selected}
     unselected = [p.document for p in previews if p.document and not p.failed and p.subject not in selected]
-    found = list(annotation_findings(previews, _kinds()))
+    found = [*more, *annotation_findings(previews, _kinds())]
     for application in applications():
         kinds = {(kind.resource.api_version, kind.resource.kind) for kind in application.operator().dependents}
         if documents := [document for document in unselected if (document.api_version, document.kind) in kinds]:
@@ -138,8 +184,26 @@ def _kinds() -> list[Kind]:
     return [kind for operator in operators for kind in (*operator.kinds, *operator.dependents)]
 
 
-def _relevant(documents: Sequence[Document]) -> Iterator[tuple[Document, Resource]]:
-    resources = {(r.api_version, r.kind): r for r in (*(kind.resource for kind in _kinds()), *INPUTS)}
+def kind_of(document: Document) -> Kind | None:
+    """Return the operators' kind of a document, if it has one."""
+    identity = (document.api_version, document.kind)
+    return next((kind for kind in _kinds() if (kind.resource.api_version, kind.resource.kind) == identity), None)
+
+
+def is_reconciled(document: Document) -> bool:
+    """Whether an operator acts on the document itself, unlike on a monitor or a Secret."""
+    found = kind_of(document)
+    return any(kind is found for application in applications() for kind in application.operator().kinds)
+
+
+def previewed_kinds() -> dict[tuple[str, str], Resource]:
+    """Return the kinds that `plan` previews, by apiVersion and kind."""
+    return {(r.api_version, r.kind): r for r in (*(kind.resource for kind in _kinds()), *INPUTS)}
+
+
+def relevant(documents: Sequence[Document]) -> Iterator[tuple[Document, Resource]]:
+    """Yield the documents of those kinds that have a name."""
+    resources = previewed_kinds()
     for document in documents:
         if document.name and (resource := resources.get((document.api_version, document.kind))):
             yield document, resource

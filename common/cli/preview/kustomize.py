@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -10,19 +11,22 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cache
+from tempfile import TemporaryDirectory
 
 from common.cli.errors import CommandError
+from common.cli.preview.coverage import Ledger, Unchecked
+from common.cli.preview.partial_build import FILE_NAMES, PartialBuild, kustomization_file
 from common.kube.json_types import JsonDict
 from common.manifests.document import Document, Finding, InputError
 from common.manifests.limits import Usage
 from common.manifests.read import expand_paths, manifest_files, read_content, read_manifests
 from common.resources.validate import FieldPath
 
-FILE_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 CHART_FILE = "Chart.yaml"
 _SOURCE_FIELDS = ("patches", "patchesStrategicMerge", "components", "resources", "bases")
 """In order of precedence."""
 _MAX_ERROR_LENGTH = 2000
+_NO_TARGET = re.compile(r"no matches for|no resource matches|nothing selected by|cannot merge or replace")
 
 
 def refuse_unrendered(paths: Sequence[str], recursive: bool, *, gated: bool) -> None:
@@ -34,24 +38,37 @@ def refuse_unrendered(paths: Sequence[str], recursive: bool, *, gated: bool) -> 
         directories += (os.path.dirname(file) for file in manifest_files(list(filter(os.path.isdir, paths)), True))
     for directory in dict.fromkeys(directories):
         quoted = shlex.quote(directory)
-        if _kustomization(directory) is not None:
+        if kustomization_file(directory) is not None:
             raise CommandError(f"{directory} is a kustomization, and must be built first. Run: triad plan -k {quoted}")
         if os.path.isfile(os.path.join(directory, CHART_FILE)):
             command = f"helm template RELEASE {quoted} -n NAMESPACE | triad plan -n NAMESPACE -f -"
             raise CommandError(f"{directory} is a Helm chart, and must be rendered first. Run: {command}")
 
 
-def build(directory: str) -> list[Document]:
-    """Return the output of kustomize. Raises CommandError or InputError."""
-    if (file := _kustomization(directory)) is None:
+def build(directory: str, ledger: Ledger, *, helm: bool, remote: bool) -> list[Document]:
+    """Return the output of kustomize, and record the parts that were omitted. Raises CommandError or InputError."""
+    if (file := kustomization_file(directory)) is None:
         raise CommandError(f"{directory} has no {FILE_NAMES[0]}. Use -f for plain manifests.")
     command = ["kustomize", "build"] if shutil.which("kustomize") else ["kubectl", "kustomize"]
     if shutil.which(command[0]) is None:
         raise CommandError("-k needs kustomize or kubectl in PATH. Install one of them.")
-    done = subprocess.run([*command, os.path.abspath(directory)], capture_output=True, check=False)  # noqa: S603
+    partial = PartialBuild(helm, remote)
+    partial.add(file)
+    for omitted in partial.omitted:
+        ledger.add(omitted)
+    with TemporaryDirectory() as scratch:
+        root = partial.copy(directory, scratch) if partial.is_edited else os.path.abspath(directory)
+        flags = ["--enable-helm"] if helm else []
+        done = subprocess.run([*command, *flags, root], capture_output=True, check=False)  # noqa: S603
     if done.returncode:
-        error = done.stderr.decode(errors="replace").strip()[-_MAX_ERROR_LENGTH:]
-        raise CommandError(f"{' '.join(command)} {directory} failed: {error}")
+        error = done.stderr.decode(errors="replace").replace(scratch, "").strip()[-_MAX_ERROR_LENGTH:]
+        if not partial.omitted or not _NO_TARGET.search(error):
+            raise CommandError(f"{' '.join(command)} {directory} failed: {error}")
+        message = (
+            f"None of it is checked, because it cannot be built without the omitted parts: {error.splitlines()[-1]}"
+        )
+        ledger.add(Unchecked("unrendered", message, file, any_effect=True))
+        return []
     return [_Built(d.object, file, d.position) for d in read_content(done.stdout, f"the output of {file}", Usage())]
 
 
@@ -71,17 +88,13 @@ class _Built(Document):
         return replace(found, line=0, message=f"{self.kind} {self.name}: {message}")
 
 
-def _kustomization(directory: str) -> str | None:
-    return next(filter(os.path.isfile, (os.path.normpath(os.path.join(directory, name)) for name in FILE_NAMES)), None)
-
-
 @cache
 def _sources(file: str) -> list[Document]:
     """Return the local documents that a kustomization is built from. kustomize has already ruled out cycles."""
     found = []
     for entry in (entry for document in _read(file)[:1] for entry in _entries(document.object)):
         path = os.path.normpath(os.path.join(os.path.dirname(file), entry))
-        if (base := _kustomization(path)) is not None:
+        if (base := kustomization_file(path)) is not None:
             found += _sources(base)
         elif os.path.isfile(path):
             found += _read(path)

@@ -13,10 +13,11 @@ from common.cli.api import Object
 from common.cli.applications import Application, applications
 from common.cli.preview.diff import changes
 from common.cli.preview.dry_run import Outcome
-from common.cli.preview.effects import all_findings, predict, prepared_operator, submitted
+from common.cli.preview.effects import all_findings, prepared_operator, submitted
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.merge import visible
 from common.cli.preview.result import Action, Preview, Rejection
+from common.cli.preview.unknown.assumptions import Assumptions
 from common.cli.preview.users import load_related
 from common.cli.preview.worlds import Overlay, Worlds, is_watched, load_worlds
 from common.cli.session import Session
@@ -37,17 +38,18 @@ from common.limits.errors import ResponseTooLarge
 def preview_edit(session: Session, resource: Resource, live: Object, edited: Object) -> Preview:
     """Preview replacing a live resource with `edited`, such as the response to a dry run of a patch."""
     outcome = Outcome(resource, live["metadata"]["namespace"], live["metadata"]["name"], live, edited)
-    return preview_outcomes(session, [outcome])[0]
+    return preview_outcomes(session, [outcome], Assumptions())[0]
 
 
-def preview_outcomes(session: Session, outcomes: Sequence[Outcome]) -> list[Preview]:
+def preview_outcomes(session: Session, outcomes: Sequence[Outcome], assumed: Assumptions) -> list[Preview]:
     """Return a preview for each outcome, followed by those of the other clusters that they affect."""
     with closing(Tunnels(session.api)) as tunnels:
-        return asyncio.run(_Planner(outcomes, tunnels).run(session))
+        return asyncio.run(_Planner(outcomes, assumed, tunnels).run(session))
 
 
 class _Planner:
-    def __init__(self, outcomes: Sequence[Outcome], tunnels: Tunnels) -> None:
+    def __init__(self, outcomes: Sequence[Outcome], assumed: Assumptions, tunnels: Tunnels) -> None:
+        self._assumed = assumed
         self._outcomes = {_key(outcome): outcome for outcome in outcomes}
         self._previews = {key: _describe(outcome) for key, outcome in self._outcomes.items()}
         self._tunnels = tunnels
@@ -66,6 +68,7 @@ class _Planner:
     ) -> None:
         worlds = await load_worlds(application.operator(), client, overlay, sorted(namespaces))
         worlds.before.route = worlds.after.route = self._tunnels.route
+        worlds.after.unknown_keys = frozenset(self._assumed.unknown_keys)
         edited = [key for key in changed if key.kind in worlds.after.custom]
         inputs = [key for key in changed if key not in edited]
         kinds = [kind for kind in application.operator().kinds if kind.is_cluster]
@@ -103,7 +106,7 @@ class _Planner:
             return
         self._tunnels.errors.clear()
         try:
-            forecast = await predict(application, edit, client)
+            forecast = await self._assumed.predict(application, edit, client)
         except Refused as refused:
             self._previews[key] = self._previews[key].rejected(refused)
             return

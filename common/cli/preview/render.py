@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from itertools import groupby
 
 from common.cli.preview.diff import Change
 from common.cli.preview.forecast import Forecast
-from common.cli.preview.result import Preview, summary
+from common.cli.preview.result import Preview, Report, gates_of, summary
 from common.cli.terminal import Line, Styled
 
 MAX_CHANGES = 20
 MAX_VALUE_LENGTH = 100
+MAX_UNRELATED_KINDS = 8
 LABEL_WIDTH = 10
 
 _ACTIONS = {
@@ -41,12 +43,36 @@ _EFFECTS = {
 }
 
 
-def plan_lines(previews: Sequence[Preview]) -> Iterator[Line]:
+def plan_lines(report: Report) -> Iterator[Line]:
     """Yield a paragraph for each object that there is something to say about, and a summary."""
-    for preview in filter(is_notable, previews):
+    for preview in filter(is_notable, report.previews):
         yield from preview_lines(preview)
         yield []
-    yield [Styled("Plan: ", "bold"), summary_text(previews)]
+    if report.coverage.unchecked:
+        yield from unchecked_lines(report)
+        yield []
+    if report.coverage.unrelated:
+        yield [unrelated_text(report)]
+    yield [Styled("Plan: ", "bold"), summary_text(report)]
+
+
+def unchecked_lines(report: Report) -> Iterator[Line]:
+    """Yield each reason for not checking something, with its places. Those that fail a gate come first."""
+    places = defaultdict(list)
+    for unchecked in sorted(report.coverage.unchecked, key=lambda found: not gates_of(found, report.gates)):
+        places[unchecked.message].append(unchecked.place)
+    for message, found in places.items():
+        yield [Styled("Not checked: ", "bold yellow"), f"{message}."]
+        yield from ([f"  {place}"] for place in found)
+
+
+def unrelated_text(report: Report) -> str:
+    """Return the count of what does not concern the operators, or "" if there is nothing."""
+    counts = list(report.coverage.unrelated.items())
+    texts = [f"{kind} ({count})" for kind, count in counts[:MAX_UNRELATED_KINDS]]
+    if others := sum(count for _, count in counts[MAX_UNRELATED_KINDS:]):
+        texts.append(f"other kinds ({others})")
+    return f"Unrelated: {', '.join(texts)}." if texts else ""
 
 
 def is_notable(preview: Preview) -> bool:
@@ -115,13 +141,14 @@ def _value(value: object) -> str:
     return text if len(text) <= MAX_VALUE_LENGTH else f"{text[: MAX_VALUE_LENGTH - 3]}..."
 
 
-def summary_text(previews: Sequence[Preview]) -> str:
+def summary_text(report: Report) -> str:
     """Return the counts as a sentence."""
-    counts = summary(previews)
+    counts = summary(report.previews)
     objects = ", ".join(text.format(counts[name]) for name, text in _COUNTS.items() if counts[name])
     effects = [text.format(counts[name], "s" * (counts[name] > 1)) for name, text in _EFFECTS.items() if counts[name]]
     if counts["dataLoss"]:
         effects.append("data is lost")
     if counts["unknown"]:
         effects.append("some effects are not known")
-    return ("; ".join(filter(None, (objects, ", ".join(effects)))) or "nothing to preview") + "."
+    text = "; ".join(filter(None, (objects, ", ".join(effects)))) or "nothing to preview"
+    return f"{text}; {len(report.coverage.unchecked)} not checked." if report.coverage.unchecked else f"{text}."

@@ -10,6 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from common.cli import errors
+from common.cli.preview.coverage import Coverage, Unchecked
 from common.cli.preview.diff import Change
 from common.cli.preview.forecast import Forecast
 from common.control.plan import Refused, SpecFinding
@@ -23,6 +24,10 @@ GATES: dict[str, Callable[[Forecast], bool]] = {
     "data-loss": lambda forecast: any(not loss.replicated for loss in forecast.data_loss),
     "volume-deletion": lambda forecast: any(loss.kind == PVC.kind for loss in forecast.data_loss),
     "blocked": lambda forecast: forecast.blocked is not None,
+}
+INPUT_GATES: dict[str, Callable[[Unchecked], bool]] = {
+    "unrendered": lambda unchecked: unchecked.cause in ("unrendered", "variable"),
+    "unchecked": lambda unchecked: True,
 }
 
 
@@ -78,28 +83,55 @@ class Report(msgspec.Struct, frozen=True):
     gates: Sequence[str] = ()
     error: str = ""
     """Why the input was not checked."""
+    coverage: Coverage = Coverage()
+
+    @property
+    def matched(self) -> list[str]:
+        """The gates that match an effect, or a part of the input that is not checked."""
+        found = {gate for unchecked in self.coverage.unchecked for gate in gates_of(unchecked, self.gates)}
+        found.update(matched_gates(self.previews, self.gates))
+        return [gate for gate in self.gates if gate in found]
+
+    @property
+    def verdict(self) -> Literal["passed", "incomplete", "failed"]:
+        """`incomplete` has the exit code 0, but something that was not checked could hold a change."""
+        if self.exit_code:
+            return "failed"
+        return "incomplete" if self.coverage.unchecked or any(p.forecast.unknown for p in self.previews) else "passed"
 
     @property
     def exit_code(self) -> int:
         """1 for an error, or else 3 if a gate matches."""
         if self.error or any(f.error for f in self.findings) or any(p.failed for p in self.previews):
             return errors.FAILED
-        return errors.GATE_MATCHED if matched_gates(self.previews, self.gates) else 0
+        return errors.GATE_MATCHED if self.matched else 0
 
     @property
     def failure(self) -> str:
         """What failed the command, unless that is a finding."""
         if self.exit_code != errors.GATE_MATCHED:
             return self.error
-        matched = matched_gates(self.previews, self.gates)
-        known = [gate for gate in matched if any(GATES[gate](preview.forecast) for preview in self.previews)]
+        matched = self.matched
+        known = [
+            gate
+            for gate in matched
+            if gate in INPUT_GATES or any(GATES[gate](preview.forecast) for preview in self.previews)
+        ]
         why = f"matches {', '.join(known)}" if known else f"cannot rule out {', '.join(matched)}"
         return f"--fail-on: the plan {why}."
 
 
 def matched_gates(previews: Sequence[Preview], gates: Iterable[str]) -> list[str]:
     """Return the gates that match. An effect that is not known may match any of them."""
-    return [gate for gate in gates if any(p.forecast.unknown or GATES[gate](p.forecast) for p in previews)]
+    forecasts = [preview.forecast for preview in previews]
+    if any(forecast.unknown for forecast in forecasts):
+        return [gate for gate in gates if gate != "unrendered"]
+    return [gate for gate in gates if gate in GATES and any(map(GATES[gate], forecasts))]
+
+
+def gates_of(unchecked: Unchecked, gates: Iterable[str]) -> list[str]:
+    """Return the gates that a part of the input matches because it is not checked."""
+    return [gate for gate in gates if (unchecked.any_effect if gate in GATES else INPUT_GATES[gate](unchecked))]
 
 
 def summary(previews: Sequence[Preview]) -> dict[str, int]:
@@ -125,7 +157,10 @@ def as_data(report: Report) -> dict[str, object]:
         "resources": [_resource(preview) for preview in report.previews],
         "findings": msgspec.to_builtins(report.findings),
         "summary": summary(report.previews),
-        "matchedGates": matched_gates(report.previews, report.gates),
+        "matchedGates": report.matched,
+        "notChecked": msgspec.to_builtins(report.coverage.unchecked),
+        "unrelated": report.coverage.unrelated,
+        "verdict": report.verdict,
     }
 
 

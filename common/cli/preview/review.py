@@ -13,7 +13,7 @@ from urllib.parse import quote
 from msgspec.structs import replace
 
 from common.cli.preview import render
-from common.cli.preview.result import Preview, Report, matched_gates
+from common.cli.preview.result import Preview, Report, gates_of, matched_gates
 from common.cli.terminal import plain, printable
 from common.manifests.document import Finding
 from common.manifests.read import STDIN
@@ -21,6 +21,7 @@ from common.manifests.read import STDIN
 MARKER = "<!-- triad plan -->"
 """Lets a job find the comment that it posted earlier."""
 MAX_COMMENT_LENGTH = 60_000  # GitHub refuses a comment of more than 65,536 characters
+_HEADINGS = {"passed": "passed", "failed": "failed", "incomplete": "is incomplete: not everything was checked"}
 _MAX_LINE_LENGTH = 2000
 _MAX_SECTION_LENGTH = 15_000  # in a shortened comment, so that one section cannot displace the others
 _COUNTS_LENGTH = 500  # reserved for the sentences that count what is omitted
@@ -28,17 +29,19 @@ _COUNTS_LENGTH = 500  # reserved for the sentences that count what is omitted
 
 def markdown(report: Report) -> str:
     """Return a comment. Text from the files and the cluster is in code blocks, where it cannot act as markup."""
-    parts = [MARKER, f"### triad plan {'failed' if report.exit_code else 'passed'}"]
-    summary = [render.summary_text(report.previews)] if report.previews else []
-    parts.append(_code([*filter(None, [report.failure]), *summary] or ["The input is not valid."], "text"))
+    parts = [MARKER, f"### triad plan {_HEADINGS[report.verdict]}"]
+    summary = [render.summary_text(report)] if report.previews or not report.exit_code else []
+    summary = [*filter(None, [report.failure]), *summary] or ["The input is not valid."]
+    parts.append(_code([*summary, *filter(None, [render.unrelated_text(report)])], "text"))
+    unchecked = _first(list(map(plain, render.unchecked_lines(report))), _MAX_SECTION_LENGTH, "lines")
     previews = sorted(filter(render.is_notable, report.previews), key=lambda preview: _priority(preview, report))
     findings = sorted(report.findings, key=lambda finding: not finding.error)
     sections = [_loss_lines(previews), list(map(_finding_line, findings)), *map(_paragraph, previews)]
     blocks = [_code(lines, "diff") for lines in sections if lines]
-    room = MAX_COMMENT_LENGTH - _length(parts)
+    room = MAX_COMMENT_LENGTH - _length(parts) - _length(unchecked)
     if _length(blocks) > room:
         blocks = _shortened(previews, findings, room - _COUNTS_LENGTH)
-    return "\n\n".join([*parts, *blocks]) + "\n"
+    return "\n\n".join([*parts, *blocks, *unchecked]) + "\n"
 
 
 def _shortened(previews: Sequence[Preview], findings: Sequence[Finding], room: int) -> list[str]:
@@ -123,6 +126,10 @@ def workflow_commands(report: Report) -> Iterator[str]:
             text, field = "\n".join(effects), preview.changes[0].field if preview.changes else ""
             place = preview.document.finding(field, "", "", error=False) if preview.document else Finding("", 0, "", "")
             found.append(("error" if gated else "notice", str(preview), Finding(place.file, place.line, "", text)))
+    for unchecked in report.coverage.unchecked:
+        title = f"Not checked: {unchecked.kind} {unchecked.name}".rstrip(": ")
+        finding = Finding(unchecked.file, unchecked.line, unchecked.field, unchecked.message)
+        found.append(("error" if gates_of(unchecked, report.gates) else "warning", title, finding))
     if report.failure:
         found.insert(0, ("error", "triad plan", Finding("", 0, "", report.failure)))
     for level in ("error", "warning", "notice"):

@@ -24,6 +24,7 @@ def test_new_cluster_among_foreign_documents(plan):
         "EtcdCluster team/db will be created",
         "  Add        db-0, db-1, db-2",
         "",
+        "Unrelated: Service (1).",
         "Plan: 1 to create; 3 pods added.",
     ]
 

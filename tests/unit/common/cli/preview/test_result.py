@@ -2,7 +2,7 @@ import pytest
 
 from common.cli.commands.plan import GATE_NAMES
 from common.cli.preview.forecast import DataLoss, Forecast, Restart
-from common.cli.preview.result import GATES, Preview, matched_gates
+from common.cli.preview.result import GATES, INPUT_GATES, Preview, matched_gates
 from common.control.plan import Reason
 
 PVC = "PersistentVolumeClaim"
@@ -26,4 +26,4 @@ def test_gates(forecast, matched):
 
 
 def test_command_accepts_every_gate():
-    assert tuple(GATES) == GATE_NAMES
+    assert (*GATES, *INPUT_GATES) == GATE_NAMES

@@ -1,0 +1,86 @@
+"""The stages of `triad plan`: read, resolve, check, preview, and account for the rest of the input."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from common.cli.errors import CommandError
+from common.cli.preview import files, kustomize
+from common.cli.preview.coverage import Ledger
+from common.cli.preview.result import GATES, Report
+from common.cli.preview.unknown.resolve import Resolver
+from common.cli.preview.unknown.secrets import assume_live, assume_offline
+from common.cli.session import Session
+from common.manifests.document import Document
+from common.manifests.read import read_manifests
+
+_NOTHING_TO_CHECK = (
+    "--fail-on has nothing to check: the input neither has nor affects a resource of the operators. "
+    "Check the path, or pass --allow-empty."
+)
+
+
+class Request(NamedTuple):
+    """The flags of the command."""
+
+    paths: tuple[str, ...]
+    kustomize: str | None
+    recursive: bool
+    offline: bool
+    gates: list[str]
+    allow_empty: bool
+    allow_new: bool
+    assume_unchanged: bool
+    enable_helm: bool
+    enable_remote: bool
+
+    @property
+    def gates_effects(self) -> bool:
+        """Whether a gate is about what the edit does to the live clusters."""
+        return any(gate in GATES for gate in self.gates)
+
+
+def run(session: Session, request: Request) -> Report:
+    """Return the result of the command. Raises CommandError, InputError or Refused."""
+    ledger = Ledger()
+    resolver = Resolver(session, ledger, request.offline, request.assume_unchanged)
+    documents = list(resolver.resolve(_read(request, ledger)))
+    report, checked = _check(request, documents, resolver)
+    return replace(report, coverage=ledger.close(documents, checked, files.previewed_kinds()))
+
+
+def _read(request: Request, ledger: Ledger) -> list[Document]:
+    kustomize.refuse_unrendered(request.paths, request.recursive, gated=bool(request.gates))
+    if request.kustomize:
+        documents = kustomize.build(request.kustomize, ledger, helm=request.enable_helm, remote=request.enable_remote)
+    else:
+        documents = read_manifests(request.paths, request.recursive, ledger.skip)
+    # The output of a failed `helm template` must not pass, even if it has an error message.
+    if not documents and not ledger.has("unrendered" if request.kustomize else "encrypted"):
+        raise CommandError("The input has no objects.")
+    return documents
+
+
+def _check(request: Request, documents: Sequence[Document], resolver: Resolver) -> tuple[Report, list[Document]]:
+    """Return the result, and the documents that it covers."""
+    session = resolver.session
+    ledger = resolver.ledger
+    findings = files.check_files(documents, session.flags.get("namespace"))
+    if any(finding.error for finding in findings):
+        kinds = files.previewed_kinds()
+        return Report(findings=findings), [d for d in documents if (d.api_version, d.kind) in kinds]
+    checked = []
+    if request.offline:
+        given = assume_offline(documents, resolver.provided, resolver.namespace, ledger)
+        previews = files.preview_offline(given, resolver.namespace)
+        checked += (document for document, resource in files.relevant(documents) if resource in files.INPUTS)
+    else:
+        assumed = assume_live(session, documents, resolver.provided, ledger)
+        previews = files.preview_live(session, documents, assumed, ledger, allow_new=request.allow_new)
+    previews = list(map(resolver.without_false_findings, previews))
+    checked += (preview.document for preview in previews if preview.document is not None)
+    is_empty = request.gates_effects and not request.allow_empty and not files.has_resources(previews)
+    return Report(previews, findings, request.gates, _NOTHING_TO_CHECK if is_empty else ""), checked

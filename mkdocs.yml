@@ -172,6 +172,8 @@ nav:
       - Preview changes:
           - Preview a change: cli/plan.md
           - Check pull requests: cli/pull-requests.md
+          - Render a GitOps repository: cli/rendering.md
+          - What a plan does not check: cli/not-checked.md
           - Manifest files: cli/input.md
       - Back up and restore: cli/backups.md
       - Verify, copy and download: cli/verify-copy-download.md

@@ -16,6 +16,7 @@ from common.control.operator import Operator, World
 from common.control.plan import Refused
 from common.kube.informer import Watch
 from common.kube.objects import Object
+from common.kube.store import HasMeta, Store
 from common.kube.unstructured import Unstructured, decode_unstructured
 from common.manifests.document import Document, InputError, Unreadable
 from common.manifests.read import read_manifests
@@ -69,15 +70,21 @@ def build_world(
         identity = (document.api_version, document.kind)
         if kind := own.get(identity):
             resource = _decode_own(document, _as_stored(document, owners, namespace), kind)
-            world.custom[kind.key].put(resource)
+            _replace(world.custom[kind.key], resource)
             sources[Key(kind.key, resource.metadata.namespace, resource.metadata.name)] = document
         elif (watch := watched.get(identity)) and document.name:
             stored = _as_stored(document, owners, namespace)
-            world.store(watch.resource).put(_decode_watched(document, stored, watch))
+            _replace(world.store(watch.resource), _decode_watched(document, stored, watch))
             if keys := frozenset({*as_mapping(stored.get("data")), *as_mapping(stored.get("binaryData"))}):
                 known = world.file_secret_keys if document.kind == "Secret" else world.file_config_map_keys
                 known[stored["metadata"].get("namespace", ""), document.name] = keys
     return world, sources
+
+
+def _replace(store: Store[Any], found: HasMeta) -> None:
+    """A store would ignore a second object with the same resourceVersion."""
+    store.discard(found.metadata.namespace, found.metadata.name)
+    store.put(found)
 
 
 def _watched(operator: Operator) -> dict[tuple[str, str], Watch[Any]]:

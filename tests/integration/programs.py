@@ -19,9 +19,11 @@ COMPILED = (
     "alertmanager",
     "config-reloader",
 )
-FROM_CONDA_FORGE = tuple(PACKAGES[name] for name in ("argocd", "helm", "helm3", "kubectl", "minio", "rclone", "weed"))
+FROM_CONDA_FORGE = tuple(
+    PACKAGES[name] for name in ("argocd", "flux", "helm", "helm3", "kubectl", "minio", "rclone", "weed")
+)
 FROM_DEBIAN = (releases.AGE, releases.BUSYBOX, releases.OLD_ETCD)
-INSTALLED = {"curl": "curl", "ip": "iproute2", "keytool": "default-jre-headless", "openssl": "openssl"}
+INSTALLED = {"curl": "curl", "ip": "iproute2", "jq": "jq", "keytool": "default-jre-headless", "openssl": "openssl"}
 
 
 def set_up() -> list[str]:

@@ -151,7 +151,7 @@ RELEASE = (
     _e2e("sdk-example", "examples", "postgres postgres_recovery"),
     _e2e("sdk-installed", "examples", "installed"),
     _e2e("cli-installed", "cli", "installed"),
-    _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus"),
+    _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus plan_secrets"),
     _e2e("cli-commands", "cli", "backups connect doctor ready status"),
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _e2e("lost-namespace", "recreation", "lost_namespace"),

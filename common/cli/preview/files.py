@@ -23,10 +23,10 @@ from common.cli.preview.references import LiveClusters, mounts, removed_keys
 from common.cli.preview.result import Preview, with_findings
 from common.cli.preview.unknown.assumptions import Assumptions
 from common.cli.session import Session
+from common.cli.status.values import value
 from common.control.executor import needed_steps
 from common.control.key import Key
 from common.control.offline import build_world
-from common.cli.status.values import value
 from common.control.plan import Refused, SpecFinding
 from common.control.planner import compute_plan
 from common.kube.apply import Applier

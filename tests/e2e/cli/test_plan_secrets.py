@@ -52,4 +52,7 @@ def test_only_a_new_secure_setting_restarts_elasticsearch(predictions, triad):
     assert "may restart the pods" in triad(*GATE, stdin=text(running, sops_secret("keys", *keys))).stdout
     grown = sops_secret("keys", *keys, "s3.client.other.session_token")
     assert "changed secure settings" in triad(*GATE, stdin=text(running, grown), code=3).stdout
-    triad(*GATE, stdin=text(search(secureSettings=["keys"], tls={"httpSecret": "tls"}), certificate("tls")))
+    triad(
+        *GATE,
+        stdin=text(search(secureSettings=["keys"], tls={"mode": "Secrets", "httpSecret": "tls"}), certificate("tls")),
+    )

@@ -65,7 +65,7 @@ def server(tmp_path):
 
 @pytest.fixture
 def flux_crd(cluster, shell):
-    """`flux build` looks for the live Kustomization first."""
+    """`flux build` needs the Kustomizations to exist."""
     group = "kustomize.toolkit.fluxcd.io"
     version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
     names = {"kind": "Kustomization", "plural": "kustomizations"}
@@ -73,6 +73,9 @@ def flux_crd(cluster, shell):
     spec = {"group": group, "scope": "Namespaced", "names": names, "versions": [version]}
     cluster.apply(document(*identity, f"kustomizations.{group}", spec=spec))
     eventually(lambda: State(group in shell("kubectl api-versions"), ""), 60, "the CRD")
+    cluster.apply(document("v1", "Namespace", "flux-system"))
+    for name in ("apps", "team"):
+        shell(f"kubectl -n flux-system create -f - <<'END'\n{text(document(f'{group}/v1', 'Kustomization', name))}END")
     yield
     cluster.delete(*identity, None, f"kustomizations.{group}")
 

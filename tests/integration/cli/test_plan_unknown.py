@@ -5,6 +5,7 @@ import json
 import pytest
 
 from common.cli.main import main
+from tests.integration.cli.test_crash_loop import postgres as postgres
 from tests.support.cli.gitops import (
     ENCRYPTED,
     MONITORING,
@@ -34,7 +35,7 @@ USERS = (
         auth={"elasticPasswordSecret": PASSWORD},
         secureSettings=["password"],
         snapshots=[SCHEDULE],
-        tls={"httpSecret": "tls"},
+        tls={"mode": "Secrets", "httpSecret": "tls"},
     ),
     prometheus(
         secrets=["s3"],
@@ -164,3 +165,11 @@ def test_secret_of_a_new_cluster_can_be_mounted(plan):
 
 def test_fields_that_become_mounts_are_checked(plan):
     assert "password" in str(errors(plan(prometheus(thanos={"objectStorageConfig": PASSWORD}), code=1)))
+
+
+def test_registered_application_is_treated_alike(plan, postgres):
+    template = {"spec": {"volumes": [{"name": "v", "secret": {"secretName": "extra"}}]}}
+    spec = {"version": "${VERSION}", "size": "${SIZE}", "podTemplate": template}
+    resource = {**postgres, "metadata": {"name": "db"}, "spec": spec}
+    assert "Secret extra does not exist" in str(errors(plan(resource, code=1)))
+    plan(resource, sealed_secret("extra", "k"))

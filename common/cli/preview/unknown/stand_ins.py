@@ -42,7 +42,9 @@ _EXAMPLE = re.compile(r"such as ([^\s,]*[^\s,.])")
 Choices = Mapping[FieldPath, object]
 
 
-def candidates(path: FieldPath, text: str, variables: Variables, schema: JsonDict, names: Sequence[str]) -> list[object]:
+def candidates(
+    path: FieldPath, text: str, variables: Variables, schema: JsonDict, names: Sequence[str]
+) -> list[object]:
     """Return the values to try for a field, the most likely one first."""
     for step in path:
         schema = value(schema, dict, "items") if isinstance(step, int) else value(schema, dict, "properties", step)

@@ -83,3 +83,7 @@ def test_secret_that_the_api_server_cannot_store_is_an_error(plan):
     secret = f"apiVersion: v1\nkind: Secret\nmetadata: {{name: a}}\nstringData: {{a: {'x' * (1 << 20)}"
     assert plan(secret + "}", "--offline")[0] == 0
     assert "1,048,577 bytes, but a Secret holds at most 1,048,576" in plan(secret + "x}", "--offline")[2]
+
+
+def test_last_of_two_with_one_name_is_planned(plan):
+    assert plan(f"{PROMETHEUS.replace('v1.8.0', 'v3.5.0')}---\n{PROMETHEUS}", "--offline")[0] == 1

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from common.control.references import ReferenceIndex
+from common.helm.record import RECORD_PREFIX
 from common.kube.resource import NODE, STORAGE_CLASS
 from common.sdk import JOB, POD, SECRET, CustomResource, Key, Object, Resource, World
 from common.snapshot.observation import ON_DEMAND_LABEL
@@ -17,6 +18,7 @@ from es_operator.objects.restore import RESTORE_LABEL
 from es_operator.observation.environment import CSI_DRIVER
 from es_operator.observation.node_labels import exposed_labels
 from es_operator.observe.cache import CLUSTER_KINDS, cluster_keys
+from es_operator.observe.helm_release import clusters_from_charts
 
 
 def affected_keys(resource: Resource, old: Object | None, new: Object | None, world: World) -> Iterable[Key]:
@@ -24,6 +26,8 @@ def affected_keys(resource: Resource, old: Object | None, new: Object | None, wo
     if (changed := new or old) is None:
         return ()
     meta = changed.metadata
+    if resource == SECRET and meta.name.startswith(RECORD_PREFIX):
+        return clusters_from_charts(world, meta.namespace)
     if resource == SECRET:
         on_demand = pending_resource_keys(world, (v1_snapshot.KIND, v1_restore.KIND), meta.namespace)
         if meta.labels.get(MANAGED_BY) == OPERATOR:  # only its owner uses it, and the owner is queued anyway

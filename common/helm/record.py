@@ -19,6 +19,7 @@ from common.manifests.document import InputError, value_at
 from common.manifests.limits import Usage
 from common.manifests.parse import parse
 
+RECORD_PREFIX = "sh.helm.release.v1."
 RECORD_KEY = "release"
 MAX_RECORD_BYTES = 16 << 20
 _SOURCE = re.compile(r"^---\n# Source: (.*)\n", re.MULTILINE)

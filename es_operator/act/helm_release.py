@@ -33,6 +33,9 @@ async def act_on_release(kubernetes: Kubernetes, key: Key, world: World, call: c
             case calls.KeepReleaseObject():
                 meta = {"uid": call.uid, "labels": dict(call.labels), "annotations": dict(call.annotations)}
                 await kubernetes.merge_patch(RESOURCES[call.kind], key.namespace, call.name, {"metadata": meta})
+            case calls.ResetSelector():
+                patch = {"metadata": {"uid": call.uid}, "spec": {"selector": dict(call.selector)}}
+                await kubernetes.merge_patch(SERVICE, key.namespace, call.service, patch)
             case calls.RecreateReleaseObject():
                 await _recreate(kubernetes, key, call)
             case _:

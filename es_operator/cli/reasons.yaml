@@ -335,6 +335,7 @@
     AdoptNodes: Labels the pods and PVCs of a takeover's source.
     OwnPods: Makes the cluster a second owner of its pods, so that they outlive a StatefulSet that Helm deletes.
     KeepReleaseObject: Annotates an object that the cluster needs, so that Helm, Argo CD and Flux do not prune it.
+    ResetSelector: Removes the labels that a chart has added to the selector of an adopted Service.
     CopyReleaseObjects: Copies the objects of a Helm release that the cluster needs into a Secret.
     RecreateReleaseObject: Recreates a deleted object of a Helm release from its copy.
     DeleteReleaseCopies: Deletes those copies, once the Helm release no longer has the objects.

@@ -17,6 +17,7 @@ class SharedObject(Struct, frozen=True):
     """None if only its copy is left."""
     copied: bool = True
     """Whether its copy is current, or it needs none."""
+    selector_keys: frozenset[str] = frozenset()
 
 
 class HelmObservation(Struct, frozen=True, kw_only=True):
@@ -60,6 +61,14 @@ class KeepReleaseObject(Call, frozen=True):
     annotations: tuple[tuple[str, str], ...]
 
 
+class ResetSelector(Call, frozen=True):
+    """Patch the selector of a Service. None removes a label."""
+
+    service: str
+    uid: str
+    selector: tuple[tuple[str, str | None], ...]
+
+
 class CopyReleaseObjects(Call, frozen=True):
     """Update the copies of these objects, given by kind and name, and note that these releases have a record."""
 
@@ -78,4 +87,6 @@ class DeleteReleaseCopies(Call, frozen=True):
     """Delete all copies."""
 
 
-HelmCall = OwnPods | KeepReleaseObject | CopyReleaseObjects | RecreateReleaseObject | DeleteReleaseCopies
+HelmCall = (
+    OwnPods | KeepReleaseObject | ResetSelector | CopyReleaseObjects | RecreateReleaseObject | DeleteReleaseCopies
+)

@@ -25,6 +25,7 @@ from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.objects.names import OPERATOR
 from es_operator.observation.cluster import Observation
 from es_operator.observation.helm_release import HelmObservation, SharedObject
+from es_operator.observe.cache import cluster_keys
 
 RESOURCES = {resource.kind: resource for resource in (SERVICE, SERVICE_ACCOUNT, CONFIG_MAP, SECRET, STATEFUL_SET)}
 _REFERENCE_FIELDS = {
@@ -37,6 +38,12 @@ _REFERENCE_FIELDS = {
 def copies_secret(key: Key) -> str:
     """Return the name of the Secret with the copies."""
     return f"{key.name}-es-helm-copies"
+
+
+def clusters_from_charts(world: World, namespace: str) -> list[Key]:
+    """Return the clusters that a new revision of a release can affect."""
+    keys = (key for key in cluster_keys(world) if key.namespace == namespace)
+    return [key for key in keys if world.store(SECRET).get(namespace, copies_secret(key)) is not None]
 
 
 async def with_helm_releases(observed: Observation, world: World) -> Observation:
@@ -145,7 +152,8 @@ async def _shared_objects(
             kind == SERVICE.kind and meta.labels.get(INSTANCE) == key.name and meta.labels.get(MANAGED_BY) == OPERATOR
         )
         if adopted or release_of(meta.labels, meta.annotations) in releases:
-            objects.append(SharedObject(kind, name, meta, copied=copy == copy_of(live)))
+            selector_keys = frozenset(live.get("spec", {}).get("selector", ()))
+            objects.append(SharedObject(kind, name, meta, copied=copy == copy_of(live), selector_keys=selector_keys))
     return tuple(objects), tuple(forbidden)
 
 

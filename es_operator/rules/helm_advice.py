@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from common.helm.record import ReleaseRecord
 from common.keys import user_keys
 from common.sdk import STATEFUL_SET, Condition, format_names
+from common.workload.names import KIND
 from es_operator.observation.cluster import Observation
 from es_operator.rules.helm_release import protection_steps
 
@@ -35,6 +36,13 @@ def _unprotected(observed: Observation) -> str:
         return f"access to {format_names(helm.forbidden)} is denied. Apply the RBAC rules of this operator version"
     if helm.owned_claims:
         return f"PVC {format_names(helm.owned_claims)} would be deleted with it. Set storage.whenDeleted to Retain"
+    if removed := [found.name for found in observed.workloads if observed.layout.group(found.name) is None]:
+        return f"StatefulSet {format_names(removed)} is in no node set, so it cannot be recreated. Wait for its drain"
+    if absent := [group.name for group in observed.layout.groups if observed.workload_for(group) is None]:
+        return (
+            f"the operator has no StatefulSet {format_names(absent)}. If the chart has created its own again, delete "
+            f"that with --cascade=orphan, and then each of its pods that lacks the label {KIND}, one at a time"
+        )
     if any(protection_steps(observed)):
         return "the operator is still protecting the objects that the cluster needs"
     return ""
@@ -67,7 +75,10 @@ def _removal(observed: Observation, record: ReleaseRecord) -> Iterator[str]:
     if subcharts and all(subcharts):
         yield f"Disable the subchart {format_names(subcharts)} in release {record.name}; until then, its upgrades fail."
     elif sets and set(workloads) == set(sets):
-        yield f"Run `helm uninstall -n {observed.key.namespace} {record.name}`."
+        yield (
+            f"Run `helm uninstall -n {observed.key.namespace} {record.name}`. New connections then fail until the "
+            "operator has recreated the Services. To avoid that, upgrade the release to an empty chart first."
+        )
     else:
         yield f"Disable Elasticsearch in release {record.name}, or uninstall it if you need nothing else of it."
     kept = {(found.kind, found.name) for found in observed.helm.objects} | {(found.kind, found.name) for found in sets}

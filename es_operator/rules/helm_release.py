@@ -14,11 +14,11 @@ from common.control.plan import merge_plans
 from common.control.retained import WHEN_DELETED, protected
 from common.helm.keep import missing_keep_annotations
 from common.kube.resource import DISRUPTION_BUDGET
-from common.sdk import SERVICE, STATEFUL_SET, Apply, Delete, Plan, Retained, Step
+from common.sdk import SERVICE, STATEFUL_SET, Apply, Delete, Manifest, Plan, Retained, Step
 from es_operator.objects.names import cluster_labels
 from es_operator.observation import helm_release as calls
 from es_operator.observation.cluster import Observation
-from es_operator.observation.helm_release import HelmObservation
+from es_operator.observation.helm_release import HelmObservation, SharedObject
 
 RELEASE_POLL_SECONDS = 10.0
 _ALL_VOLUMES = Retained(volumes=lambda name: (WHEN_DELETED,))
@@ -38,7 +38,7 @@ def with_release_protection(observed: Observation, plan: Plan) -> Plan:
     """Put those steps first, and keep the plan's own from undoing them."""
     if (protection := protect_from_release(observed)) is None:
         return plan
-    steps = tuple(filter(None, (_guarded(observed.helm, step) for step in plan.steps)))
+    steps = tuple(guarded for step in plan.steps for guarded in _guarded(observed.helm, step))
     return merge_plans([protection, replace(plan, steps=steps)])
 
 
@@ -79,17 +79,25 @@ def _repair_steps(observed: Observation) -> Iterator[Step]:
         yield Step(delete, f"Deleting the chart's PodDisruptionBudget {meta.name}: a pod with two cannot be evicted")
 
 
-def _guarded(helm: HelmObservation, step: Step) -> Step | None:
-    """A StatefulSet must not own its PVCs. An apply must not create a Service, which would get another address."""
-    if not isinstance(step.action, Apply):
-        return step
-    manifest = step.action.object
-    metadata = manifest["metadata"]
-    services = {found.name: found.live for found in helm.objects if found.kind == SERVICE.kind}
-    if manifest["kind"] == STATEFUL_SET.kind and helm.may_delete_stateful_sets:
-        manifest = protected(manifest, _ALL_VOLUMES)
-    elif manifest["kind"] == SERVICE.kind and metadata["name"] in services:
-        if (live := services[metadata["name"]]) is None:
-            return None
-        manifest = {**manifest, "metadata": {**metadata, "uid": live.uid}}
-    return replace(step, action=replace(step.action, object=manifest))
+def _guarded(helm: HelmObservation, step: Step) -> Iterator[Step]:
+    """A StatefulSet must not own its PVCs while Helm can delete it."""
+    services = {found.name: found for found in helm.objects if found.kind == SERVICE.kind}
+    match step.action:
+        case Apply(object={"kind": STATEFUL_SET.kind}) as apply if helm.may_delete_stateful_sets:
+            yield replace(step, action=replace(apply, object=protected(apply.object, _ALL_VOLUMES)))
+        case Apply(object={"kind": SERVICE.kind, "metadata": meta}) as apply if meta["name"] in services:
+            yield from _service_steps(services[meta["name"]], apply.object, step)
+        case _:
+            yield step
+
+
+def _service_steps(found: SharedObject, manifest: Manifest, step: Step) -> Iterator[Step]:
+    """With the UID, the apply cannot create the Service, which would get another address."""
+    if found.live is None:
+        return
+    selector = manifest["spec"]["selector"]
+    # Helm 3 merges the chart's selector into the operator's, and an apply overlooks additional labels.
+    if added := sorted(found.selector_keys - selector.keys()):
+        call = calls.ResetSelector(found.name, found.live.uid, tuple((dict.fromkeys(added) | selector).items()))
+        yield Step(call, f"Removing the chart's labels from the selector of Service {found.name}")
+    yield replace(step, action=Apply({**manifest, "metadata": {**manifest["metadata"], "uid": found.live.uid}}))

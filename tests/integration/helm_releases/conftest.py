@@ -33,6 +33,7 @@ class Takeover:
         manifest = yaml.safe_load(self.triad("migrate", "search", "-n", self.namespace).stdout)
         spec = manifest["spec"]
         spec["takeover"]["commit"] = committed
+        spec["secureSettings"] = [spec["auth"]["elasticPasswordSecret"]["name"]]  # its recreation must restart no pod
         spec["nodeSets"][0]["storage"]["whenDeleted"] = when_deleted
         for kind in ("StatefulSet", "PersistentVolumeClaim"):
             for name in self.all(kind):
@@ -81,8 +82,11 @@ class Takeover:
         return {name: (spec["clusterIP"], spec["ports"], spec["selector"]) for name, spec in specs.items()}
 
     def advice(self):
+        return self.condition("TakenOver")
+
+    def condition(self, type_):
         conditions = self.all(KIND)["search"].get("status", {}).get("conditions", ())
-        return next((f"{c['reason']}: {c['message']}" for c in conditions if c["type"] == "TakenOver"), "")
+        return next((f"{c['reason']}: {c['message']}" for c in conditions if c["type"] == type_), "")
 
     def until(self, check):
         eventually(check, lambda: self.operator.log.read_text()[-3000:], TIMEOUT_SECONDS)

@@ -10,6 +10,7 @@ from tests.integration.helm_releases.conftest import KIND
 from tests.support.es.charts import NODES, ROLE, one_node_source, write_chart, write_parent_chart
 from tests.support.es.sources import make
 
+pytestmark = pytest.mark.timeout(600)
 with_both_helms = pytest.mark.parametrize("takeover", ["helm3", "helm"], indirect=True)
 RUNNING = ("Pod", "PersistentVolumeClaim")
 EVERYTHING = (*RUNNING, "StatefulSet", "Service", "ServiceAccount")
@@ -26,7 +27,8 @@ def install(takeover, folder, write=write_chart, service_type="NodePort"):
 
 def state(takeover):
     contents = [takeover.all(kind).get(name, {}).get("data") for kind, name in NEEDED]
-    return takeover.uids(*RUNNING), takeover.pod_owners(), takeover.addresses(), contents
+    templates = [found["spec"]["template"] for found in takeover.all("StatefulSet").values()]
+    return takeover.uids(*RUNNING), takeover.pod_owners(), takeover.addresses(), contents, templates
 
 
 def copies(takeover):
@@ -110,6 +112,26 @@ def test_an_uninstall_before_the_commit_loses_nothing(takeover, tmp_path):
     before = state(takeover)
     takeover.helm("uninstall", "search")
     await_recovery(takeover, before)
+
+
+def test_a_stateful_set_that_the_chart_created_again_is_reported(takeover, tmp_path):
+    chart = install(takeover, tmp_path)
+    takeover.start()
+    volumes = takeover.uids("PersistentVolumeClaim")
+    takeover.operator.stop()
+    takeover.helm("uninstall", "search")
+    takeover.helm("install", "search", chart)
+    takeover.operator.start()
+    takeover.until(lambda: "--cascade=orphan" in takeover.advice())
+    takeover.until(lambda: takeover.condition("Ready").startswith("NameTaken"))
+
+    path = takeover.cluster.path("apps/v1", "StatefulSet", takeover.namespace, NODES)
+    takeover.cluster.request("DELETE", path, {"propagationPolicy": "Orphan"})
+    takeover.until(lambda: "is final" in takeover.advice())
+    for pod in takeover.cluster.pods(takeover.namespace, "!triad.dev/kind"):
+        takeover.cluster.delete("v1", "Pod", takeover.namespace, pod["metadata"]["name"])
+    takeover.until(lambda: takeover.pod_owners() == {(KIND, "StatefulSet")})
+    assert takeover.uids("PersistentVolumeClaim") == volumes
 
 
 def test_a_service_whose_address_was_taken_gets_another(takeover, tmp_path):

@@ -45,6 +45,12 @@ def test_no_uninstall_is_advised_for_what_may_be_an_application(listed):
     assert "helm uninstall" not in advice(committed(listed))
 
 
+def test_removal_waits_for_the_drain_of_a_removed_node_set():
+    observed = committed()
+    workloads = (*observed.workloads, replace(observed.workloads[0], name="old"))
+    assert "StatefulSet old is in no node set" in advice(replaced(observed, workloads=workloads))
+
+
 def test_the_other_objects_of_the_subchart_are_named():
     listed = (replace(NODES, subchart="es"), ReleaseObject("Ingress", "logs", "es"), ReleaseObject("Ingress", "shop"))
     assert advice(committed(listed)).endswith("other objects: Ingress logs.")

@@ -13,8 +13,8 @@ from common.kube.secrets import decode_secret
 from common.sdk import SECRET, Secret, timestamp
 from es_operator.cli.migrate.source import Context, SourceNodes
 from es_operator.objects.tls import certificate_keys
+from es_operator.observation.takeover import ECK_RESOURCE
 from es_operator.observation.tls import HTTP, TRANSPORT
-from es_operator.observe.takeover import ECK_RESOURCE
 from es_operator.observe.tls_renewal import (
     CERT_MANAGER_ANNOTATION,
     ECK_CA_SUFFIX,

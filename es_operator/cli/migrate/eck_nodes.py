@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from common.cli.ledger import ANY, discard, matches
-from es_operator.cli.migrate.generated import drop_container, drop_mounts, drop_probes, drop_volume
+from es_operator.cli.migrate.generated import account, drop_container, drop_mounts, drop_probes, drop_volume
 from es_operator.cli.migrate.settings import discard_settings
 from es_operator.cli.migrate.source import CONFIG, HOME, PLUGINS, Context, SourceNodes
 
@@ -81,9 +81,10 @@ def drop_generated(context: Context, nodes: SourceNodes) -> None:
         container["env"] = [variable for variable in container["env"] if not matches([variable], variables)]
     for mount in (mount for container in nodes.others for mount in container["volumeMounts"]):
         mount["name"] = _SHARED_VOLUMES.get(mount["name"], mount["name"])
-    for volume in [found for found in nodes.pod["volumes"] if "persistentVolumeClaim" in found]:
-        if matches(volume, _CLAIM_PLACEHOLDER):
-            nodes.pod["volumes"].remove(volume)
+    for volume in [found for found in nodes.pod["volumes"] if found.get("persistentVolumeClaim") == _CLAIM_PLACEHOLDER]:
+        nodes.pod["volumes"].remove(volume)
+        known = {"name": ANY, "persistentVolumeClaim": _CLAIM_PLACEHOLDER}
+        account(context, nodes, f"volume {volume['name']}", volume, known)
     for volume in (found for found in nodes.pod["volumes"] if found["name"] == "elastic-internal-probe-user"):
         discard(volume, _PROBE_USERS)
     for name, paths in _VOLUMES.items():

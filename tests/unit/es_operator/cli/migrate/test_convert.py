@@ -164,3 +164,11 @@ def test_a_release_with_two_clusters_needs_the_name_of_a_stateful_set():
     with pytest.raises(CommandError, match="logs-master, audit-master"):
         find(api, "ns", "search")
     assert len(find(api, "ns", "logs-master").manifest["spec"]["nodeSets"]) == 1
+
+
+@pytest.mark.parametrize("kind", SOURCES)
+def test_a_plain_source_keeps_exactly_the_volumes_that_it_mounts(kind):
+    for nodes in migrate(kind)[1].manifest["spec"]["nodeSets"]:
+        spec = nodes["podTemplate"]["spec"]
+        mounted = {mount["name"] for container in spec["containers"] for mount in container.get("volumeMounts", ())}
+        assert mounted == {volume["name"] for volume in spec.get("volumes", ())}

@@ -32,7 +32,7 @@ _UNRENDERED = {
     ("viaduct.ai", "ksops"): _KUSTOMIZATION,
     (FLUX_GROUP, "Kustomization"): (
         "Its path, patches, targetNamespace and variables are not applied. "
-        f"Pass the output of `flux build kustomization --recursive`; see {RENDERING_PAGE}"
+        f"Pass the output of `flux build kustomization --recursive --dry-run`; see {RENDERING_PAGE}"
     ),
 }
 _NO_OBJECT = "This is no Kubernetes object. If it is a template, a patch or part of a chart, pass what it renders"

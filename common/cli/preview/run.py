@@ -72,7 +72,7 @@ def _check(request: Request, documents: Sequence[Document], resolver: Resolver) 
     if any(finding.error for finding in findings):
         kinds = files.previewed_kinds()
         return Report(findings=findings), [d for d in documents if (d.api_version, d.kind) in kinds]
-    checked = []
+    checked: list[Document] = []
     if request.offline:
         given = assume_offline(documents, resolver.provided, resolver.namespace, ledger)
         previews = files.preview_offline(given, resolver.namespace)

@@ -15,7 +15,9 @@ from deploy.local.tools import tool
 from tests.support.cli import ROOT, Triad
 from tests.support.cli.gitops import ENCRYPTED, document, etcd, prometheus, sops_secret, text, write_files
 
-SCRIPT, FLUX, ENVSUBST, ARGO_CD = re.findall(r"(?s)```bash\n(.*?)```", (ROOT / "docs/cli/rendering.md").read_text())
+SCRIPT, FLUX, FLUX_LIVE, ENVSUBST, ARGO_CD = re.findall(
+    r"(?s)```bash\n(.*?)```", (ROOT / "docs/cli/rendering.md").read_text()
+)
 GIT = {"kind": "GitRepository", "name": "flux-system", "namespace": "flux-system"}
 
 
@@ -65,7 +67,7 @@ def server(tmp_path):
 
 @pytest.fixture
 def flux_crd(cluster, shell):
-    """`flux build` needs the Kustomizations to exist."""
+    """`flux build` without --dry-run needs the live Kustomization."""
     group = "kustomize.toolkit.fluxcd.io"
     version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
     names = {"kind": "Kustomization", "plural": "kustomizations"}
@@ -74,8 +76,8 @@ def flux_crd(cluster, shell):
     cluster.apply(document(*identity, f"kustomizations.{group}", spec=spec))
     eventually(lambda: State(group in shell("kubectl api-versions"), ""), 60, "the CRD")
     cluster.apply(document("v1", "Namespace", "flux-system"))
-    for name in ("apps", "team"):
-        shell(f"kubectl -n flux-system create -f - <<'END'\n{text(document(f'{group}/v1', 'Kustomization', name))}END")
+    live = text(document(f"{group}/v1", "Kustomization", "team"))
+    shell(f"kubectl -n flux-system create -f - <<'END'\n{live}END")
     yield
     cluster.delete(*identity, None, f"kustomizations.{group}")
 
@@ -93,11 +95,9 @@ def release(name, chart="./charts/stack", source=GIT, **spec):
 
 @pytest.mark.usefixtures("flux_crd")
 def test_flux_pipeline_finds_the_loss_in_a_patch_of_a_release(shell, server, cluster, namespace, tmp_path):
-    def commit(age):
+    def commit(**variables):
         patch = {"patch": text(release("local", values={"age": "${AGE}"}))}
-        child = kustomization(
-            "team", targetNamespace=namespace, patches=[patch], postBuild={"substitute": {"AGE": age}}
-        )
+        child = kustomization("team", targetNamespace=namespace, patches=[patch], postBuild=variables)
         write_files(tmp_path, {"apps/team.yaml": child})
 
     cluster.apply(backups("local", "30d"), namespace)
@@ -109,15 +109,18 @@ def test_flux_pipeline_finds_the_loss_in_a_patch_of_a_release(shell, server, clu
         sops_secret("keys", "k"),
     )
     write_files(tmp_path, {"clusters/production/apps.yaml": kustomization("apps"), "team/all.yaml": team})
-    commit("30d")
+    commit(substitute={"AGE": "30d"})
     shown = shell(FLUX)
     assert f"PrometheusSnapshot {namespace}/served will be created" in shown
     assert "Its values are encrypted" in shown
-    commit("1d")
+    commit(substitute={"AGE": "1d"})
     write_files(tmp_path, {"team/more.yaml": release("more", valuesFrom=[{"kind": "Secret", "name": "keys"}])})
     shown = shell(FLUX, code=3)
     assert "Data loss" in shown
     assert f"HelmRelease {namespace}/more" in shown
+    cluster.apply(document("v1", "ConfigMap", "settings", data={"AGE": "1d"}), "flux-system")
+    commit(substituteFrom=[{"kind": "ConfigMap", "name": "settings"}])
+    assert "Data loss" in shell(FLUX_LIVE, code=3)
 
 
 def test_argo_cd_pipeline_finds_the_loss_in_the_values(shell, cluster, namespace, tmp_path):

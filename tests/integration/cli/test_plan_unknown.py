@@ -66,7 +66,8 @@ def plan(kubeconfig, namespace, tmp_path, monkeypatch, capsys):
         (tmp_path / "a.yaml").write_text(text(*documents))
         result = main(["plan", "-f", str(tmp_path / "a.yaml"), "-n", namespace, "-o", "json", *flags])
         out, err = capsys.readouterr()
-        assert result == code, (errors(json.loads(out)) if out else "", err)
+        assert out, err
+        assert result == code, (errors(json.loads(out)), err)
         return json.loads(out)
 
     return run

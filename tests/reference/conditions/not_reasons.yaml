@@ -7,7 +7,7 @@ internal API errors: [Changed, Gone, Unauthorized, Unmet]
 Kubernetes: [
   ConfigMap, CronJob, Deployment, Job, List, Node, PersistentVolumeClaim, Pod, Secret, StatefulSet, All, Always, Background,
   ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
-  PodScheduled,
+  PodDisruptionBudget, PodScheduled, Service, ServiceAccount,
 ]
 states of listed snapshots: [Archived, Complete, Corrupt, Partial]
 answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Returned, Successor]

@@ -13,6 +13,7 @@ ALLOWED = {
     ("common.workload.templates", "importlib.resources"),  # loads the templates that ship with the code
     ("common.replicated.application", "pathlib"),  # only as a type
     ("prom_operator.config.strict.decode", "importlib.resources"),  # and the lists of fields
+    ("common.manifests.parse", "codecs"),  # uses only the byte order marks
     ("prom_operator.config.errors", "traceback"),  # names the source line of an unexpected error
     ("prom_operator.config.errors", "pathlib"),
     ("prom_operator.config.alertmanager.mounts", "pathlib"),  # these two use only PurePosixPath

@@ -56,7 +56,7 @@ def test_the_node_returns_without_the_secrets_of_the_source_and_its_certificate_
     search = ClientOfSource(cluster, namespace)
     search.trusted = root.certificate
     search.create(
-        {"name": "all", "count": 1},
+        {"name": "all", "count": 1, "storage": {"size": "256Mi", "whenDeleted": "Retain"}},
         tls={"mode": "Secrets", "httpSecret": PROVIDED},
         auth={"elasticPasswordSecret": {"name": "login"}},
     )

@@ -171,7 +171,6 @@ from common.kube.objects import Secret as Secret
 from common.kube.objects import StatefulSetStatus as StatefulSetStatus
 from common.kube.store import HasMeta as HasMeta
 from common.kube.store import Store as Store
-from common.operations.api import MaintenanceWindow as MaintenanceWindow
 from common.operations.hibernation import Hibernation as Hibernation
 from common.operations.settings import Operations as Operations
 from common.operations.window import Window as Window
@@ -220,6 +219,7 @@ from common.testing.kubernetes.cluster import FakeKubernetes as FakeKubernetes
 from common.testing.kubernetes.pods import Processes as Processes
 from common.testing.kubernetes.pods import Program as Program
 from common.testing.kubernetes.volumes import Volume as Volume
+from common.workload.maintenance_window import MaintenanceWindow as MaintenanceWindow
 from common.workload.pvc import ObservedPVC as ObservedPVC
 
 # isort: split

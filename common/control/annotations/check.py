@@ -14,12 +14,13 @@ from common.keys.declaration import MetadataKey, On, ValueType
 from common.kube.objects import ObjectMeta
 from common.resources.kind import Kind
 from common.resources.spelling import has_field
-from common.resources.typos import corrected, letters
+from common.resources.typos import corrected
 from common.resources.validate import format_path
 
 REASON = "InvalidAnnotation"
 MAX_FINDINGS = 20
 _DOMAIN = PREFIX.removesuffix("/")
+_MISSING_SLASH = re.compile(r"^triad\.dev[-_.]")
 _OTHER_DOMAIN = re.compile(r"(data\.)?triad(\.[a-z]+)?|.+\.triad\.dev", re.IGNORECASE)
 
 
@@ -57,23 +58,29 @@ def _declared(kind: Kind) -> dict[str, MetadataKey]:
     return {**DECLARED, **{own.key: own for own in kind.metadata_keys}}
 
 
+@cache
+def _settings(kind: Kind) -> dict[str, dict[str, MetadataKey]]:
+    """Return the keys that users set, by prefix and name."""
+    found: dict[str, dict[str, MetadataKey]] = {}
+    for setting in _declared(kind).values():
+        if setting.set_by_user:
+            prefix, _, name = setting.key.rpartition("/")
+            found.setdefault(prefix, {})[name] = setting
+    return found
+
+
 @lru_cache(maxsize=1024)
 def _meant(kind: Kind, key: str) -> MetadataKey | None:
     """Return the declaration of a key, or that of the setting whose name or prefix it misspells."""
-    declared = _declared(kind)
-    if key in declared:
-        return declared[key]
-    settings = (found for found in declared.values() if found.set_by_user)
-    return next((setting for setting in settings if _misspells(key, setting.key)), None)
-
-
-def _misspells(key: str, known: str) -> bool:
-    prefix, _, name = key.rpartition("/")
-    known_prefix, _, known_name = known.rpartition("/")
+    if key in _declared(kind):
+        return _declared(kind)[key]
+    settings = _settings(kind)
+    prefix, _, name = _MISSING_SLASH.sub(PREFIX, key).rpartition("/")
     if not prefix:  # a single word, such as kubectl's label `run`, may be anyone's
-        return letters(key) == letters(known) or (name == known_name and "-" in name)
-    has_prefix = corrected(prefix, [known_prefix]) or (known_prefix == _DOMAIN and _OTHER_DOMAIN.fullmatch(prefix))
-    return bool(has_prefix and corrected(name, [known_name]))
+        return settings[_DOMAIN].get(name) if "-" in name else None
+    known_prefix = corrected(prefix, settings) or (_DOMAIN if _OTHER_DOMAIN.fullmatch(prefix) else "")
+    names = settings.get(known_prefix, {})
+    return names.get(corrected(name, names) or "")
 
 
 def _problem(kind: Kind, meta: ObjectMeta, section: str, key: str, meant: MetadataKey) -> str:

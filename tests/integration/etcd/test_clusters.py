@@ -228,3 +228,22 @@ def _wait_until_stable(value: Callable[[], Any]) -> None:
         return time.monotonic() - float(last[1] or 0) > 2
 
     eventually(still)
+
+
+def test_restore_annotation_without_effect_blocks_only_a_new_cluster(etcds: Etcds) -> None:
+    def annotated(value: str | None) -> dict[str, Any]:
+        return {"metadata": {"name": "typo", "annotations": {"triad.dev/restoreFrom": value}}}
+
+    manifest = {"apiVersion": V1, "kind": "EtcdCluster", "spec": {"version": "3.6.16", "tls": {"mode": "Off"}}}
+    etcds.cluster.apply(manifest | annotated("optional"), etcds.namespace)
+    eventually(lambda: etcds.condition("typo", "Accepted").get("reason") == "InvalidAnnotation")
+    assert "Set spec.restoreFrom instead" in etcds.condition("typo", "AnnotationsValid")["message"]
+    assert not etcds.owned("typo")
+
+    etcds.cluster.patch(V1, "EtcdCluster", etcds.namespace, "typo", annotated(None))
+    etcds.complete("typo")
+    eventually(lambda: not etcds.condition("typo", "AnnotationsValid"))
+
+    etcds.cluster.patch(V1, "EtcdCluster", etcds.namespace, "typo", annotated("optional"))
+    eventually(lambda: etcds.condition("typo", "AnnotationsValid").get("status") == "False")
+    assert etcds.condition("typo", "Accepted")["status"] == "True"

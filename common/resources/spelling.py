@@ -88,7 +88,7 @@ def nearest_field(written: str, struct: types.Type, fits: Callable[[str], bool] 
     return meant
 
 
-def has_field(struct: Hashable, path: str) -> bool:
+def has_field(struct: object, path: str) -> bool:
     """Whether a Struct has a field such as `nodeSets[].storage.size`."""
     fields = _fields_of(struct)
     for name in path.lower().replace("[]", "").split("."):

@@ -20,6 +20,7 @@ from common.resources.validate import format_path
 REASON = "InvalidAnnotation"
 MAX_FINDINGS = 20
 _DOMAIN = PREFIX.removesuffix("/")
+_MONITORING_GROUP = "monitoring.coreos.com"
 _MISSING_SLASH = re.compile(r"^triad\.dev[-_.]")
 _OTHER_DOMAIN = re.compile(r"(data\.)?triad(\.[a-z]+)?|.+\.triad\.dev", re.IGNORECASE)
 
@@ -35,11 +36,9 @@ def faulty_keys(kind: Kind, meta: ObjectMeta) -> Iterator[tuple[str, SpecFinding
         for key in sorted(entries):
             meant = _meant(kind, key)
             if meant is None and key.startswith(PREFIX):
-                yield key, _finding(section, key, _unknown(kind, section))
+                yield key, _finding(section, key, _unknown(kind, section), error=_is_built_in(kind))
             elif meant is not None and (problem := _problem(kind, meta, section, key, meant)):
-                # kustomize's commonAnnotations give the settings of a cluster to its monitors and snapshots too.
-                is_harmless = key == meant.key and not _applies(meant, kind) and not _runs_pods(kind)
-                yield meant.key, _finding(section, key, problem, error=not is_harmless)
+                yield meant.key, _finding(section, key, problem, error=_is_error(kind, key, meant))
 
 
 def invalid_value(key: str, annotations: Mapping[str, str]) -> SpecFinding | None:
@@ -126,9 +125,21 @@ def _unknown(kind: Kind, section: str) -> str:
     return f"Unknown {section.removesuffix('s')}. Remove it{known}"
 
 
+def _is_error(kind: Kind, key: str, meant: MetadataKey) -> bool:
+    if not meant.set_by_user and not _is_built_in(kind):
+        return False
+    # kustomize's commonAnnotations give the settings of a cluster to its monitors and snapshots too.
+    return key != meant.key or _applies(meant, kind) or _runs_pods(kind)
+
+
+def _is_built_in(kind: Kind) -> bool:
+    """An SDK application may read a key under triad's prefix without declaring it."""
+    return kind.legacy is not None or kind.resource.group in ("data.triad.dev", _MONITORING_GROUP)
+
+
 def _runs_pods(kind: Kind) -> bool:
     """Monitors and rules are neither runs nor auxiliary, but no operator reconciles them."""
-    return kind.is_cluster and (kind.operations is not None or kind.resource.group != "monitoring.coreos.com")
+    return kind.is_cluster and (kind.operations is not None or kind.resource.group != _MONITORING_GROUP)
 
 
 def _applies(declared: MetadataKey, kind: Kind) -> bool:

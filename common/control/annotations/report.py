@@ -33,7 +33,7 @@ def refuse_missed_restore(key: Key, resource: CustomResource, world: World) -> N
     if any(world.owned(key, kind) for kind in (STATEFUL_SET, POD, PVC)) or not _could_request_restore(resource):
         return
     for meant, finding in faulty_keys(resource.kind, resource.metadata):
-        if _requests_restore(meant):
+        if finding.error and _requests_restore(meant):
             message = (
                 f"{finding.field}: The cluster is not created until this is corrected, because it would start empty"
             )

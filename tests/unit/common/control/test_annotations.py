@@ -6,9 +6,21 @@ import pytest
 
 from common.cli.applications import applications
 from common.control.annotations.check import check_metadata
+from common.control.annotations.report import refuse_missed_restore
 from common.keys import DECLARED
 from common.resources.spelling import has_field
-from common.sdk import ClusterSpec, ClusterStatus, MetadataKey, ObjectMeta, Resource, ValueType, cluster_kind
+from common.sdk import (
+    ClusterSpec,
+    ClusterStatus,
+    CustomResource,
+    Key,
+    MetadataKey,
+    ObjectMeta,
+    Resource,
+    ValueType,
+    World,
+    cluster_kind,
+)
 from tests.support.prom.observations import Cluster, find_applied, prometheus
 
 OWN = (MetadataKey("example.com/cache-size", ValueType.SIZE, "Size."), MetadataKey("triad.dev/own", ("on",), "Own."))
@@ -77,6 +89,14 @@ def test_setting_that_reaches_a_monitor_is_only_a_warning():
 def test_application_declares_its_own_keys():
     assert check(SDK, {"triad.dev/own": "on"}) == []
     assert check(replace(SDK, metadata_keys=()), {"triad.dev/own": "on"})
+
+
+@pytest.mark.parametrize("name", ["restore-mode", "restore"])
+def test_undeclared_key_of_an_sdk_application_is_a_warning_and_refuses_nothing(name):
+    meta = ObjectMeta(name="db", annotations={f"triad.dev/{name}": "fast"})
+    assert [finding.error for finding in check_metadata(SDK, meta)] == [False]
+    resource = CustomResource(metadata=meta, kind=SDK, spec=ClusterSpec(version="1"), status={})
+    refuse_missed_restore(Key(SDK.key, "", "db"), resource, World([SDK], [], clock=float))
 
 
 def test_every_named_field_exists():

@@ -12,12 +12,17 @@ from tests.support.es.sources.objects import (
     ECK_CRD,
     ECK_LABEL,
     HOME,
+    IMAGE,
     PASSWORD,
+    RESOURCES,
+    RESTRICTED,
+    VERSION,
     Source,
     budget,
     make,
     secret,
     service,
+    stateful_set,
     variables,
 )
 
@@ -26,8 +31,12 @@ __all__ = [
     "ECK_CRD",
     "ECK_LABEL",
     "HOME",
+    "IMAGE",
     "PASSWORD",
+    "RESOURCES",
+    "RESTRICTED",
     "SOURCES",
+    "VERSION",
     "Source",
     "budget",
     "eck",
@@ -35,6 +44,7 @@ __all__ = [
     "make",
     "secret",
     "service",
+    "stateful_set",
     "variables",
 ]
 

@@ -108,6 +108,7 @@ def _source(user):
     config = "".join(f"{name}: {json.dumps(value)}\n" for name, value in settings.items())
     container = {
         "image": sources.IMAGE.replace(sources.VERSION, user.get("version")),
+        "env": sources.variables({"node.name": "${HOSTNAME}", "cluster.name": user.name}),
         "volumeMounts": [{"name": "data", "mountPath": f"{sources.HOME}/data"}],
     }
     volumes = [{"name": name, "secret": {"secretName": "source"}} for name in CERTIFICATE_VOLUMES.values()]

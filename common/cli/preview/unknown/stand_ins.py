@@ -13,6 +13,7 @@ from common.cli.status.values import value
 from common.kube.json_types import JsonDict
 from common.manifests.document import Document, Finding, Position
 from common.manifests.scalars import resolve
+from common.resources.fields import describe_pattern
 from common.resources.validate import FieldPath, format_path
 from common.workload.mounts import field_name, walk
 
@@ -49,12 +50,14 @@ def candidates(
     for step in path:
         schema = value(schema, dict, "items") if isinstance(step, int) else value(schema, dict, "properties", step)
     name = path[-1]
-    fillers = [*map(str, schema.get("enum", ())), *_EXAMPLE.findall(schema.get("description", "")), *_FILLERS]
+    expected = describe_pattern(schema.get("pattern", "").removesuffix("$") + r"\Z")
+    examples = _EXAMPLE.findall(f"{schema.get('description', '')} {expected}")
+    fillers = [*map(str, schema.get("enum", ())), *examples, *_FILLERS]
     if field_name(path) in _CROSS_REFERENCES:
         fillers += names
     if name in ("port", "containerPort"):
         fillers.insert(0, "1")
-    elif _REQUIRED_IN_PODS.fullmatch(str(name)):
+    elif _REQUIRED_IN_PODS.fullmatch(str(name)) or re.search(schema.get("pattern", "^$"), STAND_IN):
         fillers.insert(0, STAND_IN)
     filled = [] if is_encrypted(text) else [variables.fill(text, filler, defaults=True) for filler in fillers]
     found = list(dict.fromkeys(map(_typed, (*filled, *fillers))))
@@ -62,7 +65,7 @@ def candidates(
         return [*found, OMITTED]
     has_defaults = len(set(filled)) == 1
     found.insert(1 if has_defaults or _REQUIRED_IN_PODS.fullmatch(name) else 0, OMITTED)
-    return [*found, "1", {}]
+    return [*found, *examples, "1", {}]  # an example such as 17.10 may have to stay a string
 
 
 def inner_names(document: Document) -> list[str]:

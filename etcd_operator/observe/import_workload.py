@@ -15,9 +15,8 @@ from common.helm.lookup import current_records
 from common.helm.record import ReleaseRecord
 from common.kube.errors import Forbidden
 from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.objects import PodStatus
 from common.kube.resource import CRON_JOB
-from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET, JsonMapping, Object, ObjectMeta
+from common.sdk import POD, SECRET, SERVICE, STATEFUL_SET, JsonMapping, Object, ObjectMeta, PodStatus
 from common.workload.names import INSTANCE, MANAGED_BY
 from etcd_operator.objects.names import OPERATOR
 from etcd_operator.objects.secrets import pod_template_secrets, read_secrets

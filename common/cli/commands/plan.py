@@ -39,7 +39,7 @@ def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str
 )
 @click.option("-k", "--kustomize", metavar="DIR", help="Directory with a kustomization. Needs kustomize or kubectl.")
 @click.option("--enable-helm", is_flag=True, help="Let -k run helm, which may download charts.")
-@click.option("--enable-remote", is_flag=True, help="Let -k fetch remote bases and files.")
+@click.option("--skip-remote", is_flag=True, help="Build -k without its remote bases and files.")
 @click.option("-R", "--recursive", is_flag=True, help="Also read subdirectories.")
 @click.option("--offline", is_flag=True, help="Validate the manifests and show what they create, without a cluster.")
 @click.option(

@@ -27,7 +27,7 @@ _PATHS = (*_BASES, "crds", "configurations", "patchesStrategicMerge", "path", "p
 """The fields whose values kustomize loads."""
 _REMOTE = re.compile(r"git::|[a-z]+://|[\w.-]+@[\w.-]+[:/]|github\.com[:/]", re.IGNORECASE)
 _HELM = "The chart is not rendered. Pass --enable-helm, which runs helm and may download the chart"
-_NETWORK = "The remote source is not fetched. Pass --enable-remote"
+_NETWORK = "The remote source is not fetched, because of --skip-remote"
 _PLUGIN = "The plugin is not run. Build the kustomization yourself, and pipe in the output"
 
 

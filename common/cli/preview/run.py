@@ -35,7 +35,7 @@ class Request(NamedTuple):
     allow_new: bool
     assume_unchanged: bool
     enable_helm: bool
-    enable_remote: bool
+    skip_remote: bool
 
     @property
     def gates_effects(self) -> bool:
@@ -55,7 +55,7 @@ def run(session: Session, request: Request) -> Report:
 def _read(request: Request, ledger: Ledger) -> list[Document]:
     kustomize.refuse_unrendered(request.paths, request.recursive, gated=bool(request.gates))
     if request.kustomize:
-        documents = kustomize.build(request.kustomize, ledger, helm=request.enable_helm, remote=request.enable_remote)
+        documents = kustomize.build(request.kustomize, ledger, helm=request.enable_helm, remote=not request.skip_remote)
     else:
         documents = read_manifests(request.paths, request.recursive, ledger.skip)
     # The output of a failed `helm template` must not pass, even if it has an error message.

@@ -166,4 +166,4 @@ def test_kustomization_runs_helm_and_fetches_only_on_request(server, kubeconfig,
 
     assert plan(code=3) == ({"db"}, ["resources[1]", "helmCharts[0]", "encrypted", "encrypted"])
     assert "GET" not in capsys.readouterr().err
-    assert plan("--enable-helm", "--enable-remote") == ({"db", "remote", "chart"}, ["encrypted", "encrypted"])
+    assert plan("--enable-helm") == ({"db", "remote", "chart"}, ["encrypted", "encrypted"])

@@ -164,6 +164,6 @@ def test_kustomization_runs_helm_and_fetches_only_on_request(server, kubeconfig,
         names = {entry["name"] for entry in data["resources"] if entry["kind"] != "Secret"}
         return names, [entry["field"] or entry["cause"] for entry in data["notChecked"]]
 
-    assert plan(code=3) == ({"db"}, ["resources[1]", "helmCharts[0]", "encrypted", "encrypted"])
+    assert plan("--skip-remote", code=3) == ({"db"}, ["resources[1]", "helmCharts[0]", "encrypted", "encrypted"])
     assert "GET" not in capsys.readouterr().err
     assert plan("--enable-helm") == ({"db", "remote", "chart"}, ["encrypted", "encrypted"])

@@ -5,8 +5,7 @@ from __future__ import annotations
 import shlex
 from collections.abc import Collection, Iterable, Iterator
 
-from common.kube.objects import OwnerReference
-from common.sdk import STATEFUL_SET, ObjectMeta, Plan, format_names, step
+from common.sdk import STATEFUL_SET, ObjectMeta, OwnerReference, Plan, format_names, step
 from es_operator.observation.cluster import Observation
 from es_operator.observation.takeover import ECK_MANAGED_ANNOTATION, ECK_RESOURCE, Autoscaler, ReleaseClaims
 

@@ -153,6 +153,11 @@ class World:
         found = self.find_secret(namespace, name)
         return None if found is None else await self.secrets.keys(found.metadata)
 
+    def file_secret_lacks(self, namespace: str, name: str, key: str) -> bool:
+        """Whether the files of an offline plan have this Secret with other keys only."""
+        keys = self.file_secret_keys.get((namespace, name))
+        return keys is not None and key not in keys
+
     def keys_to_enqueue(self, kind: str, namespace: str, name: str) -> list[Key]:
         """Return the key of a changed resource, and those of other kinds with its name, which may be waiting for it."""
         return [

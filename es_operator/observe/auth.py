@@ -73,11 +73,14 @@ def read_password(secret: Secret, user: RealmUser) -> bytes:
 
 
 async def _password_problems(key: Key, name: str, user: RealmUser, world: World) -> list[str]:
+    no_key = f"{name}: Secret {user.password.name} has no key {user.password.key}"
+    if world.file_secret_lacks(key.namespace, user.password.name, user.password.key):
+        return [no_key]
     secret = await world.secret(key.namespace, user.password.name)
     if secret is None or read_password(secret, user):
         return []
     if not secret.data.get(user.password.key):
-        return [f"{name}: Secret {secret.metadata.name} has no key {user.password.key}"]
+        return [no_key]
     return [f"{name}: {user.password.key} in Secret {secret.metadata.name} is not valid UTF-8"]
 
 

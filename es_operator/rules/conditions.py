@@ -267,7 +267,7 @@ def user_problems(observed: Observation) -> Condition | None:
     """Report missing passwords, and unknown privileges, which make a role unusable."""
     if observed.auth.problems:
         message = f"{format_names(observed.auth.problems)}. Users that already have a password keep it."
-        return Condition("UsersAsAsked", "False", "PasswordMissing", message)
+        return failing("UsersAsAsked", [SpecFinding("PasswordMissing", message, "spec.auth")])
     find, effect = unknown_privileges, "Elasticsearch returns 400 unless it knows the name"
     if observed.hub.distribution == "opensearch":
         find, effect = unknown_action_groups, "It grants nothing unless an action group has that name"

@@ -152,11 +152,14 @@ async def _password_versions(
                 missing.append(user.password.name)
             continue
         states[name] = secret_version(found.metadata)
+        problem = f"Secret {user.password.name} has no key {user.password.key}"
+        if world.file_secret_lacks(key.namespace, user.password.name, user.password.key):
+            unusable.append(problem)
         if states[name] == managed.passwords.get(name) or world.secrets is None:
             continue
         secret = await world.secrets.read(found.metadata)
         if secret is None or not secret.data.get(user.password.key):
-            unusable.append(f"Secret {user.password.name} has no key {user.password.key}")
+            unusable.append(problem)
         else:
             states[name] = secret_version(secret.metadata)
     return states, tuple(missing), tuple(unusable)

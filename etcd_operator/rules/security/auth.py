@@ -56,6 +56,8 @@ def validate_auth(observed: Observation) -> None:
     generated = None if auth.root_password_secret else root_secret_name(observed.key.name)
     if missing := [name for name in observed.auth.missing if name not in (generated, *_deleted_passwords(observed))]:
         raise Refused("SecretMissing", f"spec.auth refers to Secret {missing[0]}, which does not exist; create it")
+    if observed.is_new and observed.auth.unusable:  # it would start without authentication
+        raise Refused("PasswordMissing", f"spec.auth: {observed.auth.unusable[0]}; add it", field="spec.auth")
     needs_password = isinstance(observed.credentials, PasswordCredentials)
     locks_out = observed.auth.managed.enabled and (needs_password or not observed.tls.config.client_authentication)
     if (observed.stateful_set is None or locks_out) and (message := auth_blocker(observed)):

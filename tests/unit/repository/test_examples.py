@@ -38,6 +38,12 @@ def patch(arguments: str) -> str:
 NEEDS_SECRET = block(
     manifest("{version: 3.6.16, tls: {mode: Own}, auth: {rootPasswordSecret: {name: root, key: password}}}")
 )
+SEARCH_NEEDS_SECRET = block(
+    manifest(
+        "{version: 8.19.0, nodeSets: [{name: a, count: 3}], auth: {elasticPasswordSecret: {name: root}}}",
+        "ElasticsearchCluster",
+    )
+)
 SECRET = block("apiVersion: v1\nkind: Secret\nmetadata: {name: root}\nstringData: {password: example}")
 
 
@@ -46,6 +52,7 @@ SECRET = block("apiVersion: v1\nkind: Secret\nmetadata: {name: root}\nstringData
     [
         block(manifest("{version: 3.6.16}")),
         SECRET + NEEDS_SECRET,
+        NEEDS_SECRET,
         here_document("3.6.16"),
         monitor("{port: web}"),
         block("# values.yaml\netcd: {replicas: 2}"),
@@ -69,7 +76,8 @@ def test_valid_example_passes(page: str) -> None:
         (block(manifest("{replica: 2}", "Prometheus", "monitoring.coreos.com/v1")), "unknown field .spec.replica"),
         (block(manifest("{}", api_version="data.triad.dev/v2")), "no operator serves"),
         (block(manifest("{version: 2.3.0}")), "plan exits with 1: etcd-operator: UnsupportedVersion"),
-        (NEEDS_SECRET, "plan exits with 1: etcd-operator: SecretMissing"),
+        (SECRET.replace("password", "word") + NEEDS_SECRET, "Secret root has no key password"),
+        (SECRET.replace("password", "word") + SEARCH_NEEDS_SECRET, "Secret root has no key password"),
         (here_document("2.3.0"), "UnsupportedVersion"),
         (monitor("{port: web, interval: 5s, scrapeTimeout: 10s}"), "InvalidTimeout"),
         (block("# values.yaml\netcd: {replica: 2}"), "'replica' was unexpected"),

@@ -9,12 +9,14 @@ HIBERNATE = {"triad.dev/hibernated": "true"}
 
 
 class FakePodLookup:
-    """A fake of the live reads, which knows only the pods of a `Deployed`."""
+    """A fake of the live reads, which knows only the pods of a `Deployed` and the Secret `pager`."""
 
     def __init__(self, world):
         self.pods = world.pods
 
     async def live(self, resource, namespace, name, type_):
+        if (resource.kind, name) == ("Secret", "pager"):
+            return type_()
         assert resource.kind == "Pod"
         return self.pods.get(name)
 

@@ -77,4 +77,4 @@ def test_operator_may_adopt_what_it_creates(name: str) -> None:
     applied = [rule for rule in role["rules"] if {"create", "patch"} <= set(rule["verbs"])]
     without_delete = {resource for rule in applied if "delete" not in rule["verbs"] for resource in rule["resources"]}
     assert applied
-    assert without_delete <= {"storageclasses", "persistentvolumeclaims"}, "only these get no owner"
+    assert without_delete <= {"storageclasses", "persistentvolumeclaims", "serviceaccounts"}, "only these get no owner"

@@ -87,7 +87,7 @@ async def test_changed_kibana_password_is_detected() -> None:
 @pytest.mark.parametrize(
     ("data", "problem"),
     [
-        (None, "app: Secret mine does not exist"),
+        (None, "app: Secret mine does not exist; create it with the key password"),
         ({"word": b"x"}, "app: Secret mine has no key password"),
         ({"password": b""}, "app: Secret mine has no key password"),
         ({"password": b"\xff\xfe"}, "app: password in Secret mine is not valid UTF-8"),

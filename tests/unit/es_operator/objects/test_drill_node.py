@@ -112,7 +112,8 @@ def test_node_cannot_write_to_the_clusters_storage_or_take_its_settings_file():
 def test_every_mount_has_a_volume():
     mounts = [{"name": name, "mountPath": f"/{name}"} for name in ("config", "data", "plugins")]
     found = pod(customized(before=[{"name": "fix", "image": "busybox", "volumeMounts": mounts}]))
-    assert list(by_name(by_name(found["initContainers"])["fix"]["volumeMounts"])) == ["data"]
+    assert list(by_name(by_name(found["initContainers"])["fix"]["volumeMounts"])) == ["data", "plugins"]
+    assert {"data", "plugins"} <= by_name(found["volumes"]).keys()
 
 
 def test_node_reaches_s3_with_the_plugin_and_the_identity_of_the_cluster():

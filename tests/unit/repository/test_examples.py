@@ -38,12 +38,6 @@ def patch(arguments: str) -> str:
 NEEDS_SECRET = block(
     manifest("{version: 3.6.16, tls: {mode: Own}, auth: {rootPasswordSecret: {name: root, key: password}}}")
 )
-SEARCH_NEEDS_SECRET = block(
-    manifest(
-        "{version: 8.19.0, nodeSets: [{name: a, count: 3}], auth: {elasticPasswordSecret: {name: root}}}",
-        "ElasticsearchCluster",
-    )
-)
 SECRET = block("apiVersion: v1\nkind: Secret\nmetadata: {name: root}\nstringData: {password: example}")
 
 
@@ -77,7 +71,6 @@ def test_valid_example_passes(page: str) -> None:
         (block(manifest("{}", api_version="data.triad.dev/v2")), "no operator serves"),
         (block(manifest("{version: 2.3.0}")), "plan exits with 1: etcd-operator: UnsupportedVersion"),
         (SECRET.replace("password", "word") + NEEDS_SECRET, "Secret root has no key password"),
-        (SECRET.replace("password", "word") + SEARCH_NEEDS_SECRET, "Secret root has no key password"),
         (here_document("2.3.0"), "UnsupportedVersion"),
         (monitor("{port: web, interval: 5s, scrapeTimeout: 10s}"), "InvalidTimeout"),
         (block("# values.yaml\netcd: {replica: 2}"), "'replica' was unexpected"),

@@ -11,13 +11,13 @@ from msgspec.structs import replace
 
 from common.cli.api import Object
 from common.cli.applications import Application, applications
+from common.cli.preview.assumptions import Assumptions
 from common.cli.preview.diff import changes
 from common.cli.preview.dry_run import Outcome
 from common.cli.preview.effects import all_findings, prepared_operator, submitted
 from common.cli.preview.forecast import Edit, Forecast
 from common.cli.preview.merge import visible
 from common.cli.preview.result import Action, Preview, Rejection
-from common.cli.preview.unknown.assumptions import Assumptions
 from common.cli.preview.users import load_related
 from common.cli.preview.worlds import Overlay, Worlds, is_watched, load_worlds
 from common.cli.session import Session

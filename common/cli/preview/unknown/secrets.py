@@ -7,11 +7,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from common.cli.preview import files
+from common.cli.preview.assumptions import Assumptions
 from common.cli.preview.coverage import RENDERING_PAGE, Ledger
 from common.cli.preview.dry_run import Outcome, merged_locally
 from common.cli.preview.merge import plan_update
 from common.cli.preview.references import LiveClusters, references
-from common.cli.preview.unknown.assumptions import Assumptions
 from common.cli.preview.unknown.contents import Provided
 from common.cli.preview.unknown.syntax import STAND_IN, fits
 from common.cli.session import Session

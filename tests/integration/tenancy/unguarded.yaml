@@ -61,3 +61,5 @@ The ID of a key whose secret part is in a Secret:
 A Secret in the author's own namespace:
   EtcdCluster: tls.issuerSecret
   EtcdRestore: template.tls.issuerSecret
+  ElasticsearchCluster: tls.issuerSecret
+  ElasticsearchRestore: template.tls.issuerSecret

@@ -28,6 +28,8 @@ class OperationType(StrEnum):
     SCALE_DOWN = "ScaleDown"
     SWITCHOVER = "Switchover"
     VOLUME_MOVE = "VolumeMove"
+    REHEARSAL = "Rehearsal"
+    RESIZE = "Resize"
     UPGRADE = "Upgrade"
     RESTART = "Restart"
     TLS_SWITCH = "TLSSwitch"

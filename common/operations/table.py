@@ -72,6 +72,8 @@ TRAITS = {
     Type.SCALE_DOWN: Traits("Draining and removing members", True, deletes_volumes=True),
     Type.SWITCHOVER: Traits("Making another member the leader on request", True),
     Type.VOLUME_MOVE: Traits("Replacing volumes, one at a time", True, deletes_volumes=True),
+    Type.REHEARSAL: Traits("Trying an edit on a disposable copy that is restored from a backup"),
+    Type.RESIZE: Traits("Changing the CPU or memory of running pods, without a restart"),
     Type.UPGRADE: Traits("A version change, with its restarts", True),
     Type.RESTART: Traits("A rolling restart", True),
     Type.TLS_SWITCH: Traits("Enabling TLS in a running cluster. Each stage ends with a rolling restart"),

@@ -28,6 +28,7 @@ rules:
       - elasticsearchrestores.data.triad.dev
       - elasticsearchconfigs.data.triad.dev
       - elasticsearchusers.data.triad.dev
+      - elasticsearchrehearsals.data.triad.dev
     verbs: [get, patch]
   # Watch the custom resources. patch writes the annotations that survive an export and import.
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
@@ -114,6 +115,23 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch, delete]
+  # Run rehearsals: create one before an upgrade, and delete its copy. Without these permissions, everything else works.
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchrehearsals]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchrehearsals/status]
+    verbs: [patch]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchrehearsals/finalizers]
+    verbs: [update]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchclusters]
+    verbs: [delete]
+  # Change CPU and memory in place. Without this permission, the pods restart.
+  - apiGroups: [""]
+    resources: [pods/resize]
+    verbs: [patch]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

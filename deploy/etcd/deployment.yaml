@@ -30,6 +30,7 @@ rules:
       - etcdrestores.data.triad.dev
       - etcdrestores.etcd.database.coreos.com
       - etcdusers.data.triad.dev
+      - etcdrehearsals.data.triad.dev
     verbs: [get, patch]
   # Watch the custom resources. patch writes the annotations that survive an export and import.
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
@@ -106,6 +107,23 @@ rules:
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [get, create, patch, delete]
+  # Run rehearsals: create one before an upgrade, and delete its copy. Without these permissions, everything else works.
+  - apiGroups: [data.triad.dev]
+    resources: [etcdrehearsals]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdrehearsals/status]
+    verbs: [patch]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdrehearsals/finalizers]
+    verbs: [update]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdclusters]
+    verbs: [delete]
+  # Change CPU and memory in place. Without this permission, the pods restart.
+  - apiGroups: [""]
+    resources: [pods/resize]
+    verbs: [patch]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

@@ -34,6 +34,7 @@ rules:
       - alertmanagerconfigs.monitoring.coreos.com
       - prometheussnapshots.data.triad.dev
       - prometheusrestores.data.triad.dev
+      - prometheusrehearsals.data.triad.dev
     verbs: [get, patch]
   # Watch the workload resources and the configuration resources that they select.
   - apiGroups: [monitoring.coreos.com]
@@ -131,6 +132,19 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get, list, watch]
+  # Run rehearsals: create one before an upgrade, and delete its copy. Without these permissions, everything else works.
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusrehearsals]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusrehearsals/status]
+    verbs: [patch]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusrehearsals/finalizers]
+    verbs: [update]
+  - apiGroups: [monitoring.coreos.com]
+    resources: [prometheuses]
+    verbs: [delete]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

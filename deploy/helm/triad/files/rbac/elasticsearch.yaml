@@ -6,6 +6,7 @@ crds:
   - elasticsearchrestores.data.triad.dev
   - elasticsearchconfigs.data.triad.dev
   - elasticsearchusers.data.triad.dev
+  - elasticsearchrehearsals.data.triad.dev
 clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
@@ -77,6 +78,21 @@ namespaced:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchrehearsals]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchrehearsals/status]
+    verbs: [patch]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchrehearsals/finalizers]
+    verbs: [update]
+  - apiGroups: [data.triad.dev]
+    resources: [elasticsearchclusters]
+    verbs: [delete]
+  - apiGroups: [""]
+    resources: [pods/resize]
+    verbs: [patch]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, list]

@@ -8,6 +8,7 @@ crds:
   - etcdrestores.data.triad.dev
   - etcdrestores.etcd.database.coreos.com
   - etcdusers.data.triad.dev
+  - etcdrehearsals.data.triad.dev
 clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
@@ -73,6 +74,21 @@ namespaced:
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [get, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdrehearsals]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdrehearsals/status]
+    verbs: [patch]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdrehearsals/finalizers]
+    verbs: [update]
+  - apiGroups: [data.triad.dev]
+    resources: [etcdclusters]
+    verbs: [delete]
+  - apiGroups: [""]
+    resources: [pods/resize]
+    verbs: [patch]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, list]

@@ -12,6 +12,7 @@ crds:
   - alertmanagerconfigs.monitoring.coreos.com
   - prometheussnapshots.data.triad.dev
   - prometheusrestores.data.triad.dev
+  - prometheusrehearsals.data.triad.dev
 clusterScoped:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
@@ -97,6 +98,18 @@ namespaced:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusrehearsals]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusrehearsals/status]
+    verbs: [patch]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheusrehearsals/finalizers]
+    verbs: [update]
+  - apiGroups: [monitoring.coreos.com]
+    resources: [prometheuses]
+    verbs: [delete]
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, list]

@@ -76,8 +76,12 @@ class Bucket:
             cluster.apply(manifest, namespace)
 
     def objects(self, prefix: str = "") -> list[str]:
+        return sorted(self.versions(prefix))
+
+    def versions(self, prefix: str = "") -> dict[str, str]:
+        """Return the ETag and the modification time of each object."""
         pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix)
-        return sorted(o["Key"] for page in pages for o in page.get("Contents", ()))
+        return {o["Key"]: f"{o['ETag']} {o['LastModified']}" for page in pages for o in page.get("Contents", ())}
 
     def read(self, key: str) -> bytes:
         found: bytes = self._client.get_object(Bucket=self.name, Key=key)["Body"].read()

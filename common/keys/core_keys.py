@@ -15,6 +15,7 @@ RUN_RECORD = record(
     "run-record", [On.SNAPSHOTS, On.RESTORES], ValueType.JSON, "The result, which keeps a copy from running again."
 )
 RESTORE_UID = record("restore-uid", [On.RESOURCES, "PVC"], ValueType.UID, "The restore that created the object.")
+REHEARSAL_UID = record("rehearsal-uid", [On.RESOURCES], ValueType.UID, "The rehearsal whose copy the cluster is.")
 REBALANCED = record("rebalanced", [On.RESOURCES], ValueType.TEXT, "The last restart that was to spread the pods.")
 VOLUME_MOVES = record("volume-moves", [On.RESOURCES], ValueType.JSON, "The PVCs that a volume move has yet to replace.")
 SCHEMA_REVISION = record(

@@ -1,0 +1,85 @@
+"""What an application supplies for the reconciler of its rehearsal kind."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Generic
+
+from msgspec import Struct
+from typing_extensions import TypeVar
+
+from common.control.operator import World
+from common.control.plan import Reason
+from common.kube.json_types import JsonDict, JsonMapping
+from common.rehearsal.isolation import CopySpec, Isolation
+from common.resources.kind import CustomResource, Kind
+
+SourceT = TypeVar("SourceT", default=Any)
+
+NO_BACKUP = "NoBackup"
+
+
+class RestoredBackup(Struct, frozen=True):
+    """The backup whose data a copy has."""
+
+    name: str
+    time: str = ""
+    unchecked: tuple[str, ...] = ()
+    """What the backup lacks, or the restore skipped."""
+
+
+class Comparison(Struct, frozen=True):
+    """Whether a copy has the same data after the edit. The message says what was compared, or what differs."""
+
+    matches: bool
+    message: str
+    unchecked: tuple[str, ...] = ()
+
+
+class CheckAccess(Struct, frozen=True, kw_only=True):
+    """What the pod of the user's check needs to connect to the copy."""
+
+    env: Sequence[JsonMapping]
+    """As in a container. Credentials are references to Secrets."""
+    volumes: Sequence[JsonMapping] = ()
+    mounts: Sequence[JsonMapping] = ()
+    labels: Mapping[str, str] = {}
+    """Labels by which the copy's NetworkPolicy admits the pod."""
+    pod_template: JsonMapping = {}
+    """The user's pod template of the copy, whose placement the check inherits as other Jobs do."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RehearsalApplication(Generic[SourceT]):
+    """Specs are plain values in the form of the first cluster kind. The resources have the spec in effect."""
+
+    operator: str
+    kind: Kind
+    cluster_kinds: tuple[Kind, ...]
+    """The kinds that the original can have. The copy has the first."""
+    current_spec: Callable[[CustomResource, World], object]
+    """Returns the spec that the original runs, with the type of the rehearsal's `template`."""
+    version: Callable[[JsonMapping], str]
+    """Returns the version that a spec asks for."""
+    source: Callable[[CustomResource, World], Awaitable[SourceT | Reason]]
+    """Returns where the original's backups are, or why the rehearsal fails, such as NO_BACKUP."""
+    isolate: Callable[[JsonDict, SourceT, Isolation], CopySpec]
+    """Turns the current or the edited spec, which it may modify, into that of a harmless copy that restores `source`.
+
+    The copy's PVCs and Secrets must be deleted with it. Pure. Raises Refused if no harmless copy is possible.
+    """
+    restored: Callable[[CustomResource, World], RestoredBackup | Reason | None]
+    """Returns the proof that a copy has the data of a backup, or why it never will. None while it is being restored."""
+    fingerprint: Callable[[CustomResource, JsonMapping | None, World], Awaitable[JsonDict | Reason]]
+    """Reads a small summary of a Ready copy's data. After the edit, it gets the summary from before.
+
+    Returns a reason to be asked again, such as a server that is unreachable or does not run the spec's version yet.
+    """
+    compare: Callable[[JsonMapping, JsonMapping], Comparison]
+    """Compares the fingerprints from before and after the edit. Pure."""
+    check_access: Callable[[CustomResource, World], CheckAccess]
+    server_error: Callable[[str], str] = lambda output: ""
+    """Picks the cause from the last output of a crashed container. Without a result, its last lines are reported."""
+    failure_reasons: frozenset[str] = frozenset()
+    """Reasons of a copy's conditions that fail the rehearsal although the copy is not Stalled, such as a rollback."""

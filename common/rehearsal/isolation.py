@@ -1,0 +1,130 @@
+"""Removes from a spec what would let a copy harm the original, as far as that is the same in all applications. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from copy import deepcopy
+from dataclasses import dataclass, field
+
+from msgspec import Struct
+
+from common.kube.json_types import JsonDict, JsonMapping
+from common.rehearsal.pod_isolation import isolate_pod_spec
+from common.resources.kind import CustomResource
+from common.snapshot.job_settings import JOB_CONTAINER
+from common.workload.pod_template import as_mapping
+
+_ANNOUNCING_DOMAINS = (
+    "external-dns.alpha.kubernetes.io",
+    "external-dns.kubernetes.io",
+    "prometheus.io",
+    "ad.datadoghq.com",
+    "consul.hashicorp.com",
+    "service.cilium.io",
+    "tailscale.com",
+    "backup.velero.io",
+    "argocd.argoproj.io",
+    "fluxcd.io",
+    "helm.sh",
+    "kapp.k14s.io",
+)
+"""Through these labels and annotations, another system would publish, scrape, back up or claim the copy's objects."""
+_CLAIM_SOURCES = ("volumeName", "selector", "dataSource", "dataSourceRef")
+_INTERNAL_SERVICE_FIELDS = ("ipFamilyPolicy", "ipFamilies")
+
+
+class CopySpec(Struct, frozen=True, kw_only=True):
+    """The cluster resource of a copy."""
+
+    spec: JsonDict
+    annotations: Mapping[str, str] = {}
+    labels: Mapping[str, str] = {}
+    pod_labels: tuple[Mapping[str, str], ...]
+    """The labels that the operator generates, for each type of pod. No existing Service may select such a pod."""
+
+
+@dataclass(kw_only=True)
+class Isolation:
+    """Isolates the parts of one spec, and collects what that leaves unchecked. Paths start with `spec.`."""
+
+    original: CustomResource
+    copy_name: str
+    members: int | None = None
+    selected_labels: Collection[str] = ()
+    """The keys of the labels by which something would select the copy's pods."""
+    unchecked: list[str] = field(default_factory=list)
+    kept_labels: list[Mapping[str, str]] = field(default_factory=list)
+    """The user's labels that each part still has."""
+
+    def note(self, message: str) -> None:
+        """Report a difference from the original, as a sentence without a full stop."""
+        if message not in self.unchecked:
+            self.unchecked.append(message)
+
+    def size(self, requested: int, path: str) -> int:
+        """Return the copy's number of members."""
+        if self.members is None or requested <= self.members:
+            return requested
+        effects = "replication, failover and mixed versions" if self.members == 1 else "capacity and timing"
+        self.note(f"{path} is {self.members} instead of {requested}, so {effects} are not checked")
+        return self.members
+
+    def metadata(self, metadata: JsonMapping | None, path: str) -> JsonDict:
+        """Return the labels and annotations that the copy's pods may have, such as those of `commonMetadata`."""
+        kept: JsonDict = {}
+        for part, selected in (("labels", self.selected_labels), ("annotations", ())):
+            entries = as_mapping(as_mapping(metadata).get(part))
+            dropped = sorted(key for key in entries if key in selected or _announces(key))
+            if dropped:
+                self.note(f"{path}.{part} lacks {', '.join(dropped)}, so that nothing takes the copy for the original")
+            if entries:
+                kept[part] = {key: value for key, value in entries.items() if key not in dropped}
+        self.kept_labels.append(kept.get("labels", {}))
+        return kept
+
+    def pod_spec(self, spec: JsonMapping, path: str, containers: Collection[str]) -> JsonDict:
+        """Return a harmless pod spec, with unknown fields unchanged. `containers` names the operator's containers."""
+        isolated = deepcopy(dict(spec))
+        for difference in isolate_pod_spec(isolated, containers):
+            self.note(f"{path}.{difference}")
+        return isolated
+
+    def pod_template(self, template: JsonMapping | None, path: str, containers: Collection[str]) -> JsonDict:
+        """Return a harmless `podTemplate`. `containers` names the operator's containers."""
+        template = template or {}
+        parts = {
+            "metadata": self.metadata(template.get("metadata"), f"{path}.metadata"),
+            "spec": self.pod_spec(as_mapping(template.get("spec")), f"{path}.spec", containers),
+        }
+        return {name: part for name, part in parts.items() if part}
+
+    def jobs(self, settings: JsonMapping | None, path: str = "spec.jobs") -> JsonDict:
+        """Return harmless settings of the Jobs that restore the copy."""
+        settings = settings or {}
+        template = self.pod_template(settings.get("podTemplate"), f"{path}.podTemplate", (JOB_CONTAINER,))
+        return {**settings, "podTemplate": template}
+
+    def service(self, settings: JsonMapping | None, path: str = "spec.service") -> JsonDict:
+        """Return the settings of a Service that only the Kubernetes cluster reaches, and that no monitor selects."""
+        settings = settings or {}
+        if settings.get("type", "ClusterIP") != "ClusterIP" or settings.get("annotations") or settings.get("labels"):
+            self.note(f"{path} is a plain ClusterIP Service, so access from outside is not checked")
+        return {name: settings[name] for name in _INTERNAL_SERVICE_FIELDS if name in settings}
+
+    def claim_spec(self, spec: JsonMapping | None, path: str) -> JsonDict:
+        """Return the spec of a PVC that gets a new, empty volume."""
+        spec = spec or {}
+        for name in filter(spec.get, _CLAIM_SOURCES):
+            self.note(f"{path}.{name} is not set, so that the copy gets new volumes")
+        return {name: value for name, value in spec.items() if name not in _CLAIM_SOURCES}
+
+    def drop(self, spec: JsonDict, names: Iterable[str], consequence: str, path: str = "spec") -> None:
+        """Remove fields in place, and report those that were set. `consequence` follows the word "so"."""
+        for name in names:
+            if spec.pop(name, None):
+                self.note(f"{path}.{name} is not set, so {consequence}")
+
+
+def _announces(key: str) -> bool:
+    domain = f".{key.rpartition('/')[0]}"
+    return any(domain.endswith(f".{known}") for known in _ANNOUNCING_DOMAINS)

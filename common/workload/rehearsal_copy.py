@@ -1,0 +1,21 @@
+"""Names and recognizes the disposable cluster of a rehearsal. Pure."""
+
+from __future__ import annotations
+
+import hashlib
+
+from common.keys import core_keys
+from common.kube.objects import ObjectMeta
+
+REHEARSAL_UID = core_keys.REHEARSAL_UID
+
+
+def copy_name(rehearsal_uid: str) -> str:
+    """Return the name of a rehearsal's copy. No pattern that matches the original's name by its prefix matches it."""
+    return f"rehearsal-{hashlib.sha256(rehearsal_uid.encode()).hexdigest()[:10]}"
+
+
+def is_copy(cluster: ObjectMeta) -> bool:
+    """Whether a cluster is the copy of a rehearsal. One that has lost its owner must stay isolated, too."""
+    uid = cluster.annotations.get(REHEARSAL_UID)
+    return uid is not None and cluster.name == copy_name(uid)

@@ -207,6 +207,11 @@ production-test: export PROFILE = production
 production-test: venv ## Test the production profile and the default demo in it, on a new local cluster (KUBERNETES)
 	@$(call on_fresh_cluster,none,tests/production/test_profile.py tests/smoke tests/production/test_traffic.py)
 
+.PHONY: old-kubernetes-test
+old-kubernetes-test: export KUBERNETES = 1.30
+old-kubernetes-test: venv ## Test the fallbacks for features that Kubernetes 1.30 lacks, on a new local cluster
+	@$(call on_fresh_cluster,operators etcd-3.6.16 elasticsearch-8.19.0,tests/old_kubernetes)
+
 .PHONY: gitops-test
 gitops-test: export PROFILE = production
 gitops-test: venv ## Install everything with Argo CD, or with GITOPS=flux, on a new local cluster

@@ -26,6 +26,7 @@ from tests.bench import (
     continuous,
     copies,
     plan,
+    resize,
     snapshots,
     standby,
     table,
@@ -149,6 +150,7 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs["etcd-upgrade"] = partial(applications.on_cluster, applications.upgrade)
     runs["etcd-resize"] = partial(applications.on_cluster, applications.resize)
     runs["etcd-standby"] = partial(applications.on_cluster, partial(standby.measure, megabytes=options.database_mb))
+    runs["elasticsearch-resize"] = resize.measure
     results: dict[str, Any] = {}
     for name in options.operators or [name for name in runs if name != "etcd-tenfold"]:
         print(f"measuring {name}", file=sys.stderr)

@@ -14,23 +14,24 @@ from tests.e2e.etcd.unmanaged_cluster import unmanaged_manifests
 from tests.support.clients.load import Mix
 
 OLD, NEW = "3.5.35", "3.6.16"
+IMAGES = f"operators versitygw etcd-{OLD} etcd-{NEW}"
 STORAGE = {"size": "1Gi"}
 ROUNDS = 3
 READY_TIMEOUT_SECONDS = 120
 BUSY = Mix(writes_per_second=200, writers=8)
 
 
-async def on_cluster(measure):
-    """Run a benchmark on a cluster that has a node and the etcd operator."""
+async def on_cluster(measure, application=Etcd, deployment="etcd-operator", images=IMAGES):
+    """Run a benchmark on a cluster that has a node and one operator."""
 
     def run(place):
         with closing(Cluster(place.kubeconfig)) as cluster:
-            operator = next(found for found in operators() if found.deployment == "etcd-operator")
+            operator = next(found for found in operators() if found.deployment == deployment)
             operator.apply(cluster)
             operator.wait(cluster)
-            return measure(Etcd(cluster, place.namespace))
+            return measure(application(cluster, place.namespace))
 
-    async with environment("etcd", with_node=True) as place:
+    async with environment(deployment, images=images) as place:
         return await asyncio.to_thread(run, place)
 
 

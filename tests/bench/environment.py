@@ -31,14 +31,14 @@ class Environment:
 
 
 @asynccontextmanager
-async def environment(name: str, *, with_node: bool = False, more_services: bool = False) -> AsyncIterator[Environment]:
-    """Provide a namespace in the cluster of KUBECONFIG, or else on a new local one.
+async def environment(name: str, *, images: str = "", more_services: bool = False) -> AsyncIterator[Environment]:
+    """Provide a namespace in the cluster of KUBECONFIG, or else on a new local one, which has a node if it has images.
 
     Either is removed afterwards, so that the next measurement does not compete with what this one left behind.
     """
     async with AsyncExitStack() as stack:
         given = os.environ.get("KUBECONFIG")
-        kubeconfig = given or await stack.enter_async_context(_new_cluster(with_node))
+        kubeconfig = given or await stack.enter_async_context(_new_cluster(images))
         client = await stack.enter_async_context(Client(load_client_config(kubeconfig)))
         namespace = f"bench-{name}-{int(time.time())}"
         await client.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}, NAMESPACE)
@@ -50,16 +50,16 @@ async def environment(name: str, *, with_node: bool = False, more_services: bool
 
 
 @asynccontextmanager
-async def _new_cluster(with_node: bool) -> AsyncIterator[str]:
+async def _new_cluster(images: str) -> AsyncIterator[str]:
     await asyncio.to_thread(_local_cluster, "down")  # left by an interrupted run
     try:
-        yield await asyncio.to_thread(_local_cluster, "up", with_node)
+        yield await asyncio.to_thread(_local_cluster, "up", images)
     finally:
         await asyncio.to_thread(_local_cluster, "down")
 
 
-def _local_cluster(command: str, with_node: bool = False) -> str:
-    parts = {"IMAGES": "operators versitygw etcd-3.5.35 etcd-3.6.16"} if with_node else {"PARTS": "control-plane"}
+def _local_cluster(command: str, images: str = "") -> str:
+    parts = {"IMAGES": images} if images else {"PARTS": "control-plane"}
     variables = {**os.environ, "CLUSTER": LOCAL_CLUSTER, **parts}
     arguments = [sys.executable, "-m", "deploy.local", command]
     return subprocess.run(arguments, env=variables, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()

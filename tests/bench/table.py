@@ -57,6 +57,7 @@ RESTART = (
     "took_s", "own_s", "times", "documents_per_s", "lost", "longest_gap_s", "requests", "retried", "failed_after_retry",
     "p50_ms", "p99_ms",
 )  # fmt: skip
+RESIZE = ("resize_s", "restart_s", "ratio", "restarts", "failed_requests")
 SHRINK = (*READY, "gone_s")
 STATUS = ("kubectl_s", "piped_s", "piped_ratio", "terminal_s", "terminal_ratio", "help_s", "help_operator_modules")
 CONTINUOUS = (
@@ -117,6 +118,7 @@ ROWS = {
     "etcd-standby": Row("## etcd standby", "**triad: etcd**", STANDBY),
     "etcd-continuous": Row("## etcd continuous backup", "**triad: etcd**", CONTINUOUS),
     "elasticsearch-restart": Row("## Elasticsearch rolling restart", "**rolling restart of 3 nodes**", RESTART),
+    "elasticsearch-resize": Row("## Elasticsearch in-place resize", "**CPU limit of 3 nodes**", RESIZE),
     "elasticsearch-shrink": Row("## Elasticsearch drain", "**triad: Elasticsearch**", SHRINK),
     "elasticsearch-asked": Row("## Elasticsearch polling", "**triad: Elasticsearch**", ASKED),
 }

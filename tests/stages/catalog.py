@@ -91,6 +91,8 @@ RELEASE = (
     Stage("openshift", "make openshift-test", ("tests/openshift",)),
     _production("1.30"),
     _production("1.37"),
+    Stage("old-kubernetes", "make old-kubernetes-test", ("tests/old_kubernetes",), builds=("kubernetes-1.30",)),
+    _e2e("resize", "resize", "etcd elasticsearch"),
     Stage("argo-cd", "make gitops-test", _files("gitops", "argo_cd"), builds=(ENFORCER,)),
     Stage("flux", "make gitops-test GITOPS=flux", _files("gitops", "flux"), builds=(ENFORCER, "flux")),
     _e2e("velero", "recreation", "velero", ("velero",)),

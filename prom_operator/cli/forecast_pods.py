@@ -210,8 +210,11 @@ class _Prediction:
             return ""
         if previous is None:
             return "The pod template differs from the running one"
-        changed = _changed_parts(previous["spec"]["template"], desired["spec"]["template"])
-        return f"The pod template changes ({', '.join(dict.fromkeys(changed))})"
+        changed = list(dict.fromkeys(_changed_parts(previous["spec"]["template"], desired["spec"]["template"])))
+        why = f"The pod template changes ({', '.join(changed)})"
+        if changed == ["resources"]:
+            return f"{why}; {self.after.observed.names.resource.kind} pods are not resized in place"
+        return why
 
     def _rolling_update(
         self, shard: Shard, desired: Manifest, pods: Mapping[int, Pod], *, changed: bool

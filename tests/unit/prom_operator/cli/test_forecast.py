@@ -54,6 +54,13 @@ def test_new_flag_restarts_the_highest_ordinal_first(kind):
     assert not (result.data_loss or result.unknown)
 
 
+@pytest.mark.parametrize("kind", SPECS)
+def test_more_cpu_restarts_the_pods(kind):
+    result = predict({"resources": {"requests": {"cpu": "2"}}}, kind=kind, resources={"requests": {"cpu": "1"}})
+    assert waves(result) == [(1, "1"), (2, "0")]
+    assert result.restarts[0].why == f"The pod template changes (resources); {kind} pods are not resized in place"
+
+
 def test_a_new_disruption_budget_restarts_nothing():
     result = predict({}, annotate={"triad.dev/disruption-budget": "true"})
     assert (result.restarts, result.messages) == ((), ("PodDisruptionBudget prometheus-x is created.",))

@@ -42,10 +42,10 @@ RECREATE_SECONDS = 4.0
 _DISTANT_WINDOW = {"schedule": "0 0 15 * *", "duration": "1h"}
 
 
-def members_of(user: User) -> list[FakePod]:
-    """Return the scheduled StatefulSet pods of the cluster, sorted by name."""
+def members_of(user: User, cluster: str = "") -> list[FakePod]:
+    """Return the scheduled StatefulSet pods of a cluster, by default the user's, sorted by name."""
     pods = (pod for _, pod in sorted(user.kubernetes.pods.items()))
-    return [pod for pod in pods if POD_NAME in pod.labels and pod.labels.get(INSTANCE) == user.name]
+    return [pod for pod in pods if POD_NAME in pod.labels and pod.labels.get(INSTANCE) == (cluster or user.name)]
 
 
 def standard_actions(sizes: Sequence[int], versions: Sequence[str]) -> dict[str, UserAction]:

@@ -107,7 +107,13 @@ class ConformanceAdapter(Processes):
         """Members take minutes to start while none is ready, which is longer than a snapshot Job waits."""
         if is_job_pod(pod.manifest):
             return JOB_START_SECONDS
+        if self.cluster_of(pod) != self.user.name:
+            return WARM_START_SECONDS
         return WARM_START_SECONDS if any(member.ready for member in self.members()) else COLD_START_SECONDS
+
+    def cluster_of(self, pod: FakePod) -> str:
+        """Return the name of a pod's cluster. Restores and rehearsals create others than the user's."""
+        return pod.labels.get(INSTANCE, self.user.name)
 
     def members(self) -> list[FakePod]:
         """Return the scheduled pods of the cluster's StatefulSets."""

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+import msgspec
+
 from common.control.condition import timestamp
 from common.replicated import job_context
 from common.snapshot.lineage.model import Branch, Inventory, decode_ancestry
+from common.snapshot.list_program import search_result
 from common.snapshot.listing import COMPLETE, StoredSnapshot
 from common.testing.kubernetes.pods import FakePod
 
@@ -43,8 +46,15 @@ class FakeCatalog:
 
     def inventory(self, prefix: str, keys: list[str]) -> Inventory:
         """Return what a prefix holds, given all keys in the bucket."""
-        backups = tuple(one for one in map(self.describe, keys) if one.prefix == prefix)
+        backups = tuple(one for one in map(self.describe, keys) if f"{one.prefix}/".startswith(f"{prefix}/"))
         return Inventory(backups=backups, branches=tuple(sorted(self._branches[prefix], key=repr)))
+
+    def search(self, pod: FakePod, keys: list[str]) -> str:
+        """Return the result of a Job that searches for the newest backup, given all keys in the bucket."""
+        prefix = pod.option("prefix")
+        inventory = self.inventory(prefix, keys)
+        result = search_result(inventory, prefix, pod.option("owner-uid"), pod.option("running-since"))
+        return msgspec.json.encode(result).decode()
 
 
 def job_option(pod: FakePod, name: str) -> str:

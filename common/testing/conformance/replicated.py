@@ -22,7 +22,6 @@ from common.replicated.volumes import restored_bytes
 from common.snapshot import listing
 from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import encode_ancestry
-from common.snapshot.list_program import search_result
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.bucket import FakeCatalog, job_option
 from common.testing.conformance.user import User, UserAction
@@ -30,6 +29,7 @@ from common.testing.kubernetes.cluster import FakeKubernetes
 from common.testing.kubernetes.documents import merged, name_of
 from common.testing.kubernetes.pods import FakePod, ProcessExit, Program
 from common.testing.kubernetes.volumes import Volume
+from common.testing.kubernetes.workloads import POD_NAME
 from common.workload.names import INSTANCE
 
 TRANSFER_SECONDS = 20.0
@@ -134,8 +134,8 @@ class ReplicatedAdapter(ConformanceAdapter):
 
     def tick(self) -> None:
         """Replicate."""
-        for pod in self.members():
-            if pod.running:
+        for _, pod in sorted(self.kubernetes.pods.items()):
+            if pod.running and POD_NAME in pod.labels:
                 self._replicate(pod)
 
     def _replicate(self, pod: FakePod) -> None:
@@ -164,10 +164,7 @@ class ReplicatedAdapter(ConformanceAdapter):
 
     def _search(self, pod: FakePod) -> Program:
         yield SEARCH_SECONDS
-        prefix = pod.option("prefix")
-        inventory = self._catalog.inventory(prefix, list(self.bucket))
-        result = search_result(inventory, prefix, pod.option("owner-uid"), pod.option("running-since"))
-        return msgspec.json.encode(result).decode()
+        return self._catalog.search(pod, list(self.bucket))
 
     def _snapshot_source(self, job: FakePod) -> FakePod | None:
         name = job.option("host").partition(".")[0]

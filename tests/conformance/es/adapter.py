@@ -1,17 +1,19 @@
 """Connects the conformance suite to the Elasticsearch operator and to fake nodes."""
 
+from collections import defaultdict
 from dataclasses import replace
 
 from common.kube.resource import JOB, PVC
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.kubernetes.documents import condition_of, name_of
 from common.testing.kubernetes.jobs import outcome_of
+from common.workload.names import INSTANCE
 from es_operator.cli import APPLICATION
 from es_operator.objects.backup import VERIFICATION_LABEL
 from es_operator.objects.restore import RESTORE_LABEL
 from tests.conformance.es import jobs
 from tests.conformance.es.actions import KEYS, own_actions
-from tests.conformance.es.nodes import Nodes
+from tests.conformance.es.nodes import Nodes, connected
 from tests.support.es.sources import secret
 
 NODE_SET = ("spec", "nodeSets", 0)
@@ -34,7 +36,10 @@ class ElasticsearchAdapter(ConformanceAdapter):
 
     def __init__(self, kubernetes):
         super().__init__(kubernetes)
-        self.nodes = Nodes(kubernetes)
+        self.clusters = defaultdict(lambda: Nodes(kubernetes))
+        """The nodes of each cluster, by its name."""
+        self.nodes = self.clusters[jobs.NAME]
+        self.jobs = jobs.Jobs(self.clusters)
 
     def manifest(self):
         self.api.create(secret("backups", {}, KEYS))
@@ -85,19 +90,23 @@ class ElasticsearchAdapter(ConformanceAdapter):
         return self.user.did("recreate") and reason == "StorageClassStays"
 
     def connected(self):
-        return self.nodes.connected()
+        return connected(self.kubernetes, self.nodes_of)
+
+    def nodes_of(self, pod):
+        return self.clusters[self.cluster_of(pod)]
 
     def start(self, pod):
-        self.nodes.start(pod)
+        self.nodes_of(pod).start(pod)
 
     def stop(self, pod):
-        self.nodes.stop(pod)
+        self.nodes_of(pod).stop(pod)
 
     def tick(self):
-        self.nodes.tick()
+        for nodes in self.clusters.values():
+            nodes.tick()
 
     def run_job(self, pod):
-        return jobs.run_job(self.nodes, pod)
+        return self.jobs.run(pod)
 
     def write(self, value):
         if self.read() is None:
@@ -114,5 +123,9 @@ class ElasticsearchAdapter(ConformanceAdapter):
         return super().is_snapshot(job) and VERIFICATION_LABEL not in job["metadata"]["labels"]
 
     def running_restores(self):
-        running = (job for job in self.api.all(JOB) if not outcome_of(job))
+        running = (
+            job
+            for job in self.api.all(JOB)
+            if not outcome_of(job) and job["metadata"]["labels"][INSTANCE] == self.user.name
+        )
         return [name_of(job) for job in running if RESTORE_LABEL in job["metadata"]["labels"]]

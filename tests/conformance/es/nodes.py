@@ -129,24 +129,15 @@ class Nodes:
         pods = (pod for pod in self.kubernetes.endpoints(service) if pod.running)
         return any(self.es.joined(self.es.running[pod.uid]) and self._is_trusted(pod) for pod in pods)
 
-    @contextmanager
-    def connected(self):
-        with routed_to(self._send, self.es.rng), patch.object(tls, "served_fingerprint", self._handshake):
-            yield
-
-    async def _handshake(self, address, port, client_pair=None):
-        pod = self.kubernetes.pod_at(address)
-        if pod is None:
-            return None
+    def handshake(self, pod, port, client_pair):
         files = self._files[pod][port]
         if client_pair is not None and not _trusts(files["ca.crt"], client_pair.certificate.decode()):
             return None
         return parse_certificate(files["tls.crt"].encode()).fingerprint
 
-    def _send(self, address, method, path, body):
-        pod = self.kubernetes.pod_at(address)
-        if pod is None or not self._is_trusted(pod):
-            raise elastic_transport.ConnectionError("connection refused, or certificate not trusted")
+    def send(self, pod, method, path, body):
+        if not self._is_trusted(pod):
+            raise elastic_transport.ConnectionError("certificate not trusted")
         node = self.es.running[pod.uid]
         if self.es.joined(node) and path.startswith("/_snapshot/_status"):
             return 200, {"snapshots": [{"snapshot": name} for name in sorted(self.snapshots)]}
@@ -155,6 +146,23 @@ class Nodes:
         if self.es.joined(node) and (path.startswith("/_recovery") or "expand_wildcards=closed" in path):
             return 200, {}
         return Api(self.es).respond(node, method, path, body and msgspec.json.decode(body))
+
+
+@contextmanager
+def connected(kubernetes, nodes_of):
+    """Route each of the operator's connections to the cluster of the pod at its address."""
+
+    def send(address, method, path, body):
+        if (pod := kubernetes.pod_at(address)) is None:
+            raise elastic_transport.ConnectionError("connection refused")
+        return nodes_of(pod).send(pod, method, path, body)
+
+    async def handshake(address, port, client_pair=None):
+        pod = kubernetes.pod_at(address)
+        return pod and nodes_of(pod).handshake(pod, port, client_pair)
+
+    with routed_to(send, _NoDelays(0)), patch.object(tls, "served_fingerprint", handshake):
+        yield
 
 
 def _node_info(node):

@@ -1,5 +1,6 @@
 """A fake etcd cluster with TLS, for the conformance suite."""
 
+from collections import defaultdict
 from contextlib import contextmanager
 from dataclasses import replace
 from unittest.mock import patch
@@ -20,11 +21,9 @@ from etcd_operator.observation.standby import FOLLOWER_CONTAINER, FollowerReport
 from etcd_operator.observation.state import RECOVERY_KEY
 from tests.conformance.etcd.actions import PLAINTEXT, OwnActions
 from tests.conformance.etcd.jobs import BUCKET, EARLIER_KEY, EARLIER_VALUES, Jobs, selection
-from tests.conformance.etcd.members import SOURCES, Members, values_of
+from tests.conformance.etcd.members import NAME, SOURCES, Members, values_of
 from tests.conformance.etcd.network import MemberNetwork
 from tests.support.simulation.etcd.raft import Entry
-
-NAME = "db"
 
 
 def follows(pod):
@@ -38,7 +37,9 @@ class Etcd(ConformanceAdapter):
     def __init__(self, kubernetes):
         super().__init__(kubernetes)
         self.etcd = Members(self.api, self._load_snapshot)
-        self.jobs = Jobs(kubernetes, self.etcd)
+        self.clusters = defaultdict(lambda: Members(self.api, self.jobs.bucket.__getitem__), {NAME: self.etcd})
+        """The members of each cluster, by its name."""
+        self.jobs = Jobs(kubernetes, self.clusters)
         self._own_actions = OwnActions(self)
 
     def manifest(self):
@@ -66,7 +67,10 @@ class Etcd(ConformanceAdapter):
 
     @contextmanager
     def connected(self):
-        with MemberNetwork(self.etcd).connected(), patch("etcd_operator.observe.standby.fetch_report", self._report):
+        with (
+            MemberNetwork(self.etcd, self.clusters).connected(),
+            patch("etcd_operator.observe.standby.fetch_report", self._report),
+        ):
             yield
 
     async def _report(self, address, port, *, fresh):
@@ -83,19 +87,20 @@ class Etcd(ConformanceAdapter):
 
     def start(self, pod):
         if not follows(pod):
-            self.etcd.start(pod)
+            self.clusters[self.cluster_of(pod)].start(pod)
 
     def stop(self, pod):
-        self.etcd.stop(pod)
+        self.clusters[self.cluster_of(pod)].stop(pod)
 
     def is_ready(self, pod):
-        return follows(pod) or self.etcd.is_ready(pod)
+        return follows(pod) or self.clusters[self.cluster_of(pod)].is_ready(pod)
 
     def run_job(self, pod):
         return self.jobs.run(pod)
 
     def tick(self):
-        self.etcd.etcd.round()
+        for members in self.clusters.values():
+            members.etcd.round()
 
     def _leader(self):
         """Clients use the client Service, and the source of an import."""

@@ -3,13 +3,16 @@
 import msgspec
 
 from common.control.condition import timestamp
+from common.snapshot import listing
 from common.snapshot.manifest import Manifest, Owner
+from common.testing.conformance.bucket import FakeCatalog
 from common.testing.kubernetes.pods import ProcessExit
+from common.workload.names import INSTANCE
 from etcd_operator.objects.restore import RESTORE_PART_LABEL
 from etcd_operator.observation.backup_result import SnapshotResult, encode_snapshot_result, summarize_manifest
 from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
 from tests.conformance.etcd.listeners import read_file, secret_file
-from tests.conformance.etcd.members import SOURCES, values_of
+from tests.conformance.etcd.members import NAME, SOURCES, values_of
 from tests.support.simulation.etcd.raft import Entry
 
 BUCKET = "backups"
@@ -26,10 +29,11 @@ def selection(key, values):
 
 
 class Jobs:
-    def __init__(self, kubernetes, members):
+    def __init__(self, kubernetes, clusters):
         self.bucket = {EARLIER_KEY: EARLIER_VALUES}
         self._kubernetes = kubernetes
-        self._members = members
+        self._clusters = clusters
+        self._catalog = FakeCatalog()
 
     def run(self, pod):
         part = pod.labels.get(RESTORE_PART_LABEL)
@@ -37,11 +41,22 @@ class Jobs:
             return (yield from self._snapshot(pod))
         if part == "choose":
             yield SELECTION_SECONDS
-            key = pod.option("key")
-            return _encode(RestoreResult(chosen=selection(key, self.bucket[key])))
+            return _encode(RestoreResult(chosen=self._choose(pod)))
+        if pod.container["name"] == listing.PROGRAM and pod.labels[INSTANCE] != NAME:
+            return self._catalog.search(pod, list(self.bucket))
         if part == "rebuild":
             return _encode(RestoreResult(revision=_force_new_cluster(pod.volume.data)))
         return "{}"  # the search for earlier backups, the cleanup and the notification of a primary
+
+    def _choose(self, pod):
+        if key := pod.option("key"):
+            keys = [key]
+        else:
+            keys = [key for key in self.bucket if key.startswith(f"{pod.option('prefix')}/")]
+        if not keys:
+            raise ProcessExit(_encode(RestoreResult(reason="SnapshotMissing", message="There is no snapshot")), code=2)
+        chosen = selection(keys[-1], self.bucket[keys[-1]])
+        return msgspec.structs.replace(chosen, time=self._catalog.describe(chosen.key).time)
 
     def _snapshot(self, pod):
         """Read from one member, and fail if it stops meanwhile."""
@@ -51,7 +66,7 @@ class Jobs:
             raise ProcessExit(_encode(SnapshotResult(reason="EtcdUnreachable", message="No member responds")))
         values = values_of(process.data)
         yield SNAPSHOT_SECONDS
-        if process not in self._members.ensemble:
+        if process not in self._clusters[pod.labels[INSTANCE]].ensemble:
             raise ProcessExit(_encode(SnapshotResult(reason="EtcdUnreachable", message=f"{process.pod} stopped")))
         manifest = self.store(pod, process, values)
         result = SnapshotResult(bucket=BUCKET, taken=summarize_manifest(manifest))
@@ -68,6 +83,7 @@ class Jobs:
             version=str(process.version),
         )
         self.bucket[manifest.key] = values
+        self._catalog.add(manifest.key, pod, self._kubernetes.now)
         return manifest
 
     def _connect(self, pod):
@@ -76,7 +92,7 @@ class Jobs:
         folder = pod.option("tls")
         paths = [folder and f"{folder}/{file}" for file in ("ca.crt", "tls.crt")]
         files = [read_file(self._kubernetes.api, secret_file(pod, path)) for path in paths]
-        members = self._members
+        members = self._clusters[pod.labels[INSTANCE]]
         usable = (name for name in names if members.serves(name) and members.ports[name].client.accepts(*files))
         return members.ensemble.by_pod.get(max(usable, default=""))
 

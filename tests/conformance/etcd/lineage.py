@@ -25,8 +25,8 @@ CLOCK_USERS = ("common.snapshot.lineage.store", "etcd_operator.jobs.lineage")
 
 
 class LineageJobs(Jobs):
-    def __init__(self, kubernetes, members, folder):
-        super().__init__(kubernetes, members)
+    def __init__(self, kubernetes, clusters, folder):
+        super().__init__(kubernetes, clusters)
         self.storage = open_storage(volume(folder / "bucket"))
         self._message = folder / "message"
 
@@ -62,7 +62,7 @@ class LineageJobs(Jobs):
 class EtcdWithLineage(Etcd):
     def __init__(self, kubernetes, folder):
         super().__init__(kubernetes)
-        self.jobs = LineageJobs(kubernetes, self.etcd, folder)
+        self.jobs = LineageJobs(kubernetes, self.clusters, folder)
         self.is_writing = True
         self.unstartable = set()
         """The pods whose containers do not start, as while their volumes are being attached."""

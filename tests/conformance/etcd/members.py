@@ -12,6 +12,7 @@ from tests.support.simulation.etcd.etcd import Etcd, initial_member_id
 from tests.support.simulation.etcd.raft import DataDir, Ensemble, Entry, Peer
 from tests.support.simulation.trace import Trace
 
+NAME = "db"
 SOURCES = {f"src-{ordinal}": f"127.72.0.{ordinal + 1}" for ordinal in range(3)}
 """The members of an import's source. They have no pods."""
 

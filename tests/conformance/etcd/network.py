@@ -20,17 +20,28 @@ class Unhooked:
 class MemberNetwork(SourceNetwork):
     """A member responds only if the TLS handshake succeeds."""
 
-    def __init__(self, members):
+    def __init__(self, members, clusters):
         super().__init__(None, None, members.etcd, None, None)
-        self._members = members
+        self._clusters = clusters
+
+    def _members_at(self, address):
+        return next((members for members in self._clusters.values() if members.at(address)), None)
 
     def process(self, address):
-        return self._members.at(address)
+        members = self._members_at(address)
+        return members and members.at(address)
+
+    def etcd_at(self, address):
+        return self._members_at(address).etcd
 
     def _responds(self, address, credentials):
         process = self.process(address)
         files = (credentials.authorities, credentials.certificate) if credentials else (b"", b"")
-        return process is not None and process.serves and self._members.ports[process.pod].client.accepts(*files)
+        return (
+            process is not None
+            and process.serves
+            and self._members_at(address).ports[process.pod].client.accepts(*files)
+        )
 
     async def fetch_statuses(self, addresses, port=0, credentials=None):
         return await super().fetch_statuses(address for address in addresses if self._responds(address, credentials))
@@ -39,8 +50,8 @@ class MemberNetwork(SourceNetwork):
     async def session(self, address, port=0, credentials=None):
         if not self._responds(address, credentials):
             raise EtcdError(f"{address}: UNAVAILABLE")
-        session = TlsSession(self._etcd, Unhooked(), Unhooked(), self.process(address), address)
-        session.world = self._members
+        session = TlsSession(self.etcd_at(address), Unhooked(), Unhooked(), self.process(address), address)
+        session.world = self._members_at(address)
         yield session
 
     async def resolve(self, name):
@@ -50,7 +61,7 @@ class MemberNetwork(SourceNetwork):
         process = self.process(address)
         if process is None:
             return None
-        ports = self._members.ports[process.pod]
+        ports = self._members_at(address).ports[process.pod]
         listener = ports.client if port == CLIENT_PORT else ports.peer
         return listener.certificate.fingerprint if "https" in listener.schemes else None
 

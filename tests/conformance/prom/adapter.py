@@ -10,7 +10,6 @@ from common.testing.conformance.user import UserAction
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
 from common.workload.names import APPLICATION as APPLICATION_LABEL
-from common.workload.names import INSTANCE
 from prom_operator.cli import APPLICATION
 from prom_operator.server.names import SHARD, SNAPSHOT_APPLICATION
 from tests.conformance.prom.server import STORAGE, Server
@@ -118,9 +117,6 @@ class Prometheus(Server):
             pod.volume.data = frozenset()
             if pod.name in self.given_up:
                 self.scraped.pop(pod.name, None)
-
-    def start_seconds(self, pod):
-        return 2.0 if pod.labels[INSTANCE] in self.copies else super().start_seconds(pod)
 
     def server_metrics(self, pod):
         now = self.kubernetes.now

@@ -81,8 +81,13 @@ class FakeJobs:
 
     def _newest_key(self, pod):
         """Unlike the real program, this reads only the first source and fills no gaps."""
-        ids = msgspec.json.decode(pod.option("source"), type=RestoreSource).ids
-        return [one.key for one in self.listed if one.owner_uid in ids and one.shard == int(pod.option("shard"))][-1]
+        stored = [one for one in self.listed if one.shard == int(pod.option("shard") or 0)]
+        if pod.option("source"):
+            ids = msgspec.json.decode(pod.option("source"), type=RestoreSource).ids
+            stored = [one for one in stored if one.owner_uid in ids]
+        if not stored:
+            raise failure("SnapshotMissing", code=2)
+        return stored[-1].key
 
     def copy_volume(self, pod):
         samples = pod.volumes["source"].data

@@ -125,21 +125,27 @@ class Network:
                 return process if reached else None
         return None
 
+    def etcd_at(self, address: str) -> Etcd:
+        """Return the cluster of the member at an address."""
+        return self._etcd
+
     async def fetch_statuses(self, addresses: Iterable[str], *_: Any) -> dict[str, MemberStatus]:
         """Replace etcd_operator.client.cluster.fetch_statuses."""
         found = {a: self.process(a) for a in addresses}
         return {a: self._checked_status(p, a) for a, p in found.items() if p is not None and p.serves}
 
     def _checked_status(self, process: Process, address: str) -> MemberStatus:
-        cut_off = bool(process.leader) and self._etcd.ensemble.leader_of(process) is None
-        return replace(self._etcd.status(process, address), cut_off=cut_off)
+        etcd = self.etcd_at(address)
+        cut_off = bool(process.leader) and etcd.ensemble.leader_of(process) is None
+        return replace(etcd.status(process, address), cut_off=cut_off)
 
     async def read_leaderless(self, address: str, *_: Any) -> tuple[MemberStatus, Any] | None:
         """Replace etcd_operator.observe.leaderless.read_leaderless."""
         process = self.process(address)
         if process is None or process.leader or not process.data.commit:
             return None
-        return self._etcd.status(process, address), self._etcd.local_members(process)
+        etcd = self.etcd_at(address)
+        return etcd.status(process, address), etcd.local_members(process)
 
     @asynccontextmanager
     async def session(self, address: str, *_: Any, **__: Any) -> AsyncIterator[FakeSession]:

@@ -32,7 +32,8 @@ class RestoredBackup(Struct, frozen=True):
 class Comparison(Struct, frozen=True):
     """Whether a copy has the same data after the edit. The message says what was compared, or what differs."""
 
-    matches: bool
+    matches: bool | None
+    """None if the data cannot be compared."""
     message: str
     unchecked: tuple[str, ...] = ()
 
@@ -83,3 +84,10 @@ class RehearsalApplication(Generic[SourceT]):
     """Picks the cause from the last output of a crashed container. Without a result, its last lines are reported."""
     failure_reasons: frozenset[str] = frozenset()
     """Reasons of a copy's conditions that fail the rehearsal although the copy is not Stalled, such as a rollback."""
+    unsettled: Callable[[CustomResource, World], Reason | None] | None = None
+    """For a kind without the Ready condition: returns why a copy is not healthy on its current generation."""
+    prepare: Callable[[CustomResource, CustomResource, World], Awaitable[Sequence[str] | Reason]] | None = None
+    """Given the original and its restored copy, writes to the copy what the restore omits. It must be idempotent.
+
+    Returns what that leaves unchecked, or a reason to be called again.
+    """

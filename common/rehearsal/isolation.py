@@ -50,6 +50,9 @@ class Isolation:
     original: CustomResource
     copy_name: str
     members: int | None = None
+    current: JsonMapping = field(default_factory=dict)
+    """The spec that the original runs."""
+    has_check: bool = False
     selected_labels: Collection[str] = ()
     """The keys of the labels by which something would select the copy's pods."""
     unchecked: list[str] = field(default_factory=list)

@@ -12,7 +12,7 @@ REHEARSAL_UID = core_keys.REHEARSAL_UID
 
 def copy_name(rehearsal_uid: str) -> str:
     """Return the name of a rehearsal's copy. No pattern that matches the original's name by its prefix matches it."""
-    return f"rehearsal-{hashlib.sha256(rehearsal_uid.encode()).hexdigest()[:10]}"
+    return f"rehearsal-{hashlib.sha256(rehearsal_uid.encode()).hexdigest()[:6]}"
 
 
 def is_copy(cluster: ObjectMeta) -> bool:

@@ -20,6 +20,7 @@ from etcd_operator.rules.live_import.checks import validate_import
 from etcd_operator.rules.live_import.stages import plan_import
 from etcd_operator.rules.membership import remediation, scaling, serving
 from etcd_operator.rules.membership.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
+from etcd_operator.rules.membership.rehearsal import report_damaged_copy
 from etcd_operator.rules.operations import full_gate, halted_gate
 from etcd_operator.rules.report import with_report
 from etcd_operator.rules.restore import new_cluster, quorum_loss
@@ -74,6 +75,7 @@ RULES = (
     quorum_loss.recover_quorum,
     bootstrap,
     health.await_quorum,
+    report_damaged_copy,
     remediation.replace_corrupt_member,
     maintenance.reclaim_space,
     remediation.replace_lost_member,

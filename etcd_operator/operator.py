@@ -10,6 +10,7 @@ from common.control.metrics import CLUSTER_METRICS
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import CronJob, Deployment
+from common.rehearsal.reconciler import rehearsal_reconciler
 from common.sdk import (
     CustomResource,
     Job,
@@ -38,6 +39,7 @@ from etcd_operator.api import (
 )
 from etcd_operator.controllers import coreos_backup, snapshot
 from etcd_operator.controllers import restore as restores
+from etcd_operator.controllers.rehearsal.application import REHEARSAL_APPLICATION
 from etcd_operator.controllers.user import USER_APPLICATION
 from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe
@@ -72,6 +74,7 @@ ROLES = Reconcilers(
     Reconciler((coreos_v1beta2_backup.KIND,), coreos_backup.observe, coreos_backup.analyze),
     Reconciler((v1_restore.KIND, coreos_v1beta2_restore.KIND), restores.observe, restores.analyze, restores.act),
     user_reconciler(USER_APPLICATION),
+    rehearsal_reconciler(REHEARSAL_APPLICATION),
 )
 
 OPERATOR = Operator(

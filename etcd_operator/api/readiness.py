@@ -6,6 +6,7 @@ CLUSTER_READINESS = Readiness(
     stalled=frozenset(
         {
             "BackupsDiverged",
+            "CopyDamaged",
             "CorruptionUnclear",
             "DataDoesNotFit",
             "DataLost",

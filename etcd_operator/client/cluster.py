@@ -159,6 +159,11 @@ class Session:
         response = await self._call(self._maintenance.HashKV(request, timeout=MAINTENANCE_TIMEOUT_SECONDS))
         return int(response.hash), int(response.compact_revision)
 
+    async def count_keys(self, revision: int) -> int:
+        """Return the number of keys at a revision."""
+        request = self._rpc.RangeRequest(key=b"\0", range_end=b"\0", revision=revision, count_only=True)
+        return int((await self._call(self._kv.Range(request, timeout=MAINTENANCE_TIMEOUT_SECONDS))).count)
+
     async def compact(self, revision: int) -> None:
         """Compact the history before a revision on all members. Succeeds if it is already compacted."""
         request = self._rpc.CompactionRequest(revision=revision, physical=True)

@@ -95,6 +95,7 @@ def _choice_options(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--best-effort", action="store_true", help="with --to-latest, accept a broken or absent continuous backup"
     )
+    command.add_argument("--read-only", action="store_true", help="do not protect the snapshot from retention")
 
 
 def _successor_options(command: argparse.ArgumentParser) -> None:

@@ -45,7 +45,8 @@ def choose(bucket: Storage, options: argparse.Namespace) -> SelectedSnapshot:
         from etcd_operator.jobs.replay.choose import select_point  # only a replay needs to load gRPC
 
         selected = select_point(bucket, request.query, request.target, best_effort=options.best_effort)
-    hold_snapshot(bucket, selected.key)
+    if not options.read_only:
+        hold_snapshot(bucket, selected.key)
     store = StreamStore(bucket, selected.key.rpartition("/")[0])
     selected = _with_ancestry(store, selected)
     if options.owner_uid:

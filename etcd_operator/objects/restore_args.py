@@ -36,6 +36,7 @@ def choose_args(source: RestoreSource, version: str) -> list[str]:
     """Return the arguments that select a snapshot."""
     query = {"prefix": source.prefix, "key": source.key, "before": source.before}
     options = format_args(without_empty({**query, "before-revision": source.before_revision, "etcd-version": version}))
+    options += format_args({"read-only": source.read_only})
     if source.successor is not None:
         options += format_args({"owner": source.successor, "owner-uid": source.successor.uid})
     return subcommand_args("choose", *bucket_args(source.destination), *options, *_target_args(source))

@@ -58,6 +58,8 @@ class RestoreSource(Struct, frozen=True, kw_only=True):
     """An ID of the cluster whose backups count as the latest, if the prefix has those of several."""
     ancestry: Ancestry | None = None
     """What a search of all destinations knows of that cluster's ancestors."""
+    read_only: bool = False
+    """Whether the restore writes nothing, not even the hold that protects the snapshot from retention."""
 
 
 class RestoreRequest(Struct, frozen=True, kw_only=True):

@@ -10,6 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from common.control import accepted_spec, operation_status
+from common.control.bookkeeping import resource_key
 from common.control.condition import epoch
 from common.control.ownership import find_unmanaged
 from common.kube.address import pod_address
@@ -133,6 +134,12 @@ async def observe_live(key: Key, resource: CustomResource, world: World, client:
     )
     # The shared Lookup also caches, so use a new one.
     return await _build_observation(key, resource, world, objects, None if world.lookup is None else Lookup(client))
+
+
+def observe_cached(resource: CustomResource, world: World) -> Observation:
+    """Observe a cluster from the caches alone, for the reconcilers of other kinds."""
+    key = resource_key(resource)
+    return observe_objects(key, resource, world, cached_objects(key, world))
 
 
 def observe_objects(key: Key, resource: CustomResource, world: World, objects: OwnedObjects) -> Observation:

@@ -7,7 +7,7 @@ from common.snapshot.operations import FIRST_STATUS_TIMEOUT_SECONDS
 from etcd_operator.api import v1
 from etcd_operator.api.hub import spec_of
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observe.cluster import cached_objects, observe_objects
+from etcd_operator.observe.cluster import observe_cached
 from etcd_operator.rules.state.gate import CREATE, recorded_gate
 
 
@@ -19,7 +19,7 @@ def cached_gate(key: Key, world: World) -> Gate:
     resource = world.resource(key)
     if resource is None or spec_of(resource) is None:
         return Gate()
-    observed = observe_objects(key, resource, world, cached_objects(key, world))
+    observed = observe_cached(resource, world)
     started = (operation for operation in recorded_gate(observed).operations if operation.started)
     return Gate(tuple(one for one in started if one != CREATE or _is_being_created(observed, resource)))
 

@@ -91,10 +91,10 @@ def _termination_reason(ended: ContainerState | None) -> str:
         return ""
     if ended.reason == "OOMKilled":
         return "OOMKilled: it needs more memory than its limit allows"
-    return _last_log_message(ended.message)
+    return last_log_message(ended.message)
 
 
-def _last_log_message(log: str) -> str:
+def last_log_message(log: str) -> str:
     """Return the panic line or the last line of a log. A JSON line is reduced to its message and error."""
     lines = log.rstrip().splitlines() or [""]
     line = next((entry for entry in reversed(lines) if entry.startswith("panic: ")), lines[-1])

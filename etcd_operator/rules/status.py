@@ -65,6 +65,7 @@ _BLOCKED_REASONS = frozenset(
         "NoSpace",
         "VolumeFull",
         "VolumesCannotGrow",
+        "CopyDamaged",
         "CorruptionUnclear",
         "LearnerStuck",
         DATA_DOES_NOT_FIT,

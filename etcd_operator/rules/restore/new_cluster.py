@@ -14,6 +14,7 @@ from common.snapshot.restore import SKIP_INITIAL_RESTORE
 from common.snapshot.search import BackupSearch
 from common.snapshot.search_rules import await_search
 from common.snapshot.target import RecoveryTarget
+from common.workload.rehearsal_copy import is_copy
 from etcd_operator.api import v1
 from etcd_operator.observation.calls import ConfirmEmpty
 from etcd_operator.observation.cluster import Observation
@@ -110,7 +111,9 @@ def _newest_source(observed: Observation) -> RestoreSource:
 
 
 def _select(observed: Observation, id_: str, source: RestoreSource | str) -> Plan:
-    if not isinstance(source, str) and _writes_to(observed, source):
+    if not isinstance(source, str) and is_copy(observed.meta):
+        source = replace(source, read_only=True)
+    elif not isinstance(source, str) and _writes_to(observed, source):
         owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
         source = replace(source, successor=owner)
     plan = select_snapshot(observed, build_request(id_, RESTORE_FROM_FIELD, source))

@@ -1,0 +1,1 @@
+"""What etcd supplies for the reconciler of EtcdRehearsals."""

@@ -1,0 +1,71 @@
+"""The spec that the original runs, the access of the user's check, and the declaration for the core."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.rehearsal.application import CheckAccess, RehearsalApplication
+from common.sdk import CustomResource, World
+from etcd_operator.api import v1_rehearsal
+from etcd_operator.api.hub import hub_of
+from etcd_operator.api.ports import CLIENT_PORT
+from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.versions import parse_version
+from etcd_operator.controllers.rehearsal.backups import find_source, restored_backup
+from etcd_operator.controllers.rehearsal.data import compare, fingerprint
+from etcd_operator.objects.names import OPERATOR, image_for_version
+from etcd_operator.objects.rehearsal import isolate
+from etcd_operator.objects.tls import TLS_MOUNT_DIR, client_service_host, tls_path
+from etcd_operator.observation.tls import TLS_OFF
+from etcd_operator.observe.cluster import observe_cached
+from etcd_operator.observe.pods import last_log_message
+from etcd_operator.observe.resources import CLUSTER_KINDS
+
+_CERTIFICATE_FILES = {"ETCDCTL_CACERT": CA_BUNDLE, "ETCDCTL_CERT": CERTIFICATE, "ETCDCTL_KEY": KEY}
+_CERTIFICATE_VOLUME = "client-tls"
+
+
+def current_spec(original: CustomResource, world: World) -> EtcdClusterSpec:
+    """Return the spec with the deployed release, which differs while an upgrade waits or is refused."""
+    spec = hub_of(original).spec
+    deployed = observe_cached(original, world).template_release
+    if deployed is None or deployed[0] == parse_version(spec.version):
+        return spec
+    version, image = deployed
+    spec = replace(spec, version=str(version))
+    return spec if image_for_version(spec, version) == image else replace(spec, image=image)
+
+
+def check_access(copy: CustomResource, world: World) -> CheckAccess:
+    """Return the variables with which etcdctl connects to the copy as root."""
+    observed = observe_cached(copy, world)
+    tls = TLS_OFF if observed.stateful_set is None else observed.stateful_set.terms
+    url = f"{tls.client_scheme}://{client_service_host(observed.key)}:{CLIENT_PORT}"
+    access = CheckAccess(env=[{"name": "ETCDCTL_ENDPOINTS", "value": url}], pod_template=observed.spec.pod_template)
+    if not tls.client:
+        return access
+    files = ({"name": name, "value": tls_path("client", file)} for name, file in _CERTIFICATE_FILES.items())
+    return replace(
+        access,
+        env=[*access.env, *files],
+        volumes=[{"name": _CERTIFICATE_VOLUME, "secret": {"secretName": tls.client}}],
+        mounts=[{"name": _CERTIFICATE_VOLUME, "mountPath": f"{TLS_MOUNT_DIR}/client", "readOnly": True}],
+    )
+
+
+REHEARSAL_APPLICATION = RehearsalApplication(
+    operator=OPERATOR,
+    kind=v1_rehearsal.KIND,
+    cluster_kinds=CLUSTER_KINDS,
+    current_spec=current_spec,
+    version=lambda spec: str(spec["version"]).removeprefix("v"),
+    source=find_source,
+    isolate=isolate,
+    restored=restored_backup,
+    fingerprint=fingerprint,
+    compare=compare,
+    check_access=check_access,
+    server_error=last_log_message,
+    failure_reasons=frozenset({"Alarm", "NoSpace", "PasswordMissing", "VersionDiffers", "VolumeFull"}),
+)

@@ -18,6 +18,9 @@ RESTORE_UID = record("restore-uid", [On.RESOURCES, "PVC"], ValueType.UID, "The r
 REHEARSAL_UID = record("rehearsal-uid", [On.RESOURCES], ValueType.UID, "The rehearsal whose copy the cluster is.")
 REBALANCED = record("rebalanced", [On.RESOURCES], ValueType.TEXT, "The last restart that was to spread the pods.")
 VOLUME_MOVES = record("volume-moves", [On.RESOURCES], ValueType.JSON, "The PVCs that a volume move has yet to replace.")
+SETTLED_RELEASE = record(
+    "settled-release", [On.RESOURCES], ValueType.JSON, "The version and images to which a return needs no rehearsal."
+)
 SCHEMA_REVISION = record(
     "schema-revision", ["CRD"], ValueType.NUMBER, "Keeps an older operator from reverting the schema."
 )
@@ -55,6 +58,9 @@ HIBERNATED_REPLICAS = record(
 VERSION = record("version", ["StatefulSet"], ValueType.TEXT, "The version of the application in its pods.")
 CLAIM = record(
     "claim", ["StatefulSet", "Job"], ValueType.TEXT, "The digest of the PVC template, or the PVC that a Job probes."
+)
+DATA_RELEASE = record(
+    "data-release", ["PVC"], ValueType.JSON, "The version and images that use the data, if upgrades are rehearsed."
 )
 COPY_DESTINATION = record("copy-destination", ["Job"], ValueType.TEXT, "Where the second copy of the backups goes.")
 

@@ -30,6 +30,20 @@ STORAGE_MAX_SIZE = setting(
     "Expands a nearly full volume up to this size.",
     fields=("storage.maxSize", "nodeSets[].storage.maxSize"),
 )
+REHEARSAL = setting(
+    "rehearsal",
+    ["Prometheus"],
+    ValueType.TEXT,
+    "With `{beforeUpgrade: true}`, a version change waits until its rehearsal has passed.",
+    fields=("rehearsal",),
+)
+REHEARSAL_CHECK = setting(
+    "rehearsal-check",
+    ["Prometheus"],
+    ValueType.TEXT,
+    "The Job that tests the copy in a rehearsal, as YAML or JSON.",
+    fields=("rehearsal.check",),
+)
 STATIC_VOLUME_MOVES = setting(
     "static-volume-moves", [On.SERVERS], BOOLEAN, "Allows a volume move to existing PersistentVolumes."
 )

@@ -93,10 +93,28 @@ _MEMBER_CHANGES = (*_SCALING, Type.SWITCHOVER, Type.VOLUME_MOVE, *_ROLLOUTS, Typ
 
 ROWS = (
     Row(
-        tuple(type_ for type_ in Type if type_ not in (*STATES, Type.SNAPSHOT)),
+        tuple(type_ for type_ in Type if type_ not in (*STATES, Type.SNAPSHOT, Type.REHEARSAL)),
         Strength.YIELDS,
         (Type.PAUSE,),
         "The operator changes nothing in a paused cluster. A snapshot only reads it.",
+    ),
+    Row(
+        (Type.REHEARSAL,),
+        Strength.AFTER,
+        (Type.PAUSE,),
+        "One that has started changes only its copy, which must be removed by the deadline.",
+    ),
+    Row(
+        (Type.REHEARSAL,),
+        Strength.BEHIND,
+        (Type.SNAPSHOT,),
+        "It restores the newest backup, and this may be the first.",
+    ),
+    Row(
+        (Type.UPGRADE,),
+        Strength.AFTER,
+        (Type.REHEARSAL,),
+        "Only with `rehearsal.beforeUpgrade`, and only for the rehearsal of this upgrade, which must pass.",
     ),
     Row(
         (Type.REPAIR, *_MEMBER_CHANGES),

@@ -14,6 +14,7 @@ from common.keys.declaration import MetadataKey
 from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
+from common.rehearsal.upgrade.api import RehearsalSettings
 from common.resources import fields
 from common.resources.fields import Embedded, Image, Label, ObjectName, Quantity, Resources, Text, doc, keyed
 from common.resources.kind import AGE, Column, Kind, Readiness, Scale
@@ -90,6 +91,7 @@ class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     maintenance_windows: MaintenanceWindows = []
     hibernated: Hibernated = False
     paused: Annotated[bool, doc("Stop changing the cluster. The status is still updated.")] = False
+    rehearsal: RehearsalSettings | None = None
     rebalancing: ClassVar[str] = "Report"
 
 

@@ -8,6 +8,7 @@ from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
 from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
+from common.rehearsal.upgrade.api import RehearsalSettings
 from common.resources.fields import CertificatesExpire, Image, ObjectName, Text, keyed
 from common.resources.kind import AGE
 from common.sdk import (
@@ -198,6 +199,7 @@ class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
     maintenance_windows: MaintenanceWindows = []
     hibernated: Hibernated = False
     rebalancing: Rebalancing = "Report"
+    rehearsal: RehearsalSettings | None = None
 
 
 NewestVersion = Annotated[
@@ -272,7 +274,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=19,
+    revision=20,
     operations="spec",
     container_resources={
         "StatefulSet": "spec.nodeSets[].resources",

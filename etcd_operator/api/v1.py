@@ -10,6 +10,7 @@ from msgspec import Meta, Struct, field
 from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.quantity import to_bytes
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
+from common.rehearsal.upgrade.api import RehearsalSettings
 from common.resources.fields import (
     SUBDOMAIN_PATTERN,
     CertificatesExpire,
@@ -311,6 +312,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     rebalancing: Rebalancing = "Report"
     standby: Standby | None = None
     common_metadata: CommonMetadata | None = None
+    rehearsal: RehearsalSettings | None = None
 
 
 class EtcdMember(Struct, rename="camel", frozen=True):
@@ -366,7 +368,7 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
-    revision=13,
+    revision=14,
     operations="spec",
     container_resources={"StatefulSet": "spec.resources", "Deployment": JOB_RESOURCES["Job"], **JOB_RESOURCES},
     accepted_spec="status",

@@ -89,16 +89,17 @@ def parse_windows(text: str) -> tuple[MaintenanceWindow, ...] | str:
     """Return the windows, or a sentence about what is wrong with them."""
     if len(text) > MAX_WINDOWS_LENGTH:
         return f"It is longer than {MAX_WINDOWS_LENGTH} characters."
-    return _parse(text, tuple[_StrictWindow, ...])
+    return parse_yaml(text, tuple[_StrictWindow, ...])
 
 
 @lru_cache(maxsize=256)
 def parse_metadata(text: str) -> CommonMetadata | str:
     """Return the entries, or a sentence about what is wrong with them."""
-    return _parse(text, _StrictMetadata) if text else CommonMetadata()
+    return parse_yaml(text, _StrictMetadata) if text else CommonMetadata()
 
 
-def _parse(text: str, type_: type[T]) -> T | str:
+def parse_yaml(text: str, type_: type[T]) -> T | str:
+    """Return the value of an annotation, or a sentence about what is wrong with it."""
     try:
         raw = yaml.load(text, Loader)  # noqa: S506 - a safe loader
     except (yaml.YAMLError, RecursionError, ValueError):

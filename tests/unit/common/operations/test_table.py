@@ -34,8 +34,18 @@ WAITS = (
     "requested Hibernate, started ScaleDown",
     "requested Upgrade, started VolumeMove",
     "requested VolumeMove, started Restart",
+    "requested Rehearsal, started Pause",
+    "requested Rehearsal, requested Snapshot",
+    "requested Upgrade, started Rehearsal",
 )
 PROCEEDS = (
+    "started Rehearsal, started Pause",
+    "requested Rehearsal, started ClosedWindow",
+    "requested Rehearsal, started Hibernate",
+    "requested Repair, started Rehearsal",
+    "requested Snapshot, started Rehearsal",
+    "requested Restore, started Rehearsal",
+    "started Upgrade, started Rehearsal",
     "requested Snapshot, started Pause",
     "requested Snapshot, started Upgrade",
     "requested Snapshot, requested Restore",

@@ -1,0 +1,1 @@
+"""Makes a version change wait until its rehearsal has passed."""

@@ -13,13 +13,13 @@ spec:
       - apiGroups: [data.triad.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [elasticsearchsnapshots, elasticsearchrestores, etcdsnapshots, etcdrestores, prometheussnapshots, prometheusrestores]
+        resources: [elasticsearchsnapshots, elasticsearchrestores, elasticsearchrehearsals, etcdsnapshots, etcdrestores, etcdrehearsals, prometheussnapshots, prometheusrestores, prometheusrehearsals]
   matchConditions:
     - name: spec-changed
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
@@ -70,6 +70,14 @@ spec:
         spec.template: the operator would create a cluster for you. Have an editor of this namespace run the restore,
         or ask for permission to create elasticsearchclusters.data.triad.dev here.
     - expression: |-
+        request.resource.resource != 'elasticsearchrehearsals' ||
+        authorizer.group('data.triad.dev').resource('elasticsearchclusters').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.template: the operator would create a copy of the cluster for you. Have an editor of this namespace run the
+        rehearsal, or ask for permission to create elasticsearchclusters.data.triad.dev here.
+    - expression: |-
         request.resource.resource != 'etcdrestores' || variables.spec == null ||
         authorizer.group('data.triad.dev').resource('etcdclusters').namespace(request.namespace)
         .check('create').allowed()
@@ -78,6 +86,14 @@ spec:
         spec.template: the operator would create a cluster for you. Have an editor of this namespace run the restore,
         or ask for permission to create etcdclusters.data.triad.dev here.
     - expression: |-
+        request.resource.resource != 'etcdrehearsals' ||
+        authorizer.group('data.triad.dev').resource('etcdclusters').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.template: the operator would create a copy of the cluster for you. Have an editor of this namespace run the
+        rehearsal, or ask for permission to create etcdclusters.data.triad.dev here.
+    - expression: |-
         request.resource.resource != 'prometheusrestores' || variables.spec == null ||
         authorizer.group('monitoring.coreos.com').resource('prometheuses').namespace(request.namespace)
         .check('create').allowed()
@@ -85,6 +101,69 @@ spec:
       message: >-
         spec.template: the operator would create a cluster for you. Have an editor of this namespace run the restore,
         or ask for permission to create prometheuses.monitoring.coreos.com here.
+    - expression: |-
+        request.resource.resource != 'prometheusrehearsals' ||
+        authorizer.group('monitoring.coreos.com').resource('prometheuses').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.template: the operator would create a copy of the cluster for you. Have an editor of this namespace run the
+        rehearsal, or ask for permission to create prometheuses.monitoring.coreos.com here.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.check-jobs
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [data.triad.dev]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [elasticsearchrestores, elasticsearchrehearsals, elasticsearchclusters, etcdrestores, etcdrehearsals, etcdclusters, prometheusrestores, prometheusrehearsals]
+      - apiGroups: [monitoring.coreos.com]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [prometheuses]
+  matchConditions:
+    - name: spec-changed
+      expression: |-
+        object.?spec != oldObject.?spec ||
+        dyn(object).metadata.?annotations[?'triad.dev/rehearsal-check'].hasValue()
+  variables:
+    - name: path
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
+    - name: spec
+      expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
+    - name: oldSpec
+      expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
+    # Any edit of a rehearsal counts, because it could direct the check at another cluster.
+    - name: fields
+      expression: |-
+        [
+          dyn(object).?spec.?check.hasValue() ? 'spec.check' : '',
+          dyn(object).?spec.?rehearsal.?check.hasValue() &&
+            dyn(object).?spec.?rehearsal.?check != dyn(oldObject).?spec.?rehearsal.?check
+            ? 'spec.rehearsal.check' : '',
+          dyn(object).?spec.?template.?rehearsal.?check.hasValue() &&
+            dyn(object).?spec.?template.?rehearsal.?check != dyn(oldObject).?spec.?template.?rehearsal.?check
+            ? 'spec.template.rehearsal.check' : '',
+          dyn(object).?metadata.?annotations[?'triad.dev/rehearsal-check'].hasValue() &&
+            dyn(object).?metadata.?annotations[?'triad.dev/rehearsal-check'] != dyn(oldObject).?metadata.?annotations[?'triad.dev/rehearsal-check']
+            ? 'metadata.annotations[triad.dev/rehearsal-check]' : '',
+        ].filter(field, field != '')
+  validations:
+    - expression: |-
+        size(variables.fields) == 0 ||
+        authorizer.group('batch').resource('jobs').namespace(request.namespace).check('create').allowed()
+      reason: Forbidden
+      messageExpression: >-
+        variables.fields.map(field, string(field)).join(', ') +
+        ': the operator would run this Job for you. Remove the check, or ask for permission to create Jobs in this
+        namespace.'
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -99,13 +178,13 @@ spec:
       - apiGroups: [data.triad.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [etcdclusters, etcdrestores]
+        resources: [etcdclusters, etcdrestores, etcdrehearsals]
   matchConditions:
     - name: spec-changed
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
@@ -138,22 +217,26 @@ spec:
       - apiGroups: [data.triad.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [etcdclusters, etcdrestores]
+        resources: [etcdclusters, etcdrestores, etcdrehearsals]
   matchConditions:
     - name: spec-changed
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
       expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
     - name: endpoints
       expression: variables.spec.?importFrom.?endpoints.orValue(null)
+    # The operator takes the template from a cluster, which was checked. Only an operator writes a rehearsal's status.
+    - name: byOperator
+      expression: |-
+        request.kind.kind == 'EtcdRehearsal' && authorizer.requestResource.subresource('status').check('patch').allowed()
   validations:
     - expression: |-
-        variables.endpoints == null ||
+        variables.endpoints == null || variables.byOperator ||
         variables.endpoints == variables.oldSpec.?importFrom.?endpoints.orValue(null) ||
         authorizer.group('').resource('secrets').check('get').allowed() ||
         authorizer.group('data.triad.dev').resource('etcdclusters').namespace(request.namespace)
@@ -183,7 +266,7 @@ spec:
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
@@ -219,7 +302,7 @@ spec:
       - apiGroups: [data.triad.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [prometheusrestores]
+        resources: [prometheusrestores, prometheusrehearsals]
       - apiGroups: [monitoring.coreos.com]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
@@ -229,7 +312,7 @@ spec:
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
@@ -250,16 +333,16 @@ spec:
           !(variables.spec[field].?matchExpressions.orValue(null) == null ? [] : variables.spec[field].matchExpressions)
             .exists(term, term.key == 'kubernetes.io/metadata.name' && term.operator == 'In' &&
               term.?values.orValue(null) == [request.namespace]))
-    # The template was checked when the restore was written. Only an operator writes a restore's status.
+    # The operator passes on only specs and templates that were checked. Only an operator writes a restore's status.
     # This is a variable because the cost limit allows two authorization checks in one expression.
-    - name: restoredByOperator
+    - name: byOperator
       expression: |-
-        request.operation == 'CREATE' && request.kind.kind == 'Prometheus' &&
+        request.kind.kind in ['Prometheus', 'PrometheusRestore', 'PrometheusRehearsal'] &&
         authorizer.group('data.triad.dev').resource('prometheusrestores').subresource('status')
         .namespace(request.namespace).check('patch').allowed()
   validations:
     - expression: |-
-        size(variables.fields) == 0 || variables.restoredByOperator ||
+        size(variables.fields) == 0 || variables.byOperator ||
         authorizer.group('').resource('secrets').check('get').allowed() ||
         authorizer.requestResource.check('select-namespaces').allowed()
       reason: Forbidden
@@ -287,7 +370,7 @@ spec:
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
@@ -339,7 +422,7 @@ spec:
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
@@ -416,7 +499,7 @@ spec:
       - apiGroups: [data.triad.dev]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
-        resources: [prometheusrestores]
+        resources: [prometheusrestores, prometheusrehearsals]
       - apiGroups: [monitoring.coreos.com]
         apiVersions: ["*"]
         operations: [CREATE, UPDATE]
@@ -426,7 +509,7 @@ spec:
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
@@ -457,6 +540,16 @@ metadata:
     app.kubernetes.io/part-of: triad
 spec:
   policyName: triad.job-identity
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.check-jobs
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  policyName: triad.check-jobs
   validationActions: [Deny]
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -10,7 +10,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [data.triad.dev]
-    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdusers]
+    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdrehearsals, etcdusers]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters/scale]
@@ -22,14 +22,14 @@ rules:
     resources: [clusters]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs, elasticsearchusers]
+    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchrehearsals, elasticsearchconfigs, elasticsearchusers]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   # Not in view: its spec contains S3 keys and a password.
   - apiGroups: [enterprises.upmc.com]
     resources: [elasticsearchclusters]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   - apiGroups: [data.triad.dev]
-    resources: [prometheussnapshots, prometheusrestores]
+    resources: [prometheussnapshots, prometheusrestores, prometheusrehearsals]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses, prometheusagents, alertmanagers, thanosrulers]
@@ -55,7 +55,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: [data.triad.dev]
-    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdusers]
+    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdrehearsals, etcdusers]
     verbs: [get, list, watch]
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters/scale]
@@ -67,10 +67,10 @@ rules:
     resources: [clusters]
     verbs: [get, list, watch]
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs, elasticsearchusers]
+    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchrehearsals, elasticsearchconfigs, elasticsearchusers]
     verbs: [get, list, watch]
   - apiGroups: [data.triad.dev]
-    resources: [prometheussnapshots, prometheusrestores]
+    resources: [prometheussnapshots, prometheusrestores, prometheusrehearsals]
     verbs: [get, list, watch]
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses, prometheusagents, alertmanagers, thanosrulers]
@@ -97,7 +97,7 @@ rules:
     resources: [prometheuses, prometheusagents, alertmanagers, thanosrulers]
     verbs: [select-namespaces]
   - apiGroups: [data.triad.dev]
-    resources: [prometheusrestores]
+    resources: [prometheusrestores, prometheusrehearsals]
     verbs: [select-namespaces]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -37,10 +37,10 @@ def plain(template, values=()):
 
 
 def example_policy():
-    """The policy job-identity of etcd, for the kinds of the example."""
+    """The policies job-identity and check-jobs of etcd, for the kinds of the example."""
     documents = plain(POLICIES, ["elasticsearch.enabled=false", "prometheus.enabled=false"]).split("---\n")
-    text = "---\n".join(document for document in documents if "name: triad.job-identity" in document)
-    text = text.replace("triad.job-identity", "postgres-example.job-identity")
+    prefix = re.compile(r"triad(?=\.(job-identity|check-jobs))")
+    text = prefix.sub("postgres-example", "---\n".join(filter(prefix.search, documents)))
     return HEADER + text.replace("data.triad.dev", "example.triad.dev").replace("etcd", "postgres")
 
 

@@ -12,8 +12,9 @@ metadata:
 {{- end }}
 
 {{/*
-A binding, and its policy up to the variables `spec` and `oldSpec` (of a restore: its template). Further variables
-and the validations follow. Takes root, name, resources (plurals by API group) and optionally action.
+A binding, and its policy up to the variables `spec` and `oldSpec` (of a restore or rehearsal: its template). Further
+variables and the validations follow. Takes root, name, resources (plurals by API group), and optionally action and an
+annotation that counts as part of the spec.
 
 Policies ignore watchNamespaces: aggregated roles apply in every namespace, where another operator may be at work.
 */}}
@@ -40,10 +41,16 @@ spec:
       {{- end }}
   matchConditions:
     - name: spec-changed
+      {{- with .annotation }}
+      expression: |-
+        object.?spec != oldObject.?spec ||
+        dyn(object).metadata.?annotations[?'{{ . }}'].hasValue()
+      {{- else }}
       expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
+      {{- end }}
   variables:
     - name: path
-      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+      expression: "request.kind.kind.matches('(Restore|Rehearsal)$') ? 'spec.template.' : 'spec.'"
     - name: spec
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec

@@ -2,8 +2,14 @@
 {{- if .Values.userRoles.enabled }}
 {{- $prefix := include "triad.tenancy.prefix" . }}
 {{- $plurals := list }}
+{{- $withChecks := list }}
 {{- range $application, $_ := include "triad.operators" . | fromYaml }}
-{{- $plurals = concat $plurals (list (print $application "snapshots") (print $application "restores")) }}
+{{- $withTemplates := list (print $application "restores") (print $application "rehearsals") }}
+{{- $plurals = concat $plurals (list (print $application "snapshots")) $withTemplates }}
+{{- $withChecks = concat $withChecks $withTemplates }}
+{{- if ne $application "prometheus" }}
+{{- $withChecks = append $withChecks (print $application "clusters") }}
+{{- end }}
 {{- end }}
 
 {{- if $plurals }}
@@ -54,13 +60,53 @@
       message: >-
         spec.template: the operator would create a cluster for you. Have an editor of this namespace run the restore,
         or ask for permission to create {{ $clusters }}.{{ $group }} here.
+    - expression: |-
+        request.resource.resource != '{{ $application }}rehearsals' ||
+        authorizer.group('{{ $group }}').resource('{{ $clusters }}').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.template: the operator would create a copy of the cluster for you. Have an editor of this namespace run the
+        rehearsal, or ask for permission to create {{ $clusters }}.{{ $group }} here.
     {{- end }}
+{{- $annotation := "triad.dev/rehearsal-check" }}
+{{- $resources := dict "data.triad.dev" (join ", " $withChecks) }}
+{{- if .Values.prometheus.enabled }}
+{{- $_ := set $resources "monitoring.coreos.com" "prometheuses" }}
+{{- end }}
+---
+{{ include "triad.tenancy.policy" (dict "root" . "name" "check-jobs" "annotation" $annotation "resources" $resources) }}
+    # Any edit of a rehearsal counts, because it could direct the check at another cluster.
+    - name: fields
+      expression: |-
+        [
+          dyn(object).?spec.?check.hasValue() ? 'spec.check' : '',
+          {{- range list "spec.rehearsal.check" "spec.template.rehearsal.check" }}
+          {{- $check := print ".?" (replace "." ".?" .) }}
+          dyn(object){{ $check }}.hasValue() &&
+            dyn(object){{ $check }} != dyn(oldObject){{ $check }}
+            ? '{{ . }}' : '',
+          {{- end }}
+          {{- $check := printf ".?metadata.?annotations[?'%s']" $annotation }}
+          dyn(object){{ $check }}.hasValue() &&
+            dyn(object){{ $check }} != dyn(oldObject){{ $check }}
+            ? 'metadata.annotations[{{ $annotation }}]' : '',
+        ].filter(field, field != '')
+  validations:
+    - expression: |-
+        size(variables.fields) == 0 ||
+        authorizer.group('batch').resource('jobs').namespace(request.namespace).check('create').allowed()
+      reason: Forbidden
+      messageExpression: >-
+        variables.fields.map(field, string(field)).join(', ') +
+        ': the operator would run this Job for you. Remove the check, or ask for permission to create Jobs in this
+        namespace.'
 {{- end }}
 
 {{- if .Values.etcd.enabled }}
 ---
 {{ include "triad.tenancy.policy" (dict "root" . "name" "certificates" "resources" (dict
-  "data.triad.dev" "etcdclusters, etcdrestores")) }}
+  "data.triad.dev" "etcdclusters, etcdrestores, etcdrehearsals")) }}
     - name: sameCertificates
       expression: |-
         variables.spec.?tls == variables.oldSpec.?tls &&
@@ -77,12 +123,16 @@
         tls.mode Own, or ask for permission to create certificates.cert-manager.io in this namespace.'
 ---
 {{ include "triad.tenancy.policy" (dict "root" . "name" "import-clusters" "resources" (dict
-  "data.triad.dev" "etcdclusters, etcdrestores")) }}
+  "data.triad.dev" "etcdclusters, etcdrestores, etcdrehearsals")) }}
     - name: endpoints
       expression: variables.spec.?importFrom.?endpoints.orValue(null)
+    # The operator takes the template from a cluster, which was checked. Only an operator writes a rehearsal's status.
+    - name: byOperator
+      expression: |-
+        request.kind.kind == 'EtcdRehearsal' && authorizer.requestResource.subresource('status').check('patch').allowed()
   validations:
     - expression: |-
-        variables.endpoints == null ||
+        variables.endpoints == null || variables.byOperator ||
         variables.endpoints == variables.oldSpec.?importFrom.?endpoints.orValue(null) ||
         authorizer.group('').resource('secrets').check('get').allowed() ||
         authorizer.group('data.triad.dev').resource('etcdclusters').namespace(request.namespace)
@@ -121,7 +171,7 @@
 ---
 {{ include "triad.tenancy.policy" (dict "root" . "name" "select-namespaces" "resources" (dict
   "monitoring.coreos.com" "prometheuses, prometheusagents, alertmanagers, thanosrulers"
-  "data.triad.dev" "prometheusrestores")) }}
+  "data.triad.dev" "prometheusrestores, prometheusrehearsals")) }}
     # A namespace selector and its object selector decide together what is copied. Without either, nothing is.
     - name: changed
       expression: |-
@@ -138,16 +188,16 @@
           !{{ include "triad.tenancy.items" (list "variables.spec[field]" "matchExpressions") }}
             .exists(term, term.key == 'kubernetes.io/metadata.name' && term.operator == 'In' &&
               term.?values.orValue(null) == [request.namespace]))
-    # The template was checked when the restore was written. Only an operator writes a restore's status.
+    # The operator passes on only specs and templates that were checked. Only an operator writes a restore's status.
     # This is a variable because the cost limit allows two authorization checks in one expression.
-    - name: restoredByOperator
+    - name: byOperator
       expression: |-
-        request.operation == 'CREATE' && request.kind.kind == 'Prometheus' &&
+        request.kind.kind in ['Prometheus', 'PrometheusRestore', 'PrometheusRehearsal'] &&
         authorizer.group('data.triad.dev').resource('prometheusrestores').subresource('status')
         .namespace(request.namespace).check('patch').allowed()
   validations:
     - expression: |-
-        size(variables.fields) == 0 || variables.restoredByOperator ||
+        size(variables.fields) == 0 || variables.byOperator ||
         authorizer.group('').resource('secrets').check('get').allowed() ||
         authorizer.requestResource.check('select-namespaces').allowed()
       reason: Forbidden
@@ -208,7 +258,7 @@
 ---
 {{ include "triad.tenancy.policy" (dict "root" . "name" "inline-tokens" "action" "Warn" "resources" (dict
   "monitoring.coreos.com" "prometheuses, prometheusagents, thanosrulers"
-  "data.triad.dev" "prometheusrestores")) }}
+  "data.triad.dev" "prometheusrestores, prometheusrehearsals")) }}
     - name: fields
       expression: |-
         {{- include "triad.tenancy.setFields" (list

@@ -17,7 +17,7 @@ kind: ClusterRole
 rules:
   {{- if $.Values.etcd.enabled }}
   - apiGroups: [data.triad.dev]
-    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdusers]
+    resources: [etcdclusters, etcdsnapshots, etcdrestores, etcdrehearsals, etcdusers]
     verbs: [{{ $verbs }}]
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters/scale]
@@ -31,7 +31,7 @@ rules:
   {{- end }}
   {{- if $.Values.elasticsearch.enabled }}
   - apiGroups: [data.triad.dev]
-    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchconfigs, elasticsearchusers]
+    resources: [elasticsearchclusters, elasticsearchsnapshots, elasticsearchrestores, elasticsearchrehearsals, elasticsearchconfigs, elasticsearchusers]
     verbs: [{{ $verbs }}]
   {{- if eq $role "edit" }}
   # Not in view: its spec contains S3 keys and a password.
@@ -42,7 +42,7 @@ rules:
   {{- end }}
   {{- if $.Values.prometheus.enabled }}
   - apiGroups: [data.triad.dev]
-    resources: [prometheussnapshots, prometheusrestores]
+    resources: [prometheussnapshots, prometheusrestores, prometheusrehearsals]
     verbs: [{{ $verbs }}]
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses, prometheusagents, alertmanagers, thanosrulers]
@@ -71,7 +71,7 @@ rules:
     resources: [prometheuses, prometheusagents, alertmanagers, thanosrulers]
     verbs: [select-namespaces]
   - apiGroups: [data.triad.dev]
-    resources: [prometheusrestores]
+    resources: [prometheusrestores, prometheusrehearsals]
     verbs: [select-namespaces]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

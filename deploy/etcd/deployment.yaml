@@ -120,10 +120,25 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters]
     verbs: [delete]
-  # Change CPU and memory in place. Without this permission, the pods restart.
+  # Quote the server's own error when a copy crashes.
+  - apiGroups: [""]
+    resources: [pods/log]
+    verbs: [get]
+  # Keep the labels that a PodMonitor selects off a copy's pods.
+  - apiGroups: [monitoring.coreos.com]
+    resources: [podmonitors]
+    verbs: [list]
+  # Change CPU and memory in place. Without these permissions, the pods restart.
   - apiGroups: [""]
     resources: [pods/resize]
     verbs: [patch]
+  - apiGroups: [apps]
+    resources: [controllerrevisions]
+    verbs: [get]
+  # Check that a pod could be recreated with its new resources before deleting it.
+  - apiGroups: [""]
+    resources: [resourcequotas, limitranges]
+    verbs: [list]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

@@ -145,6 +145,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses]
     verbs: [delete]
+  # Quote the server's own error when a copy crashes.
+  - apiGroups: [""]
+    resources: [pods/log]
+    verbs: [get]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

@@ -203,7 +203,7 @@ def _with_status(observed: EtcdBackupObservation, steps: tuple[Step, ...], *, pe
     if run.succeeded and run.taken is not None:
         taken = run.taken
         status |= {"succeeded": True, "reason": "", "version": taken.version, "revision": taken.revision}
-        status |= {"lastSnapshotTime": taken.time}
+        status |= {"lastSnapshotTime": taken.time, "key": taken.key}
         status.pop("Reason", None)
     else:
         status |= {"succeeded": run.succeeded, "reason": f"{run.reason}: {run.message}" if run.reason else ""}

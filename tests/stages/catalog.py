@@ -101,6 +101,8 @@ RELEASE = (
     _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),
     _e2e("etcd-point-in-time", "etcd", "continuous point_in_time api_server"),
     _e2e("etcd-operations", "operations", "etcd"),
+    _e2e("etcd-rehearsal", "rehearsal", "etcd"),
+    _e2e("etcd-rehearsal-cases", "rehearsal", "etcd_obstacles etcd_sources"),
     _e2e("etcd-standby", "operations", "standby failover"),
     _e2e("es-operations", "operations", "elasticsearch"),
     _e2e("prom-operations", "operations", "prometheus"),

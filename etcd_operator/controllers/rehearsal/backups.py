@@ -13,6 +13,7 @@ from common.sdk import CustomResource, Destination, Reason, World
 from common.snapshot import search
 from common.snapshot.arguments import default_destination, key_prefix
 from etcd_operator.api import v1_snapshot
+from etcd_operator.api.coreos_v1beta2_backup import PERIODIC
 from etcd_operator.api.v1 import InitialRestore
 from etcd_operator.objects.rehearsal import CopySource
 from etcd_operator.observation.cluster import Observation
@@ -99,9 +100,12 @@ def _on_demand_snapshots(observed: Observation, world: World) -> Iterator[_Backu
 def _legacy_backups(observed: Observation, world: World) -> Iterator[_Backup]:
     for _, backup in legacy_backups(world, observed.key.namespace, observed.key.name):
         status = backup.status
-        if backup.spec.s3 is not None and status.get("key"):
-            destination = s3_destination(backup.spec.s3, backup.spec.s3.path.partition("/")[0])
-            yield _Backup(status.get("lastSuccessDate", ""), InitialRestore(destination=destination, key=status["key"]))
+        if backup.spec.s3 is None or not status.get("lastSuccessDate"):
+            continue
+        bucket, _, path = backup.spec.s3.path.partition("/")
+        if key := status.get("key", "" if status.get(PERIODIC) else path):
+            destination = s3_destination(backup.spec.s3, bucket)
+            yield _Backup(status["lastSuccessDate"], InitialRestore(destination=destination, key=key))
 
 
 def restored_backup(copy: CustomResource, world: World) -> RestoredBackup | Reason | None:

@@ -2,10 +2,11 @@
 
 from contextlib import asynccontextmanager, contextmanager
 from unittest.mock import patch
+from zlib import crc32
 
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import EtcdError
-from tests.conformance.etcd.members import SOURCES
+from tests.conformance.etcd.members import SOURCES, values_of
 from tests.support.simulation.etcd.import_world import SourceNetwork
 from tests.support.simulation.etcd_tls import TlsSession
 
@@ -15,6 +16,16 @@ class Unhooked:
 
     def __getattr__(self, name):
         return lambda *arguments: None
+
+
+class DataSession(TlsSession):
+    """Counts and hashes the values that the member has, so that a lost one shows."""
+
+    async def count_keys(self, revision):
+        return len(values_of(self._process.data))
+
+    async def hash_kv(self, revision):
+        return crc32(repr(values_of(self._process.data)).encode()), 0
 
 
 class MemberNetwork(SourceNetwork):
@@ -50,7 +61,7 @@ class MemberNetwork(SourceNetwork):
     async def session(self, address, port=0, credentials=None):
         if not self._responds(address, credentials):
             raise EtcdError(f"{address}: UNAVAILABLE")
-        session = TlsSession(self.etcd_at(address), Unhooked(), Unhooked(), self.process(address), address)
+        session = DataSession(self.etcd_at(address), Unhooked(), Unhooked(), self.process(address), address)
         session.world = self._members_at(address)
         yield session
 

@@ -184,7 +184,8 @@ class Controller:
             # During a deletion with --cascade=orphan, restoring the owner reference would get the object collected.
             await self._confirm(resource)
         self._set_blocked(key, with_failures(plan, self._failures.reported(key)))
-        metrics.CLUSTER_METRICS.report(key, plan, is_new=not resource.condition("Available"))
+        if not self._world.is_disposable(key):
+            metrics.CLUSTER_METRICS.report(key, plan, is_new=not resource.condition("Available"))
         self._operator.instrumentation.planned(key, plan)
         record_plan_events(self._recorder, resource, plan)
         try:
@@ -304,7 +305,8 @@ class Controller:
 
     def _set_blocked(self, key: Key, plan: Plan) -> None:
         """Export the reasons that block the cluster as metrics."""
-        before, reasons = self._blocked.pop(key, ()), tuple(reason.code for reason in plan.reasons)
+        before = self._blocked.pop(key, ())
+        reasons = () if self._world.is_disposable(key) else tuple(reason.code for reason in plan.reasons)
         for reason in set(before) - set(reasons):
             metrics.BLOCKED.remove(*key, reason)
         for reason in set(reasons) - set(before):

@@ -69,7 +69,8 @@ def blocked(resource: CustomResource, world: World) -> Plan | None:
     if one_shot is None or resource.spec is None or is_final(resource.kind, resource.status):
         return None
     record = _record(resource)
-    if record is not None and record.status is not None and record.identity == identity(resource):
+    # Users can write the annotation, so it must not plant a status that the operator would act on.
+    if record and record.status and is_final(resource.kind, record.status) and record.identity == identity(resource):
         return _result(record.status)
     if one_shot.overwrites is None or (record is not None and record.uid == meta.uid):
         return None

@@ -27,6 +27,7 @@ from common.kube.unstructured import Unstructured, decode_unstructured
 from common.resources.kind import CustomResource, Kind
 from common.workload.names import MANAGED_BY
 from common.workload.registry import Registry
+from common.workload.rehearsal_copy import is_copy
 
 SpecT = TypeVar("SpecT", default=Any)
 ObservationT = TypeVar("ObservationT", default=Any)
@@ -182,6 +183,14 @@ class World:
         """Request a reconcile, if a controller is running."""
         if self.enqueue is not None:
             self.enqueue(key)
+
+    def is_disposable(self, key: Key) -> bool:
+        """Whether a resource is the copy of a rehearsal, or belongs to one. It has no metrics, so it pages nobody."""
+        if (found := self.custom[key.kind].get(key.namespace, key.name)) is None:
+            return False
+        names = (owner.name for owner in found.metadata.owner_references)
+        owners = (store.get(key.namespace, name) for name in names for store in self.custom.values())
+        return any(is_copy(cluster.metadata) for cluster in (found, *owners) if cluster is not None)
 
     def rival(self, key: Key) -> Key | None:
         """Return the key of an older resource of another kind that owns the object names that this one needs.

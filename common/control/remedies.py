@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 
 WEBHOOK_FAILED = "failed calling webhook"
+QUOTA_EXCEEDED = "exceeded quota"
 _CONTAINER_RESOURCES = re.compile(
     r"failed quota: .*must specify|(usage|ratio) per (Container|Pod) is|resources\.(requests|limits)\S*: Invalid value"
 )
@@ -16,7 +17,7 @@ _COMPUTE_QUOTA = re.compile(r"exceeded quota: [^,]*, requested: \S*(cpu|memory|e
 _RECREATE_SERVICE = "or delete the Service so that the operator recreates it, with new addresses."
 _REMEDIES = {
     WEBHOOK_FAILED: "Ask an administrator to fix that admission webhook.",
-    "exceeded quota": "Raise the ResourceQuota, or free some of it.",
+    QUOTA_EXCEEDED: "Raise the ResourceQuota, or free some of it.",
     "status unknown for quota": "Wait until the ResourceQuota has a status.",
     "cannot find RESTMapping": "Wait until the API server has discovered the new CRD.",
     "you can't set finalizers on": "Allow the operator's ServiceAccount to update the finalizers of the owner.",

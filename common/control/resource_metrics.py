@@ -14,6 +14,7 @@ from itertools import islice
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
+from common.control.key import Key
 from common.control.metrics import REGISTRY
 from common.control.operator import Operator, World
 from common.control.verdict import reports_problem
@@ -61,7 +62,9 @@ class ResourceMetrics(Collector):
             for namespace in {resource.metadata.namespace for resource in managed}:
                 namespaces.add_metric((operator.name, namespace, namespace), 1)
             for resource in managed:
-                key = (resource.kind.key, resource.metadata.namespace, resource.metadata.name)
+                key = Key(resource.kind.key, resource.metadata.namespace, resource.metadata.name)
+                if world.is_disposable(key):
+                    continue
                 for labels in islice(_condition_labels(resource), MAX_CONDITIONS):
                     conditions.add_metric((*key, *labels), 1)
         yield from (conditions, counts, namespaces)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, TypeVar
 
-from msgspec import Meta, Struct
+from msgspec import Meta, Struct, field
 
 from common.kube.resource import Resource
 from common.resources.fields import (
@@ -23,6 +23,8 @@ from common.snapshot.kinds import MESSAGE, PHASE
 FAMILY = "rehearsal"
 CHECK_CONTAINER = "check"
 DEFAULT_DEADLINE_SECONDS = 4 * 3600
+HEALTHY_SECONDS = 30
+"""How long a copy must stay healthy after the edit."""
 
 PENDING = "Pending"
 RESTORING = "Restoring"
@@ -84,6 +86,7 @@ class RehearsalStatus(Struct, rename="camel", frozen=True, kw_only=True, omit_de
     ] = ""
     message: StatusMessage = ""
     steps: Annotated[list[RehearsalStep], doc("The steps so far, in order.")] = []
+    cluster_uid: Annotated[str, doc("UID of the original cluster.")] = field(default="", name="clusterUID")
     copy_name: Annotated[str, doc("Name of the disposable cluster in the same namespace.")] = ""
     backup: Annotated[str, doc("The backup that the copy was restored from.")] = ""
     backup_time: Annotated[str, doc("Time of that backup (RFC 3339).")] = ""

@@ -9,11 +9,13 @@ from typing import Any, Generic
 from msgspec import Struct
 from typing_extensions import TypeVar
 
+from common.control.admission import Admission, Operation
 from common.control.operator import World
 from common.control.plan import Reason
 from common.kube.json_types import JsonDict, JsonMapping
 from common.rehearsal.isolation import CopySpec, Isolation
 from common.resources.kind import CustomResource, Kind
+from common.workload.manifests import to_unstructured
 
 SourceT = TypeVar("SourceT", default=Any)
 
@@ -53,7 +55,10 @@ class CheckAccess(Struct, frozen=True, kw_only=True):
 
 @dataclass(frozen=True, kw_only=True)
 class RehearsalApplication(Generic[SourceT]):
-    """Specs are plain values in the form of the first cluster kind. The resources have the spec in effect."""
+    """Specs are plain values in the form of the first cluster kind. The resources have the spec in effect.
+
+    Each function that takes the World can fail the rehearsal by raising Refused.
+    """
 
     operator: str
     kind: Kind
@@ -80,6 +85,8 @@ class RehearsalApplication(Generic[SourceT]):
     compare: Callable[[JsonMapping, JsonMapping], Comparison]
     """Compares the fingerprints from before and after the edit. Pure."""
     check_access: Callable[[CustomResource, World], CheckAccess]
+    blocker: Callable[[Admission, World], Operation | None] = lambda admission, world: None
+    """The application's `Operator.blocker`."""
     server_error: Callable[[str], str] = lambda output: ""
     """Picks the cause from the last output of a crashed container. Without a result, its last lines are reported."""
     failure_reasons: frozenset[str] = frozenset()
@@ -91,3 +98,7 @@ class RehearsalApplication(Generic[SourceT]):
 
     Returns what that leaves unchecked, or a reason to be called again.
     """
+    diagnose: Callable[[CustomResource, World], Awaitable[str]] | None = None
+    """Asks an edited copy that is not healthy why it never will be. Returns an empty string if it still may."""
+    plain_spec: Callable[[Any], JsonDict] = to_unstructured
+    """Converts the rehearsal's `template` to plain values."""

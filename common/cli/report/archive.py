@@ -16,8 +16,8 @@ from pathlib import Path
 import yaml
 
 from common.cli.errors import CommandError
-from common.cli.report.scrubbing import Scrubber
 from common.cli.terminal import printable
+from common.workload.scrubbing import Scrubber
 
 FOLDER = "triad-report"
 MAX_NAME_LENGTH = 200  # most file systems allow 255 bytes

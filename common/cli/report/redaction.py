@@ -16,11 +16,11 @@ import msgspec
 from common.cli.doctor.survey import fields, inflate
 from common.cli.preview.merge import LAST_APPLIED
 from common.cli.report import allowlists
-from common.cli.report.scrubbing import CREDENTIAL, DISTINCTIVE_LENGTH, REDACTED, Scrubber, credentials_in
 from common.control import accepted_spec
 from common.kube.json_types import JsonDict, JsonMapping
 from common.resources.schema import ANYTHING, Schema
 from common.workload.names import MANAGED_BY
+from common.workload.scrubbing import CREDENTIAL, DISTINCTIVE_LENGTH, REDACTED, Scrubber, credentials_in
 
 MAX_DEPTH = 40
 _CREDENTIAL_NAME = re.compile(rf"(?:{CREDENTIAL}|authorization)$", re.IGNORECASE)

@@ -10,14 +10,18 @@ from common.control.operator import World
 from common.keys import user_keys
 from common.resources.kind import CustomResource
 from common.workload.common_metadata import CommonMetadata, Entries, entries_of, merge_entries
+from common.workload.rehearsal_copy import copy_name
 
 
 def requested_entries(resource: CustomResource, world: World) -> Entries | None:
     """Return the entries for a resource's objects, or None if they are unknown. The objects then keep theirs."""
     if resource.spec is None:
         return None
+    if resource.kind.family == "rehearsal":  # the original's labels could put the check behind its Services
+        copy = next(_clusters(resource, copy_name(resource.metadata.uid), world), None)
+        return None if copy is None else own_entries(copy)
     own = own_entries(resource)
-    cluster = next(_clusters(resource, world), None)
+    cluster = next(_clusters(resource, cluster_name(resource), world), None)
     if cluster is None:
         return None if cluster_name(resource) and not own else own
     inherited = None if cluster.spec is None else own_entries(cluster)
@@ -39,8 +43,8 @@ def cluster_name(resource: CustomResource) -> str:
     return getattr(spec, "cluster_name", "") or getattr(spec, "prometheus_name", "")
 
 
-def _clusters(resource: CustomResource, world: World) -> Iterator[CustomResource]:
-    if name := cluster_name(resource):
+def _clusters(resource: CustomResource, name: str, world: World) -> Iterator[CustomResource]:
+    if name:
         named = (world.resource(Key(kind, resource.metadata.namespace, name)) for kind in world.custom)
         yield from (found for found in named if found and found.kind.is_cluster and found.kind.family == "cluster")
 

@@ -4,7 +4,7 @@ import pytest
 
 from common.cli.errors import CommandError
 from common.cli.report.archive import Archive, new_tar
-from common.cli.report.scrubbing import Scrubber
+from common.workload.scrubbing import Scrubber
 from tests.support.cli.reports import Unpacked
 
 

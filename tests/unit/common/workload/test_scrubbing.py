@@ -6,7 +6,7 @@ from urllib.parse import quote, quote_plus
 
 import pytest
 
-from common.cli.report.scrubbing import Scrubber
+from common.workload.scrubbing import Scrubber
 from tests.support.cli.reports import Unpacked
 
 VALUE = 'n0t/Public+ "é<&>?~'

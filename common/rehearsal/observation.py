@@ -1,0 +1,118 @@
+"""What the rules of a rehearsal see, and their calls. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from msgspec import Struct
+
+from common.control.condition import epoch
+from common.control.key import Key
+from common.control.plan import Call, Reason
+from common.kube.json_types import JsonDict
+from common.kube.objects import Job, ObjectMeta, Pod
+from common.kube.resource import JOB, Resource
+from common.rehearsal.api import RehearsalStatus
+from common.rehearsal.application import CheckAccess, RestoredBackup
+from common.rehearsal.record import Record
+from common.rehearsal.selectors import Selector
+from common.resources.kind import CustomResource
+
+
+class CreateCopy(Call, frozen=True):
+    """Create the cluster that the rehearsal's record describes."""
+
+    name: str
+
+
+class PrepareCopy(Call, frozen=True):
+    """Let the application complete the restored copy."""
+
+    name: str
+    uid: str
+
+
+class EditCopy(Call, frozen=True):
+    """Apply the edit in the rehearsal's record."""
+
+    name: str
+    uid: str
+
+
+class Original(Struct, frozen=True, kw_only=True):
+    """What the specs of the copy are derived from."""
+
+    resource: CustomResource
+    spec: JsonDict
+    source: object
+    selectors: tuple[Selector, ...] = ()
+    pod_labels: tuple[Mapping[str, str], ...] = ()
+    annotations: Mapping[str, str] = {}
+    """The settings that the copy inherits."""
+
+
+class Exit(Struct, frozen=True, kw_only=True):
+    """The last failure of a container."""
+
+    pod_uid: str
+    restarts: int
+    is_down: bool
+    message: str
+    """Includes the container's output, without the values of Secrets."""
+
+
+class RehearsalObservation(Struct, frozen=True, kw_only=True):
+    """A rehearsal and its copy. Each phase fills in only what it needs."""
+
+    key: Key
+    resource: CustomResource
+    now: float
+    status: RehearsalStatus
+    record: Record
+    waiting: Reason | None = None
+    """Why the rehearsal cannot start yet, or the copy is not healthy on its current spec."""
+    failure: Reason | None = None
+    original: Original | None = None
+    original_changed: bool = False
+    copy: CustomResource | None = None
+    restores: tuple[CustomResource, ...] = ()
+    """The resources that the copy owns."""
+    pods: tuple[Pod, ...] = ()
+    """Those of the copy, its restores and the check."""
+    exits: tuple[Exit, ...] = ()
+    claim_prefixes: frozenset[str] = frozenset()
+    reclaim_policies: Mapping[str, str] = {}
+    """By the name of a PersistentVolume of the copy. Empty for one that may not be read."""
+    backup: RestoredBackup | None = None
+    fingerprint: JsonDict | None = None
+    check_access: CheckAccess | None = None
+    check_job: Job | None = None
+    check_exits: tuple[Exit, ...] = ()
+    assigned_uids: bool = False
+    leftovers: tuple[tuple[Resource, ObjectMeta], ...] = ()
+
+    @property
+    def age_seconds(self) -> float:
+        """The time since the rehearsal was created. Under `plan`, it has not been."""
+        created = self.resource.metadata.creation_timestamp
+        return self.now - epoch(created) if created else 0.0
+
+    @property
+    def seconds_left(self) -> float:
+        """The time until the deadline."""
+        limit: int = self.resource.spec.deadline_seconds
+        return limit - self.age_seconds
+
+    @property
+    def servers(self) -> list[Pod]:
+        """The pods of the copy that should keep running."""
+        return [pod for pod in self.pods if pod.metadata.deletion_timestamp is None and not _is_job_pod(pod)]
+
+    @property
+    def restarts(self) -> dict[str, int]:
+        """How often the containers of each server have restarted, by the pod's UID."""
+        return {pod.metadata.uid: sum(c.restart_count for c in pod.status.container_statuses) for pod in self.servers}
+
+
+def _is_job_pod(pod: Pod) -> bool:
+    return any(owner.kind == JOB.kind for owner in pod.metadata.owner_references)

@@ -1,0 +1,81 @@
+"""Observes the original, for a rehearsal that has not started."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from common.control.admission import Admission, Operation, OperationType
+from common.control.key import Key
+from common.control.operator import World, oldest_resource
+from common.control.plan import Reason
+from common.kube.errors import Forbidden, NotFound
+from common.kube.json_types import JsonDict
+from common.kube.lookup import Lookup
+from common.kube.objects import RawObject
+from common.kube.ownership import may_delete
+from common.kube.resource import NETWORK_POLICY, POD, STATEFUL_SET
+from common.operations.gate import waiting_message
+from common.rehearsal.application import RehearsalApplication
+from common.rehearsal.observation import Original, RehearsalObservation
+from common.rehearsal.selectors import HARMFUL_KINDS, SELECTING_KINDS, Selector, selector_of
+from common.resources.kind import CustomResource
+from common.workload import assigned_uids
+from common.workload.manifests import to_unstructured
+from common.workload.payload import decode_spec
+
+CACHE_SECONDS = 15.0  # the original may have been created or edited along with the rehearsal
+
+
+async def observe_original(
+    app: RehearsalApplication, observed: RehearsalObservation, world: World
+) -> RehearsalObservation:
+    """Add the original, or why the rehearsal waits or fails."""
+    key = observed.key
+    name = observed.resource.spec.cluster_name
+    subject = f"{app.cluster_kinds[0].resource.kind} {name}"
+    is_new = observed.age_seconds < CACHE_SECONDS
+    found = oldest_resource(world, app.cluster_kinds, key.namespace, name)
+    if found is None:
+        missing = Reason("ClusterNotFound", f"{subject} does not exist in namespace {key.namespace}")
+        return replace(observed, waiting=missing) if is_new else replace(observed, failure=missing)
+    cluster_key, cluster = found
+    is_judged = cluster.condition("Accepted").get("observedGeneration") == cluster.metadata.generation
+    if cluster.spec is None or (is_new and not is_judged):
+        return replace(observed, waiting=Reason("Pending", f"Waiting for the spec of {subject} to be accepted"))
+    operation = Operation(OperationType.REHEARSAL, f"rehearsal {key.name}", identity=key.name)
+    if (blocker := app.blocker(Admission(cluster_key, operation), world)) is not None:
+        return replace(observed, waiting=Reason("Pending", waiting_message(operation, blocker.description)))
+    source = await app.source(cluster, world)
+    if isinstance(source, Reason):
+        return replace(observed, failure=source)
+    original = Original(
+        resource=cluster,
+        spec=to_unstructured(app.current_spec(cluster, world)),
+        source=source,
+        selectors=() if world.lookup is None else await _selectors(world.lookup, key.namespace),
+        pod_labels=tuple(pod.metadata.labels for pod in world.owned(cluster_key, POD)),
+        annotations=_inherited_annotations(cluster_key, cluster, world),
+    )
+    return replace(observed, original=original)
+
+
+async def _selectors(lookup: Lookup, namespace: str) -> tuple[Selector, ...]:
+    """The caches have only the operator's own objects."""
+    selectors: list[Selector | None] = []
+    for kind in SELECTING_KINDS:
+        try:
+            objects = await lookup.live_list(kind, namespace, RawObject)
+        except (Forbidden, NotFound):
+            if kind in HARMFUL_KINDS:
+                raise
+            continue
+        if kind == NETWORK_POLICY:  # the copy gets its own of a generated one
+            objects = [found for found in objects if not may_delete(found.metadata)]
+        selectors += (selector_of(kind, found.metadata.name, decode_spec(found, JsonDict)) for found in objects)
+    return tuple(filter(None, selectors))
+
+
+def _inherited_annotations(key: Key, cluster: CustomResource, world: World) -> dict[str, str]:
+    stateful_sets = world.owned(key, STATEFUL_SET)
+    assigned = assigned_uids.uses_assigned_uids(cluster.metadata, stateful_sets, platform=world.assigns_uids)
+    return {} if assigned == world.assigns_uids else {assigned_uids.ANNOTATION: str(assigned).lower()}

@@ -19,6 +19,7 @@ from etcd_operator.objects.rehearsal import isolate
 from etcd_operator.objects.tls import TLS_MOUNT_DIR, client_service_host, tls_path
 from etcd_operator.observation.tls import TLS_OFF
 from etcd_operator.observe.cluster import observe_cached
+from etcd_operator.observe.gate import blocker
 from etcd_operator.observe.pods import last_log_message
 from etcd_operator.observe.resources import CLUSTER_KINDS
 
@@ -67,5 +68,6 @@ REHEARSAL_APPLICATION = RehearsalApplication(
     compare=compare,
     check_access=check_access,
     server_error=last_log_message,
+    blocker=blocker,
     failure_reasons=frozenset({"Alarm", "NoSpace", "PasswordMissing", "VersionDiffers", "VolumeFull"}),
 )

@@ -56,9 +56,10 @@ class Application:
     registered: Mapping[str, Any] | None = field(default=None, compare=False)
     """For an entry point: its `operator`, and what stands in for each module of a `cli` package."""
     cluster_field: str = "clusterName"
-    """The field of the snapshot and restore resources that names the cluster."""
+    """The field of the snapshot, restore and rehearsal resources that names the cluster."""
     user: ClusterKind | None = None
     """The kind of its user resources, whose `POLICY` is in the module `users`."""
+    rehearsal: ClusterKind | None = None
 
     def feature(self, name: str) -> Any:
         """Import the module of its `cli` package that a command needs, such as `connect`. Raises CommandError."""

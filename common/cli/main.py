@@ -21,6 +21,7 @@ COMMANDS = {
     "status": ("status", "Show all clusters, or one in detail."),
     "why": ("status", "Explain what blocks a cluster, and what to do."),
     "plan": ("plan", "Preview what applying manifests would change, restart and delete."),
+    "rehearse": ("rehearse", "Try an edit on a disposable copy of a cluster and its data."),
     "backup": ("backups", "Take a snapshot and wait for it."),
     "backups": ("backups", "List, verify, copy or download the backups of a cluster."),
     "restore": ("backups", "Restore a snapshot, after showing what it replaces."),

@@ -35,16 +35,19 @@ def sections(package: str) -> list[dict[str, Any]]:
     return list(yaml.load(text, getattr(yaml, "CSafeLoader", yaml.SafeLoader)))  # noqa: S506
 
 
-def explain(package: str, reason: str, *, of_run: bool = False, of_user: bool = False) -> Explanation:
+def explain(
+    package: str, reason: str, *, of_run: bool = False, of_user: bool = False, of_rehearsal: bool = False
+) -> Explanation:
     """Return the entry of a reason of an operator. It is empty for a reason that this release does not know.
 
-    Some names have several entries: for a cluster, for a snapshot or restore (`of_run`), for a user, and as
-    a type or step.
+    Some names have several entries: for a cluster, for a snapshot or restore (`of_run`), for a user, for a
+    rehearsal, and as a type or step.
     """
 
-    def rank(section: dict[str, Any]) -> tuple[bool, bool, bool]:
+    def rank(section: dict[str, Any]) -> tuple[bool, ...]:
         title = section["title"].lower()
-        return "column" in section, ("user" in title) != of_user, ("snapshot" in title) != of_run
+        subjects = {"rehearsal": of_rehearsal, "user": of_user, "snapshot": of_run}
+        return "column" in section, *((subject in title) != wanted for subject, wanted in subjects.items())
 
     for section in sorted((*sections(package), *sections("common")), key=rank):
         if reason in section["entries"]:

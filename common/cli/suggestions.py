@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Protocol
 
@@ -54,6 +55,17 @@ def _clusters(session: Session) -> Iterable[str]:
         yield from (cluster.name, str(cluster))
 
 
+def _clusters_and_rehearsals(session: Session) -> Iterable[str]:
+    from common.cli.applications import applications
+    from common.kube.errors import Forbidden
+
+    yield from _clusters(session)
+    for kind in filter(None, (application.rehearsal for application in applications())):
+        with suppress(Forbidden):
+            for found in session.api.list_(kind.resource, session.namespace):
+                yield f"rehearsal/{found['metadata']['name']}"
+
+
 def _namespaces(session: Session) -> Iterable[str]:
     from common.kube.resource import NAMESPACE
 
@@ -68,3 +80,4 @@ def _contexts(session: Session) -> Iterable[str]:
 
 
 CLUSTER_NAME, NAMESPACE_NAME, CONTEXT_NAME = map(Suggesting, (_clusters, _namespaces, _contexts))
+CLUSTER_OR_REHEARSAL = Suggesting(_clusters_and_rehearsals)

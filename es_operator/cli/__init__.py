@@ -22,6 +22,10 @@ APPLICATION = Application(
     ),
     snapshot=Resource("data.triad.dev", "v1", "ElasticsearchSnapshot", "elasticsearchsnapshots"),
     restore=Resource("data.triad.dev", "v1", "ElasticsearchRestore", "elasticsearchrestores"),
+    rehearsal=ClusterKind(
+        Resource("data.triad.dev", "v1", "ElasticsearchRehearsal", "elasticsearchrehearsals"),
+        ("elasticsearchrehearsal", "esrehearsal", "rehearsal"),
+    ),
     user=ClusterKind(
         Resource("data.triad.dev", "v1", "ElasticsearchUser", "elasticsearchusers"),
         ("esuser", "elasticsearchuser", "user"),

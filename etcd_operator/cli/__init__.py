@@ -23,5 +23,8 @@ APPLICATION = Application(
     ),
     snapshot=Resource("data.triad.dev", "v1", "EtcdSnapshot", "etcdsnapshots"),
     restore=Resource("data.triad.dev", "v1", "EtcdRestore", "etcdrestores"),
+    rehearsal=ClusterKind(
+        Resource("data.triad.dev", "v1", "EtcdRehearsal", "etcdrehearsals"), ("etcdrehearsal", "rehearsal")
+    ),
     user=ClusterKind(Resource("data.triad.dev", "v1", "EtcdUser", "etcdusers"), ("etcduser", "user")),
 )

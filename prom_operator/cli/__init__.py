@@ -21,5 +21,9 @@ APPLICATION = Application(
     ),
     snapshot=Resource("data.triad.dev", "v1", "PrometheusSnapshot", "prometheussnapshots"),
     restore=Resource("data.triad.dev", "v1", "PrometheusRestore", "prometheusrestores"),
+    rehearsal=ClusterKind(
+        Resource("data.triad.dev", "v1", "PrometheusRehearsal", "prometheusrehearsals"),
+        ("prometheusrehearsal", "promrehearsal", "rehearsal"),
+    ),
     cluster_field="prometheusName",
 )

@@ -1,4 +1,4 @@
-"""Creates a snapshot or restore resource, and follows it until it ends."""
+"""Creates a snapshot, restore or rehearsal, and follows it until it ends."""
 
 from __future__ import annotations
 
@@ -42,19 +42,33 @@ def validate(api: Api, kind: Resource, manifest: Object) -> None:
     api.create(kind, manifest, dry_run=True)
 
 
-def run(api: Api, kind: Resource, manifest: Object, options: RunOptions, report: Callable[[Object], None]) -> None:
-    """Create the resource and pass its final status to `report`. Raises CommandError unless it succeeds."""
+def run(
+    api: Api,
+    kind: Resource,
+    manifest: Object,
+    options: RunOptions,
+    report: Callable[[Object], None],
+    *,
+    report_failure: bool = False,
+    if_unfinished: str = "",
+) -> None:
+    """Create the resource and pass its final status to `report`. Raises CommandError unless it succeeds.
+
+    `if_unfinished` is added to the message if the command ends before the resource does.
+    """
     title = f"{kind.kind} {manifest['metadata']['name']}"
     resource = manifest
     if not options.dry_run:
         resource = api.create(kind, manifest)
         if options.wait:
-            resource = _follow(api, kind, resource, options.timeout)
+            resource = _follow(api, kind, resource, options.timeout, if_unfinished)
     status = resource.get("status") or {}
     if options.output:
         resource["metadata"].pop("managedFields", None)
         terminal.write_data(resource, options.output)
     if status.get("phase") == "Failed":
+        if report_failure and not options.output:
+            report(status)
         raise CommandError(f"{title} failed: {status.get('message', '')}")
     if options.output:
         return
@@ -64,10 +78,10 @@ def run(api: Api, kind: Resource, manifest: Object, options: RunOptions, report:
         terminal.say(f"Would create {title} (dry run)" if options.dry_run else f"Created {title}")
 
 
-def _follow(api: Api, kind: Resource, created: Object, timeout: float) -> Object:
+def _follow(api: Api, kind: Resource, created: Object, timeout: float, if_unfinished: str) -> Object:
     namespace, name, uid = (created["metadata"][field] for field in ("namespace", "name", "uid"))
     check = f"Check it with: kubectl -n {namespace} get {kind.plural}.{kind.group} {name} -o wide"
-    continues = f"{kind.kind} {name} continues. {check}"
+    continues = " ".join(filter(None, (f"{kind.kind} {name} continues.", if_unfinished, check)))
     started = time.monotonic()
     deadline = started + (timeout or math.inf)
     shown = ""

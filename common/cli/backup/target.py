@@ -49,13 +49,13 @@ def choose_target(subject: Subject, into: str | None) -> Target:
     source = own or original or subject.resource
     if source is None:
         raise CommandError(f"{subject} no longer exists. Give its manifest with -f, to create the cluster from.")
-    spec = {field: value for field, value in _spec(subject, source).items() if field not in _NOT_INHERITED}
+    spec = {field: value for field, value in v1_spec(subject, source).items() if field not in _NOT_INHERITED}
     origin = f"the manifest of {source.metadata.name}" if own or original else f"the spec of {subject}"
     omitted = [] if own else [field for field in subject.feature.NOT_COPIED if spec.pop(field, None)]
     return Target(name, spec, origin + f", without {', '.join(omitted)}" * bool(omitted))
 
 
-def _spec(subject: Subject, resource: CustomResource) -> Object:
+def v1_spec(subject: Subject, resource: CustomResource) -> Object:
     """Return the spec as it was written, or that of a legacy cluster in its v1 form."""
     if resource.kind is subject.feature.CLUSTER_KINDS[0]:
         return msgspec.json.decode(json_in_effect(resource), type=Object)

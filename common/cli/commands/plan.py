@@ -11,7 +11,7 @@ import click
 
 from common.cli.applications import applications
 from common.cli.errors import FAILED, CommandError
-from common.cli.session import Session, output_flag, with_session
+from common.cli.session import F, Session, output_flag, with_session
 from common.cli.terminal import Styled, note, say, show, warn, write_data
 
 if TYPE_CHECKING:
@@ -28,19 +28,34 @@ def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str
     return list(dict.fromkeys(names))
 
 
+def input_flags(command: F) -> F:
+    """Add the flags that say where the manifests are, and how to read them."""
+    flags = (
+        click.option(
+            "-f",
+            "--filename",
+            "paths",
+            multiple=True,
+            type=click.Path(allow_dash=True),
+            help="File or directory with manifests, or - for standard input. Can be repeated.",
+        ),
+        click.option(
+            "-k", "--kustomize", metavar="DIR", help="Directory with a kustomization. Needs kustomize or kubectl."
+        ),
+        click.option("--enable-helm", is_flag=True, help="Let -k run helm, which may download charts."),
+        click.option("--skip-remote", is_flag=True, help="Build -k without its remote bases and files."),
+        click.option("-R", "--recursive", is_flag=True, help="Also read subdirectories."),
+        click.option(
+            "--assume-unchanged", is_flag=True, help="Trust that variables and encrypted fields keep their live values."
+        ),
+    )
+    for flag in reversed(flags):
+        command = flag(command)
+    return command
+
+
 @click.command()
-@click.option(
-    "-f",
-    "--filename",
-    "paths",
-    multiple=True,
-    type=click.Path(allow_dash=True),
-    help="File or directory with manifests, or - for standard input. Can be repeated.",
-)
-@click.option("-k", "--kustomize", metavar="DIR", help="Directory with a kustomization. Needs kustomize or kubectl.")
-@click.option("--enable-helm", is_flag=True, help="Let -k run helm, which may download charts.")
-@click.option("--skip-remote", is_flag=True, help="Build -k without its remote bases and files.")
-@click.option("-R", "--recursive", is_flag=True, help="Also read subdirectories.")
+@input_flags
 @click.option("--offline", is_flag=True, help="Validate the manifests and show what they create, without a cluster.")
 @click.option(
     "--fail-on",
@@ -52,9 +67,6 @@ def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str
 )
 @click.option("--allow-empty", is_flag=True, help="Let --fail-on pass input that concerns none of the operators.")
 @click.option("--allow-new", is_flag=True, help="Trust the namespace, although no cluster of the input exists in it.")
-@click.option(
-    "--assume-unchanged", is_flag=True, help="Trust that variables and encrypted fields keep their live values."
-)
 @click.option(
     "-o",
     "--output",

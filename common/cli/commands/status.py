@@ -8,7 +8,7 @@ import click
 
 from common.cli import terminal
 from common.cli.session import Session, all_namespaces_flag, output_flag, with_session
-from common.cli.suggestions import CLUSTER_NAME
+from common.cli.suggestions import CLUSTER_NAME, CLUSTER_OR_REHEARSAL
 
 
 @click.command()
@@ -44,14 +44,14 @@ def status(session: Session, name: str | None, watch: bool, output: str | None) 
 
 
 @click.command()
-@click.argument("name", type=CLUSTER_NAME)
+@click.argument("name", type=CLUSTER_OR_REHEARSAL)
 @output_flag
 @with_session
 def why(session: Session, name: str, output: str | None) -> None:
-    """Explain what blocks a cluster, snapshot, restore or user: the rule, since when, its cause and the remedy.
+    """Explain what blocks a cluster, snapshot, restore, rehearsal or user: the rule, since when, cause and remedy.
 
-    Name the last three with their kind, or as snapshot/NAME, restore/NAME or user/NAME. The exit code does not depend
-    on whether something blocks it.
+    Name the last four with their kind, or as snapshot/NAME, restore/NAME, rehearsal/NAME or user/NAME. The exit code
+    does not depend on whether something blocks it.
 
     \b
       triad why db

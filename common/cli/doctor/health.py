@@ -1,4 +1,4 @@
-"""Renders the verdict of `triad status` and `triad why` on each cluster and user."""
+"""Renders the verdict of `triad status` and `triad why` on each cluster, user and rehearsal."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from common.cli.doctor.findings import Check, Finding, some
 from common.cli.doctor.survey import Namespace, Survey, Unreadable
 from common.cli.status.facts import status_module
 from common.cli.status.overview import Data, schedule_warnings
+from common.cli.status.rehearsals import copy_data, copy_note, is_unfinished
 from common.cli.status.render import for_resource
 from common.cli.status.users import is_user_of
 from common.cli.status.values import value
@@ -25,11 +26,34 @@ _BROKEN = ("Degraded", "Unavailable", "Rejected")
 def check_health(namespace: Namespace) -> Iterator[Finding]:
     """Report the state and the warnings of each cluster."""
     for cluster in namespace.clusters:
+        if copy := copy_data(cluster):
+            yield _judge_copy(cluster, copy)
+            continue
         try:
             yield from judge_verdict(namespace.survey.verdict(cluster))
             yield from _check_schedules(namespace, cluster)
         except Unreadable as error:
             yield HEALTH.not_checked(f"{cluster}: {error}")
+
+
+def _judge_copy(cluster: Cluster, copy: Data) -> Finding:
+    """A copy that breaks is the result of its rehearsal, and no fault of the setup."""
+    message = f"{cluster}: {copy_note(copy)}"
+    if rehearsal := copy["copy"]["rehearsal"]:
+        return HEALTH.not_checked(message, f"Run `triad why rehearsal/{rehearsal}`.")
+    return HEALTH.warning(message, f"Run `kubectl delete {cluster.kind.resource.qualified_name} {cluster.name}`.")
+
+
+def check_rehearsals(namespace: Namespace) -> Iterator[Finding]:
+    """Report the unfinished rehearsals of the clusters. Raises Unreadable."""
+    for application in namespace.survey.applications:
+        kind = application.rehearsal
+        names = {cluster.name for cluster in namespace.clusters if cluster.application is application}
+        if kind is None or not names or not namespace.survey.serves(kind.resource):
+            continue
+        for found in filter(is_unfinished, namespace.all(kind.resource)):
+            if value(found, str, "spec", application.cluster_field) in names:
+                yield from judge_verdict(namespace.survey.verdict(Cluster(application, kind, found)))
 
 
 def check_users(survey: Survey, application: Application) -> Iterator[Finding]:

@@ -36,6 +36,7 @@ Grant = tuple[Account, str | None, list[Permission]]
 def command_permissions(applications: Sequence[Application]) -> dict[str, list[Permission]]:
     """Return what each command needs for its complete result."""
     clusters = [application.clusters[0].resource for application in applications]
+    rehearsals = [application.rehearsal.resource for application in applications if application.rehearsal]
     read = permissions("get list", *clusters)
     inspect = [*read, *permissions("list", POD, PVC, STATEFUL_SET, CORE_EVENT)]
     connect = [*read, *permissions("list", POD), *permissions("get", SECRET)]
@@ -47,6 +48,7 @@ def command_permissions(applications: Sequence[Application]) -> dict[str, list[P
         "status": inspect,
         "why": inspect,
         "plan": [*edit, *connect, *permissions("create", *clusters)],
+        "rehearse": [*read, *permissions("create", *clusters), *permissions("create get", *rehearsals)],
         "backup": [*read, *permissions("create get", *(a.snapshot for a in applications if a.has_backups))],
         "backups": [*read, *job],
         "restore": [*read, *job, *permissions("create get", *(a.restore for a in applications if a.has_backups))],

@@ -45,6 +45,7 @@ def _check_namespace(namespace: Namespace, *, jobs: bool) -> Iterator[Finding]:
     probed: set[str] = set()
     access = list(buckets.check_buckets(namespace, probed, jobs=jobs))  # first, since its Jobs also try their image
     yield from health.check_health(namespace)
+    yield from guarded(health.HEALTH, health.check_rehearsals(namespace))
     for application in operators.installed(namespace.survey):
         for name, check in (profile_of(application).checks or {}).items():
             yield from guarded(Check(name), check(namespace))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
@@ -62,20 +62,9 @@ def has_resources(previews: Sequence[Preview]) -> bool:
 def preview_live(
     session: Session, documents: Sequence[Document], assumed: Assumptions, ledger: Ledger, *, allow_new: bool = False
 ) -> list[Preview]:
-    """Preview applying the documents. As with kubectl, the last of two with one name wins."""
+    """Preview applying the documents."""
     api = session.api
-    targets = {
-        (resource, (document.namespace or session.namespace) if resource.namespaced else "", document.name): document
-        for document, resource in relevant(documents)
-    }
-    kinds = {kind.resource: kind for kind in _kinds()}
-    with ThreadPoolExecutor(MAX_CONNECTIONS) as pool:
-        runs = [
-            pool.submit(dry_run, api, resource, namespace, document, kinds.get(resource))
-            for (resource, namespace, _), document in targets.items()
-            if document not in assumed.documents
-        ]
-    outcomes = assumed.added_to([run.result() for run in runs])
+    outcomes = assumed.added_to(dry_runs(session, documents, assumed.documents))
     assumed.unknown_keys.update(_written_by_operators(outcomes, api, ledger))
     # A namespace's users cannot read these, and what the operators then assume is reported with each cluster.
     previews = preview_outcomes(session, [o for o in outcomes if o.resource.namespaced or not o.unknown], assumed)
@@ -83,6 +72,22 @@ def preview_live(
     clusters = [kind.resource for application in applications() for kind in application.clusters]
     previews = with_namesakes(session, previews, clusters, allow_new=allow_new)
     return _checked(previews, session.namespace, removed_keys(outcomes, LiveClusters(api)))
+
+
+def dry_runs(session: Session, documents: Sequence[Document], skipped: Container[Document]) -> list[Outcome]:
+    """Return what each object would become. As with kubectl, the last of two documents with one name wins."""
+    targets = {
+        (resource, (document.namespace or session.namespace) if resource.namespaced else "", document.name): document
+        for document, resource in relevant(documents)
+    }
+    kinds = {kind.resource: kind for kind in _kinds()}
+    with ThreadPoolExecutor(MAX_CONNECTIONS) as pool:
+        runs = [
+            pool.submit(dry_run, session.api, resource, namespace, document, kinds.get(resource))
+            for (resource, namespace, _), document in targets.items()
+            if document not in skipped
+        ]
+    return [run.result() for run in runs]
 
 
 def _written_by_operators(outcomes: Sequence[Outcome], api: Api, ledger: Ledger) -> Iterator[tuple[str, str, str]]:

@@ -29,7 +29,7 @@ _MAX_ERROR_LENGTH = 2000
 _NO_TARGET = re.compile(r"no matches for|no resource matches|nothing selected by|cannot merge or replace")
 
 
-def refuse_unrendered(paths: Sequence[str], recursive: bool, *, gated: bool) -> None:
+def refuse_unrendered(paths: Sequence[str], recursive: bool, *, gated: bool, verb: str = "plan") -> None:
     """Raise CommandError for a kustomization or a chart, whose files are not what the cluster gets."""
     paths = list(expand_paths(paths))
     files = [] if not gated else [path for path in paths if os.path.basename(path) in (*FILE_NAMES, CHART_FILE)]
@@ -39,9 +39,11 @@ def refuse_unrendered(paths: Sequence[str], recursive: bool, *, gated: bool) -> 
     for directory in dict.fromkeys(directories):
         quoted = shlex.quote(directory)
         if kustomization_file(directory) is not None:
-            raise CommandError(f"{directory} is a kustomization, and must be built first. Run: triad plan -k {quoted}")
+            raise CommandError(
+                f"{directory} is a kustomization, and must be built first. Run: triad {verb} -k {quoted}"
+            )
         if os.path.isfile(os.path.join(directory, CHART_FILE)):
-            command = f"helm template RELEASE {quoted} -n NAMESPACE | triad plan -n NAMESPACE -f -"
+            command = f"helm template RELEASE {quoted} -n NAMESPACE | triad {verb} -n NAMESPACE -f -"
             raise CommandError(f"{directory} is a Helm chart, and must be rendered first. Run: {command}")
 
 

@@ -45,15 +45,16 @@ class Request(NamedTuple):
 
 def run(session: Session, request: Request) -> Report:
     """Return the result of the command. Raises CommandError, InputError or Refused."""
+    kustomize.refuse_unrendered(request.paths, request.recursive, gated=bool(request.gates))
     ledger = Ledger()
     resolver = Resolver(session, ledger, request.offline, request.assume_unchanged)
-    documents = list(resolver.resolve(_read(request, ledger)))
+    documents = list(resolver.resolve(read_input(request, ledger)))
     report, checked = _check(request, documents, resolver)
     return replace(report, coverage=ledger.close(documents, checked, files.previewed_kinds()))
 
 
-def _read(request: Request, ledger: Ledger) -> list[Document]:
-    kustomize.refuse_unrendered(request.paths, request.recursive, gated=bool(request.gates))
+def read_input(request: Request, ledger: Ledger) -> list[Document]:
+    """Return the documents of -f or -k. Raises CommandError or InputError."""
     if request.kustomize:
         documents = kustomize.build(request.kustomize, ledger, helm=request.enable_helm, remote=not request.skip_remote)
     else:

@@ -16,11 +16,12 @@ from common.cli.status.values import value
 from common.control.key import Key
 from common.control.operator import Operator
 from common.kube.resource import CRON_JOB, POD, PVC
+from common.rehearsal.api import FAMILY as REHEARSAL
 from common.replicated import objects
 from common.replicated.api import ClusterSpec
 from common.replicated.application import ReplicatedApplication
 from common.replicated.operator import build_operator
-from common.resources.kind import CustomResource
+from common.resources.kind import CustomResource, Kind
 
 
 def adapt(name: str, module: str, target: object) -> Application:
@@ -43,7 +44,22 @@ def adapt(name: str, module: str, target: object) -> Application:
         return Application(name, package, operator.name, clusters, unused, unused, False, registered)
     registered["backup"] = features
     snapshot, restore = (kind.resource for kind in app.run_kinds)
-    return Application(name, app.package, operator.name, clusters, snapshot, restore, bool(app.backups), registered)
+    rehearsal = next((_run_kind(kind) for kind in operator.kinds if kind.family == REHEARSAL), None)
+    return Application(
+        name,
+        app.package,
+        operator.name,
+        clusters,
+        snapshot,
+        restore,
+        bool(app.backups),
+        registered,
+        rehearsal=rehearsal,
+    )
+
+
+def _run_kind(kind: Kind) -> ClusterKind:
+    return ClusterKind(kind.resource, (kind.singular, kind.family))
 
 
 class _Features:
@@ -54,8 +70,8 @@ class _Features:
     def __init__(self, operator: Operator, app: ReplicatedApplication | None) -> None:
         self.BACKUP_KINDS = frozenset([app.kind.resource.kind] if app and app.backups else ())
         self.BACKUP = _ReplicatedBackups(app) if app else None
-        runs = (kind for kind in operator.kinds if not kind.is_cluster)
-        self.RUN_KINDS = tuple(ClusterKind(kind.resource, (kind.singular, kind.family)) for kind in runs)
+        runs = (kind for kind in operator.kinds if not kind.is_cluster and kind.family != REHEARSAL)
+        self.RUN_KINDS = tuple(map(_run_kind, runs))
         self.PROFILE = Profile(_secret_names, permissions("delete", POD, PVC, CRON_JOB) if app else ())
 
     def summary(self, cluster: Cluster) -> Summary:

@@ -84,11 +84,23 @@ class Redactor:
             if name in ("data", "binaryData"):
                 public = state_keys if found["kind"] == "ConfigMap" else ()
                 result[name] = {key: item if key in public else REDACTED for key, item in value.items()}
+            elif name == "status" and found["kind"].endswith("Rehearsal"):
+                result[name] = self._walk(name, self._rehearsal_status(value), _PROSE)
             elif name not in result:
                 part = {"spec": schema, "status": _PROSE}.get(name, _EMBEDDED)
                 result[name] = self._walk(name, value, part)
         if "spec" in found:
             self._earlier_specs(found, schema, result)
+        return result
+
+    def _rehearsal_status(self, status: JsonDict) -> JsonDict:
+        """The record encodes whole specs, and the messages quote the output of the copy and of the check."""
+        result = dict(status)
+        for name, value in status.items():
+            if name == "record" or (name == "message" and not self.termination_messages):
+                result[name] = self._hide(value)
+            elif name in ("steps", "conditions"):
+                result[name] = [self._rehearsal_status(item) for item in value]
         return result
 
     def _earlier_specs(self, found: JsonMapping, schema: Schema, result: JsonDict) -> None:

@@ -1,4 +1,4 @@
-"""Reads one cluster with its pods, volumes, snapshots and restores."""
+"""Reads one cluster with its pods, volumes, snapshots, restores and rehearsals."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from common.cli.status.causes import claim_names, pod_status
 from common.cli.status.crashes import find_crashes
 from common.cli.status.facts import Facts, known, status_module
 from common.cli.status.overview import Data, Reader, Workload, summarize
+from common.cli.status.rehearsals import current_rehearsals, is_unfinished
 from common.cli.status.users import read_users
 from common.cli.status.values import mappings, value
 from common.kube.errors import ApiError
@@ -56,6 +57,7 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
         snapshots, restores = (
             pool.submit(runs, r) for r in (cluster.application.snapshot, cluster.application.restore)
         )
+        rehearsals = pool.submit(_rehearsals, api, cluster, reader, runs)
         listed = reader.members(cluster)
     pods = listed or []
     running = [pod for pod in pods if pod["status"].get("phase") == "Running"]
@@ -77,7 +79,8 @@ def describe(api: Api, cluster: Cluster, ask: Callable[[Api, Cluster, Sequence[O
         "users": users,
         "certificatesExpire": value(cluster.object, str, "status", "certificatesExpire"),
         "lastDrill": value(cluster.object, dict, "status", "drill"),
-        "restores": [_restore_data(run) for run in restores.result() if _is_unfinished(run)],
+        "restores": [_restore_data(run) for run in restores.result() if is_unfinished(run)],
+        "rehearsals": rehearsals.result(),
         **facts.cluster,
         **live.facts.cluster,
         "liveDataProblem": live.problem,
@@ -105,8 +108,14 @@ def _pod_data(pod: Object, capacities: dict[str, str]) -> Data:
     }
 
 
-def _is_unfinished(run: Object) -> bool:
-    return value(run, str, "status", "phase") not in ("Succeeded", "Failed")
+def _rehearsals(api: Api, cluster: Cluster, reader: Reader, runs: Callable[[Resource], list[Object]]) -> list[Data]:
+    kind = cluster.application.rehearsal
+    if kind is None:
+        return []
+    found = runs(kind.resource)
+    if kind.resource.qualified_name in reader.forbidden and kind.resource.plural not in api.served(kind.resource):
+        reader.forbidden.remove(kind.resource.qualified_name)  # without its CRD, nobody has rights to a kind
+    return current_rehearsals(found)
 
 
 def _restore_data(run: Object) -> Data:

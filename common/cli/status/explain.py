@@ -15,6 +15,7 @@ from common.cli.status.causes import Cause, Events, event_time, is_member
 from common.cli.status.crashes import find_crashes
 from common.cli.status.facts import known, status_module
 from common.cli.status.overview import Data, Reader
+from common.cli.status.rehearsals import copy_data
 from common.cli.status.state import (
     EDIT_PENDING,
     NOT_RECONCILED,
@@ -35,12 +36,12 @@ if TYPE_CHECKING:
 
 
 def find_resource(api: Api, namespace: str, reference: str) -> Cluster:
-    """Return the cluster, snapshot, restore or user that `NAME` or `KIND/NAME` means. Raises CommandError."""
+    """Return the cluster, snapshot, restore, rehearsal or user that `[KIND/]NAME` means. Raises CommandError."""
     prefix, _, name = reference.rpartition("/")
     kinds = [
         (application, kind)
         for application in applications()
-        for kind in filter(None, (*application.feature("status").RUN_KINDS, application.user))
+        for kind in filter(None, (*application.feature("status").RUN_KINDS, application.rehearsal, application.user))
         if prefix.lower().removesuffix(f".{kind.resource.group}") in (*kind.names, kind.resource.plural)
     ]
     if not kinds:
@@ -87,11 +88,14 @@ def explain(api: Api, resource: Cluster) -> Data:
 
 def _verdict(resource: Cluster, state: State, events: Events) -> Data:
     """Return the part that follows from the resource itself."""
+    unchecked = value(resource.status, list, "unchecked") if state.name == "Succeeded" else []
     return {
         "namespace": resource.namespace,
         "name": resource.name,
         "kind": resource.kind.key,
         "reference": str(resource),
+        **copy_data(resource),
+        **known({"unchecked": unchecked}),
         "state": state.name,
         "settled": state.settled,
         "blockers": [blocker_data(resource, finding, events) for finding in state.blockers],
@@ -126,7 +130,13 @@ def _is_run(resource: Cluster) -> bool:
 def _explained(resource: Cluster, finding: Finding) -> Data:
     application = resource.application
     is_user = resource.kind == application.user
-    explanation = reasons.explain(application.package, finding.reason, of_run=_is_run(resource), of_user=is_user)
+    explanation = reasons.explain(
+        application.package,
+        finding.reason,
+        of_run=_is_run(resource),
+        of_user=is_user,
+        of_rehearsal=resource.kind == application.rehearsal,
+    )
     return {"reason": finding.reason, "message": finding.message, **known(explanation._asdict())}
 
 
@@ -136,7 +146,7 @@ def _notable_warnings(resource: Cluster, state: State) -> list[Finding]:
 
 def _targets(api: Api, run: Cluster) -> list[Cluster]:
     module = status_module(run)
-    name = value(run.object, str, "spec", run.application.cluster_field)
+    name = value(run.status, str, "copyName") or value(run.object, str, "spec", run.application.cluster_field)
     try:
         named = list_clusters(api, run.namespace, name).clusters if name else []
     except (Forbidden, CommandError):

@@ -11,6 +11,7 @@ from common.cli.applications import applications
 from common.cli.clusters import MEMBER_LABEL, Cluster, list_clusters, member_pods, members_among
 from common.cli.status.crashes import Crashes, find_crashes
 from common.cli.status.facts import status_module
+from common.cli.status.rehearsals import copy_data
 from common.cli.status.state import Finding, cluster_state, conditions, warnings
 from common.cli.status.values import mappings, seconds, value
 from common.control.verdict import OPERATIONS
@@ -104,7 +105,7 @@ def summarize(
     module = status_module(cluster)
     state = crashes.applied_to(cluster_state(cluster, None if workload is None else workload.ready))
     summary = module.summary(cluster)
-    backed_up = cluster.kind.resource.kind in module.BACKUP_KINDS
+    backed_up = cluster.kind.resource.kind in module.BACKUP_KINDS and not copy_data(cluster)
     own = snapshots if backed_up else ()
     found = [*crashes.warnings, *warnings(cluster, state), *schedule_warnings(cluster, own)]
     return {
@@ -112,6 +113,7 @@ def summarize(
         "name": cluster.name,
         "kind": cluster.kind.key,
         "reference": str(cluster),
+        **copy_data(cluster),
         "state": state.name,
         "settled": state.settled,
         "ready": summary.ready if workload is None else workload.ready,

@@ -10,6 +10,7 @@ from typing import Any
 
 from common.cli.clusters import all_kinds
 from common.cli.status.overview import Data
+from common.cli.status.rehearsals import copy_note
 from common.cli.status.values import seconds, value
 from common.cli.terminal import MIN_PROSE_WIDTH, Line, Part, Styled, plain, table
 from common.cli.units import duration, size
@@ -47,7 +48,8 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
         )[not namespaces :]
         for item in items
     ]
-    messages, optional = [_headline(item) for item in items], ("AGE", "VERSION", "READY")
+    messages = [". ".join(filter(None, (copy_note(item), _headline(item)))) for item in items]
+    optional = ("AGE", "VERSION", "READY")
     if not any(messages):
         return table(header[not namespaces :], rows, optional=optional, width=width)
     if width is not None:
@@ -60,7 +62,7 @@ def overview_lines(items: Sequence[Data], now: float, *, namespaces: bool, width
 
 def detail_lines(data: Data, now: float) -> list[Line]:
     """Return the description of one cluster."""
-    lines = [_title(data), *table((), _summary_rows(data, now), indent="  ", prose=True)]
+    lines = [_title(data), *_rehearsal_lines(data), *table((), _summary_rows(data, now), indent="  ", prose=True)]
     members = data["members"]
     if columns := {key: column for key, column in _MEMBER_COLUMNS.items() if any(key in m for m in members)}:
         rows = ([cell(m[key]) if key in m else "-" for key, (_, cell) in columns.items()] for m in members)
@@ -88,8 +90,8 @@ def why_lines(data: Data, now: float) -> list[Line]:
         also = ", ".join(warning["reason"] for warning in data["warnings"])
         rest = f" It has warnings ({also}), which `triad status {_argument(data)}` shows." if also else ""
         state = "has " if data["state"] == "Succeeded" else "is "
-        return [[f"{data['reference']} {state}", _state(data), f". Nothing blocks it.{rest}"]]
-    lines: list[Line] = [_title(data)]
+        return [[f"{data['reference']} {state}", _state(data), f". Nothing blocks it.{rest}"], *_rehearsal_lines(data)]
+    lines: list[Line] = [_title(data), *_rehearsal_lines(data)]
     for blocker in data["blockers"]:
         fields = {"Since": _since(blocker, now), "Meaning": blocker.get("meaning"), "Remedy": _remedy(blocker, data)}
         lines += _section("Failed with " if data["state"] == "Failed" else "Blocked by ", blocker, fields)
@@ -115,6 +117,13 @@ def _state(data: Data) -> Styled:
 
 def _title(data: Data) -> Line:
     return [Styled(data["reference"], "bold"), f" in namespace {data['namespace']}: ", _state(data)]
+
+
+def _rehearsal_lines(data: Data) -> Iterator[Line]:
+    if note := copy_note(data):
+        yield ["  ", Styled(note, "yellow")]
+    for text in data.get("unchecked", ()):
+        yield ["  ", Styled("Not checked: ", "yellow"), text]
 
 
 def _headline(item: Data) -> str:
@@ -195,6 +204,8 @@ def _backup_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
         yield "Last drill:", f"{result} {_when(value(drill, str, 'time'), now)}"
     for restore in data.get("restores", ()):
         yield "Restore:", ", ".join(restore.values())
+    for rehearsal in data.get("rehearsals", ()):
+        yield "Rehearsal:", ", ".join(rehearsal.values())
 
 
 def _window(backup: Data) -> str:

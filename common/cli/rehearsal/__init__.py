@@ -1,0 +1,1 @@
+"""`triad rehearse`: tries an edit on a disposable copy of a cluster."""

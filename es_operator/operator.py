@@ -7,6 +7,7 @@ from common.control.operator import owned_state
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import CronJob, Deployment
+from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.sdk import (
     Job,
     Object,
@@ -26,6 +27,7 @@ from es_operator.act.cluster import act
 from es_operator.act.shutdown import enable_allocation_on_shutdown
 from es_operator.analyze import analyze
 from es_operator.api import v1_config, v1_restore, v1_snapshot
+from es_operator.api.upgrade_policy import UPGRADE_POLICY
 from es_operator.controllers import restore, snapshot, user
 from es_operator.controllers.access import cached_blocker
 from es_operator.objects.names import OPERATOR as NAME
@@ -48,7 +50,7 @@ ROLES = Reconcilers(
     user.RECONCILER,
 )
 
-OPERATOR = Operator(
+_DECLARED = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
@@ -76,3 +78,4 @@ OPERATOR = Operator(
     retained=retained,
     blocker=cached_blocker,
 )
+OPERATOR = with_upgrade_hold(_DECLARED, UPGRADE_POLICY)

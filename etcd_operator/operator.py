@@ -11,6 +11,7 @@ from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import CronJob, Deployment
 from common.rehearsal.reconciler import rehearsal_reconciler
+from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.sdk import (
     CustomResource,
     Job,
@@ -37,6 +38,7 @@ from etcd_operator.api import (
     v1_restore,
     v1_snapshot,
 )
+from etcd_operator.api.upgrade_policy import UPGRADE_POLICY
 from etcd_operator.controllers import coreos_backup, snapshot
 from etcd_operator.controllers import restore as restores
 from etcd_operator.controllers.rehearsal.application import REHEARSAL_APPLICATION
@@ -77,7 +79,7 @@ ROLES = Reconcilers(
     rehearsal_reconciler(REHEARSAL_APPLICATION),
 )
 
-OPERATOR = Operator(
+_DECLARED = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
@@ -102,3 +104,4 @@ OPERATOR = Operator(
     retained=retained,
     blocker=blocker,
 )
+OPERATOR = with_upgrade_hold(_DECLARED, UPGRADE_POLICY)

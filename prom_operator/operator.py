@@ -9,6 +9,7 @@ from typing import Any
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import CronJob
+from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.sdk import (
     Job,
     Kind,
@@ -30,6 +31,7 @@ from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
 from prom_operator.api.monitors import PROBE
 from prom_operator.api.rules import PROMETHEUS_RULE
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG
+from prom_operator.api.upgrade_policy import UPGRADE_POLICY
 from prom_operator.controllers.alertmanager.analyze import analyze as analyze_alertmanager
 from prom_operator.controllers.alertmanager.observe import observe as observe_alertmanager
 from prom_operator.controllers.kubelet.act import maintain_kubelet_service
@@ -106,7 +108,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         Reconciler((v1_snapshot.KIND,), snapshot.observe, analyze_snapshot, act_on_snapshot),
         Reconciler((v1_restore.KIND,), restore.observe, analyze_restore, act_on_restore),
     )
-    return Operator(
+    declared: Operator = Operator(
         name=names.OPERATOR,
         kinds=roles.kinds,
         watches=WATCHES,
@@ -124,6 +126,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         background=maintain_kubelet_service,
         instrumentation=OPERATOR_METRICS,
     )
+    return with_upgrade_hold(declared, UPGRADE_POLICY)
 
 
 OPERATOR = operator()

@@ -31,6 +31,9 @@
     MaintenancePending: Set to `True` while work waits for a [maintenance window](../maintenance-windows.md). The message
       lists it, and says when the window opens. Only resources with windows have it. It is also the reason of `Ready`
       meanwhile. | To start the work now, run `triad maintain`.
+    UpgradeRehearsed: Whether the requested upgrade has passed its [rehearsal](../rehearsal.md). Only a cluster with
+      `rehearsal.beforeUpgrade` has it, until the upgrade begins.
+    RehearsalConfigured: Set to `False` when a rehearsal annotation of a Prometheus is invalid.
     Hibernated: Set to `True` while all pods are stopped by [hibernation](../hibernation.md), and to `False` on the way
       there or back. | To start the pods, run `triad resume`.
     OperationsInProgress: Set to `True` on the `monitoring.coreos.com` kinds while an [operation](../operations.md) runs or
@@ -64,6 +67,19 @@
     ConfigMapMissing: An edit mounts a ConfigMap or key that does not exist. | Create it in the namespace of the resource.
     StorageShrinks: The requested volume size is smaller than the current one, and these volumes cannot be
       [moved](../volume-moves.md). | Restore the previous size, or follow the message.
+    Rehearsing: The upgrade waits for its rehearsal. The cluster keeps its version and settings.
+    RehearsalPassed: The upgrade has passed its rehearsal, and starts when it is its turn.
+    RehearsalFailed: The rehearsal of the upgrade failed, so the cluster keeps its version and settings. | Correct or
+      revert the edit. To retry it unchanged, delete the rehearsal.
+    RehearsalUnavailable: The operator cannot create the rehearsal, so the upgrade waits. | Follow the message, revert
+      the edit, or turn off `rehearsal.beforeUpgrade`.
+    InvalidRehearsalSettings: A rehearsal annotation is invalid, so upgrades wait. | Correct the annotation that the
+      message names.
+    UpgradeNotRehearsed: A recreated resource could upgrade existing data without a rehearsal, so no pod is started. |
+      Start it with the previous version, or turn off `rehearsal.beforeUpgrade`.
+    CreateRehearsal: The step that creates the rehearsal of an upgrade.
+    DeleteRehearsal: The step that deletes an automatic rehearsal that is no longer needed.
+    RecordRelease: The step that records on a PVC which version uses it.
     AnnotateClaim: The step that records on a PVC where its data came from.
     GrowClaim: The step that expands a PVC.
     GrowingVolumes: PVCs are being expanded.

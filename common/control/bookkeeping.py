@@ -143,7 +143,7 @@ class Bookkeeper:
     async def _record_spec(
         self, resource: CustomResource, plan: Plan, status: JsonDict
     ) -> tuple[CustomResource, JsonDict]:
-        encoded = accepted_spec.spec_to_store(resource)
+        encoded = _spec_to_store(resource, plan)
         if encoded is None:
             return resource, status
         if resource.kind.accepted_spec == "annotation":
@@ -227,17 +227,18 @@ async def dry_run_stateful_sets(client: Client, steps: Sequence[Step], field_man
             await client.apply(action.object, field_manager, dry_run=True)
 
 
+def _spec_to_store(resource: CustomResource, plan: Plan) -> str | None:
+    accepted = msgspec.structs.replace(resource, spec_json=plan.accepted_json or resource.spec_json)
+    return accepted_spec.spec_to_store(accepted)
+
+
 def _accepts(plan: Plan) -> bool:
     return not (plan.rejects_spec or plan.provisional)
 
 
 def _replaces_accepted_spec(resource: CustomResource, plan: Plan) -> bool:
     """Whether the plan accepts an edit. A first spec has no fallback, so it is recorded later, with the status."""
-    return (
-        _accepts(plan)
-        and bool(accepted_spec.stored_spec(resource))
-        and accepted_spec.spec_to_store(resource) is not None
-    )
+    return _accepts(plan) and bool(accepted_spec.stored_spec(resource)) and _spec_to_store(resource, plan) is not None
 
 
 def resource_key(resource: CustomResource) -> Key:

@@ -15,6 +15,7 @@ from common.control.key import Key, owner_key
 from common.control.metrics import Instrumentation
 from common.control.plan import Call, Plan
 from common.control.retained import Retained
+from common.control.spec_hold import SpecHold
 from common.kube.client import Client
 from common.kube.informer import Watch
 from common.kube.json_types import JsonDict
@@ -39,7 +40,13 @@ class World:
     """The caches that observe reads. Informers fill them, or files do under `plan`."""
 
     def __init__(
-        self, kinds: Sequence[Kind], watches: Sequence[Watch[Any]], *, clock: Callable[[], float], offline: bool = False
+        self,
+        kinds: Sequence[Kind],
+        watches: Sequence[Watch[Any]],
+        *,
+        clock: Callable[[], float],
+        offline: bool = False,
+        hold: Callable[[World], SpecHold] | None = None,
     ) -> None:
         self.custom: dict[str, Store[CustomResource]] = {
             k.key: Store(lambda r: r.metadata.namespace, *((_cluster_of_run, _if_pending) if k.one_shot else ()))
@@ -82,6 +89,8 @@ class World:
         self.ignores_windows = False
         """True while `triad plan` predicts what happens once a maintenance window opens."""
         self._clock = clock
+        self.hold = SpecHold() if hold is None else hold(self)
+        """Keeps an upgrade from the rules until its rehearsal has passed."""
 
     @property
     def now(self) -> float:
@@ -89,13 +98,13 @@ class World:
         return self._clock()
 
     def resource(self, key: Key) -> CustomResource | None:
-        """Return a resource with the spec in effect, which is the last accepted one while an edit is rejected."""
+        """Return a resource with the spec in effect, which lacks an edit that is rejected or waits for a rehearsal."""
         found = self.custom[key.kind].get(key.namespace, key.name)
         if found is None:
             return None
-        if accepted_spec.is_rejected(found, self.rejections.get(key)):
-            found = accepted_spec.fallback(found) or found
-        return self.reading(key, found)
+        is_rejected = accepted_spec.is_rejected(found, self.rejections.get(key))
+        accepted = accepted_spec.fallback(found) if is_rejected else None
+        return self.reading(key, accepted or self.hold.in_effect(key, found))
 
     def reading(self, key: Key, resource: CustomResource) -> CustomResource:
         """Return the resource, or for a legacy cluster whose corrections are deferred, what 0.1.0 made of it."""
@@ -309,6 +318,8 @@ class Operator(Generic[SpecT, ObservationT, StatusT]):
     """Returns what a spec retains, which the core enforces in every state. The spec may be paused or invalid."""
     blocker: Callable[[Admission, World], Operation | None] | None = None
     """Returns what an operation waits for, from the caches alone. Required if a step has an `admission`."""
+    hold: Callable[[World], SpecHold] | None = None
+    """Creates `World.hold`."""
 
     def __post_init__(self) -> None:
         declare((*(watch.resource for watch in self.watches), *self.unwatched, *(k.resource for k in self.kinds)))

@@ -141,6 +141,8 @@ class Plan(msgspec.Struct, Generic[StatusT], frozen=True, repr_omit_defaults=Tru
     """Pods that no Service sends requests to yet. A new or edited cluster does not become Ready before them."""
     operations: tuple[OperationStatus, ...] = ()
     """What runs and what waits. The core reports it in `status.operations`, or as a condition."""
+    accepted_json: bytes = b""
+    """Set by the core while an upgrade waits for its rehearsal: what to record in place of the submitted spec."""
 
     def with_status(self, status: _Struct, *conditions: Condition) -> Plan[_Struct]:
         """Return the plan with a typed status, and with these conditions in addition."""

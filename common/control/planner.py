@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from functools import partial
 from typing import Any
 
 import msgspec
@@ -50,7 +51,7 @@ async def compute_plan(
     """
     plan = await _plan_with_fallback(operator, key, resource.submitted or resource, world, acquire_slot)
     plan = with_annotation_findings(plan, resource)
-    plan = with_operation_status(plan, resource.kind)
+    plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
 
@@ -68,17 +69,18 @@ async def _plan_with_fallback(
         if pending:
             await pending.pop()()
 
+    analyze = partial(_observe_and_analyze, operator, key, world=world, acquire_slot=acquire_once)
     rejection = world.rejections.pop(key, None)
     if rejection is not None and rejection.reason is not None and _still_applies(rejection, resource, world):
         plan = refused_plan(rejection.reason, rejection.until - world.now)
     else:
         rejection = accepted_spec.Rejection.of(resource)
-        plan = await _observe_and_analyze(operator, key, resource, world, acquire_once)
+        plan = await world.hold.plan(key, resource, analyze)
     previous = accepted_spec.fallback(resource) if plan.rejects_spec and conflict is None else None
     if previous is None:
         return plan
     world.rejections[key] = rejection
-    continued = await _observe_and_analyze(operator, key, previous, world, acquire_once)
+    continued = await analyze(previous)
     if continued.rejects_spec:
         # Prefer the fallback's status, which describes the running cluster.
         return with_rejection(plan.reasons[0], continued, plan.requeue_after) if continued.status else plan

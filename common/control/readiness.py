@@ -14,7 +14,7 @@ from common.control.condition import merge_conditions
 from common.control.failures import FAILED
 from common.control.outcome import format_names
 from common.control.plan import Condition, Plan
-from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING, STANDBY
+from common.control.verdict import HIBERNATED, HIBERNATION_REFUSED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED
 from common.kube.json_types import JsonDict
 from common.resources.kind import CustomResource, Readiness
 
@@ -75,13 +75,10 @@ def _of_cluster(
         return _not_ready(fault) if fault else [Condition(READY, "True", "Paused", "spec.paused is set")]
     if (stalled := _stalled(rules, conditions)) is not None:
         return _not_ready(stalled, STALLED)
+    if (rehearsal := _find(conditions, UPGRADE_REHEARSED, "False", "Unknown")) is not None:
+        return _not_ready(rehearsal, STALLED if rehearsal["status"] == "False" else RECONCILING)
     if (hibernation := conditions.get(HIBERNATED)) is not None:
-        if hibernation["status"] == "True" and (degraded := _find(conditions, "Degraded", "True")):
-            return _not_ready(degraded, STALLED)
-        if hibernation["status"] == "True" and FAILED not in conditions:
-            return [Condition(READY, "True", hibernation["reason"], hibernation["message"])]
-        refused = hibernation["reason"] == HIBERNATION_REFUSED
-        return _not_ready(conditions.get(FAILED, hibernation), STALLED if refused else RECONCILING)
+        return _of_hibernation(hibernation, conditions)
     if (standby := _find(conditions, STANDBY, "True")) is not None and FAILED not in conditions:
         return [Condition(READY, "True", standby["reason"], standby["message"])]
     applying = unfinished or resource.status.get("observedGeneration") != resource.metadata.generation
@@ -95,6 +92,15 @@ def _of_cluster(
     if cause is None:
         return [Condition(READY, "True", "Settled", "The cluster matches its spec")]
     return _not_ready(cause, RECONCILING) if applying else _not_ready(cause)
+
+
+def _of_hibernation(hibernation: Mapping[str, str], conditions: _Conditions) -> list[Condition]:
+    if hibernation["status"] == "True" and (degraded := _find(conditions, "Degraded", "True")):
+        return _not_ready(degraded, STALLED)
+    if hibernation["status"] == "True" and FAILED not in conditions:
+        return [Condition(READY, "True", hibernation["reason"], hibernation["message"])]
+    refused = hibernation["reason"] == HIBERNATION_REFUSED
+    return _not_ready(conditions.get(FAILED, hibernation), STALLED if refused else RECONCILING)
 
 
 def _following(rules: Readiness, conditions: _Conditions) -> list[Condition]:

@@ -255,7 +255,7 @@ def _hide_packages(*packages: str) -> Iterator[None]:
 
 def live_world(operator: Operator, client: Client) -> World:
     """Return a World with empty caches and live readers for what is not cached. Raises ConfigError."""
-    world = World(operator.kinds, operator.watches, clock=client.now)
+    world = World(operator.kinds, operator.watches, clock=client.now, hold=operator.hold)
     world.secrets, world.lookup = SecretCache(client), Lookup(client)
     try:
         world.registry = Registry.from_environment(os.environ)

@@ -13,6 +13,8 @@ MAX_MESSAGE_LENGTH = 1500
 MAINTENANCE_PENDING, HIBERNATED, HIBERNATION_REFUSED = "MaintenancePending", "Hibernated", "HibernationRefused"
 STANDBY = "Standby"
 OPERATIONS = "OperationsInProgress"
+UPGRADE_REHEARSED = "UpgradeRehearsed"
+REHEARSAL_CONFIGURED = "RehearsalConfigured"
 _STATE_TYPES = frozenset({
     "Accepted", "Available", "Degraded", "Progressing", "Reconciled", "Succeeded", "Ready", "Reconciling", "Stalled",
     STANDBY, OPERATIONS,

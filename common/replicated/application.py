@@ -125,6 +125,8 @@ class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     """More objects. The core adds their namespace, labels and owner, and deletes those that are no longer returned."""
     object_kinds: Sequence[Resource] = ()
     """The namespaced kinds of `objects`, apart from Service, ConfigMap and PodDisruptionBudget."""
+    immediate_fields: Sequence[str] = ()
+    """Your fields, as in a manifest, whose edits apply while an upgrade waits for its rehearsal. The others wait."""
 
     @property
     def operator_name(self) -> str:

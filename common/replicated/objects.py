@@ -31,6 +31,7 @@ from common.workload import manifests, names
 from common.workload.client_service import ClientService, with_service_settings
 from common.workload.common_metadata import entries_of, with_pod_metadata
 from common.workload.pod_template import merge_pod_template
+from common.workload.registry import image_tag
 from common.workload.templates import Templates
 
 DIGEST = core_keys.TEMPLATE_DIGEST
@@ -127,11 +128,6 @@ def _container(app: ReplicatedApplication, observed: ClusterObservation) -> Json
     if ports := [{"name": name, "containerPort": number} for name, number in _extra_ports(app, observed)]:
         container["ports"] = [*container.get("ports", ()), *ports]
     return container
-
-
-def image_tag(image: str) -> str:
-    """Return the part of an image that neither a registry mirror nor a policy that pins digests changes."""
-    return image.partition("@")[0].rpartition("/")[2].partition(":")[2]
 
 
 def desired_version(app: ReplicatedApplication, observed: ClusterObservation) -> str:

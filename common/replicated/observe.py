@@ -42,6 +42,7 @@ from common.workload.manifests import has_previous_owner
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import StorageClass, allows_expansion
+from common.workload.registry import image_tag
 
 PROBE_TIMEOUT_SECONDS = 5.0
 MAX_MEMBERS = MAX_SIZE + 1  # a volume move adds one
@@ -125,7 +126,7 @@ def _members(app: ReplicatedApplication, key: Key, world: World) -> dict[int, Me
         pod, pvc = pods.get(name), pvcs.get(f"data-{name}")
         if pod is not None:
             problem = "" if pod.ready else f"is not ready. {snapshots.pod_start_error([pod])}".rstrip(". ")
-            version = next((objects.image_tag(c.image) for c in pod.spec.containers if c.name == app.name), "")
+            version = next((image_tag(c.image) for c in pod.spec.containers if c.name == app.name), "")
             members[ordinal] = Member(
                 name=name, pod=pod.metadata, ready=pod.ready, pvc=pvc, problem=problem, version=version
             )

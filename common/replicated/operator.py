@@ -24,6 +24,8 @@ from common.kube.informer import identities
 from common.kube.json_types import JsonDict
 from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.unstructured import Unstructured
+from common.rehearsal.upgrade.hold import with_upgrade_hold
+from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
 from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
 from common.replicated.application import ClusterContext, ReplicatedApplication
@@ -72,7 +74,7 @@ def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Oper
     owned = (watch_owned(name, resource, view) for resource, view in views.items())
     watches = (*owned, identities(kinds.SECRET, own=name, key_of=owner_key))
     state = owned_state(kinds.PVC, kinds.CONFIG_MAP, kinds.SECRET)
-    return Operator(
+    declared: Operator = Operator(
         name,
         each.kinds,
         watches,
@@ -83,6 +85,16 @@ def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Oper
         state=state,
         retained=_retained,
         blocker=partial(_blocker, app),
+    )
+    return with_upgrade_hold(declared, _upgrade_policy(app))
+
+
+def _upgrade_policy(app: ReplicatedApplication) -> UpgradePolicy:
+    return UpgradePolicy(
+        cluster_kind=app.kind,
+        container=app.name,
+        immediate_fields=(*STANDARD_IMMEDIATE_FIELDS, "podTemplate.metadata", "size", "storage", *app.immediate_fields),
+        reports_operations=app.reports_operations,
     )
 
 

@@ -29,6 +29,7 @@ from common.control.operator import Reconcilers as Reconcilers
 from common.control.operator import World as World
 from common.control.operator import watch_owned as watch_owned
 from common.control.retained import Retained as Retained
+from common.control.spec_hold import SpecHold as SpecHold
 from common.kube.client import Client as Client
 from common.kube.errors import Conflict as Conflict
 from common.kube.informer import Watch as Watch

@@ -110,3 +110,8 @@ def _has_image(container: object) -> bool:
 IMAGE_VARIABLE = "TRIAD_IMAGE"
 """Set in each operator's Deployment to the image of that Deployment."""
 DEFAULT_OPERATOR_IMAGE = f"ghcr.io/triad-dev/triad:{VERSION}"
+
+
+def image_tag(image: str) -> str:
+    """Return the part of an image that neither a registry mirror nor a policy that pins digests changes."""
+    return image.partition("@")[0].rpartition("/")[2].partition(":")[2]

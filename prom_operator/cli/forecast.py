@@ -213,6 +213,8 @@ async def _baseline(edit: Edit) -> Desired | None:
         live = accepted_spec.fallback(live) or live
     elif _is_waiting(live):
         live = accepted_spec.fallback(live) or live
+    else:
+        live = edit.before.hold.in_effect(edit.key, live)
     if live.spec is None:
         return None
     try:

@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from common.cli.applications import Application
 from common.cli.preview.forecast import Edit, Forecast, unknown_effect
+from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
 from common.cli.preview.protection import assume_protection
 from common.cli.preview.users import revocations, without_login
 from common.control import accepted_spec, one_shot, verdict
@@ -32,6 +33,7 @@ from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
 from common.operations.settings import read_operations
 from common.operations.table import STATES
+from common.rehearsal.upgrade.api import is_required
 from common.resources.kind import CustomResource
 from common.users.rules import PROVISIONING
 
@@ -50,6 +52,17 @@ async def prepared_operator(application: Application, world: World, keys: Iterab
 
 async def predict(application: Application, edit: Edit, client: Client | None) -> Forecast:
     """Return the effects of an edit. Raises Refused if the operator rejects it. `client` is None under --offline."""
+    resource = submitted(edit.after, edit.key)
+    forecast = await _predict(application, after_rehearsal(edit), client)
+    if not is_required(resource):
+        return forecast
+    plan = await compute_plan(edit.operator, edit.key, resource, edit.after)
+    if (rejection := verdict.rejection(plan)) is not None:
+        raise Refused(rejection.reason, rejection.message, field=rejection.field)
+    return with_rehearsal(forecast, plan)
+
+
+async def _predict(application: Application, edit: Edit, client: Client | None) -> Forecast:
     resource = submitted(edit.after, edit.key)
     if resource.metadata.deletion_timestamp is not None:
         return Forecast(messages=("The resource is being deleted, so the operator ignores the edit.",))

@@ -60,7 +60,7 @@ async def load_worlds(operator: Operator, client: Client, overlay: Overlay, name
 
     A store is marked `unknown` if the user cannot see all that the operator does.
     """
-    before, after = (World(operator.kinds, operator.watches, clock=client.now) for _ in range(2))
+    before, after = (World(operator.kinds, operator.watches, clock=client.now, hold=operator.hold) for _ in range(2))
     worlds = Worlds(before, after)
 
     async def fill(watch: Watch[T], stores: tuple[Store[T], Store[T]]) -> None:

@@ -11,7 +11,7 @@ from typing import Literal, NamedTuple
 from common.cli.clusters import Cluster
 from common.cli.status.facts import status_module
 from common.cli.status.values import mappings, value
-from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, STANDBY, reports_problem
+from common.control.verdict import HIBERNATED, MAINTENANCE_PENDING, STANDBY, UPGRADE_REHEARSED, reports_problem
 from common.kube.json_types import JsonDict
 
 StateName = Literal[
@@ -171,6 +171,8 @@ def _problems(cluster: Cluster, by_type: dict[str, Finding]) -> Iterator[tuple[S
         yield "Unknown", Finding("NotObserved", "The status has no Available condition")
     if available is not None and available.status == "Unknown":
         yield "Unknown", available
+    if (rehearsal := by_type.get(UPGRADE_REHEARSED, _TRUE)).status == "False":
+        yield "Rejected", rehearsal
     yield from (problem for problem in found if problem[0] != "Unavailable")
     if (ready := by_type.get("Ready", _TRUE)).status != "True":
         yield "Degraded" if "Stalled" in by_type else "Progressing", ready

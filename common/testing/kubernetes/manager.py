@@ -62,7 +62,7 @@ class FakeManager(Instrumentation):
         self._in_transit: dict[tuple[str, str], deque[tuple[Change, str]]] = defaultdict(deque)
         self._stalled_until: dict[Resource, float] = {}
         client = connect(Client(ACCESS), kubernetes.api, "operator")
-        self.world = World(operator.kinds, operator.watches, clock=client.now)
+        self.world = World(operator.kinds, operator.watches, clock=client.now, hold=operator.hold)
         self.world.secrets = SecretCache(client)
         self.world.lookup = Lookup(client, client.now)
         applier = Applier(client, operator.name, self.world.stores, client.now)

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.control import accepted_spec
 from common.control.condition import epoch
+from common.control.verdict import REHEARSAL_CONFIGURED, UPGRADE_REHEARSED
 from common.kube.resource import NAMESPACE
 from common.sdk import (
     CONFIG_MAP,
@@ -40,13 +41,14 @@ from prom_operator.server.observe.shards import observe_shards
 from prom_operator.server.observe.views import find_referenced
 
 Observe = Callable[[Key, CustomResource, World], Awaitable[workload.Workload]]
+_CORE_CONDITIONS = ("Accepted", accepted_spec.CONDITION, UPGRADE_REHEARSED, REHEARSAL_CONFIGURED)
 
 
 def current_conditions(resource: CustomResource) -> Iterator[Condition]:
-    """Yield the conditions in the status, except Accepted and SpecRecorded, which the core manages."""
+    """Yield the conditions in the status, except those that the core manages."""
     for item in resource.status.get("conditions") or ():
         type_, status = item.get("type"), item.get("status")
-        if status in ("True", "False", "Unknown") and type_ not in (None, "Accepted", accepted_spec.CONDITION):
+        if status in ("True", "False", "Unknown") and type_ not in (None, *_CORE_CONDITIONS):
             yield Condition(type_, status, item.get("reason", ""), item.get("message", ""))
 
 

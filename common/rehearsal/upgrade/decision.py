@@ -1,0 +1,130 @@
+"""Whether a requested upgrade has passed its rehearsal, and the spec that is in effect until then. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+import msgspec
+from msgspec.structs import replace
+
+from common.control.plan import Manifest
+from common.kube.json_types import JsonDict
+from common.operations.window import Window
+from common.rehearsal.api import FAILED, SUCCEEDED
+from common.rehearsal.upgrade.api import RehearsalSettings
+from common.rehearsal.upgrade.policy import VERSION
+from common.rehearsal.upgrade.releases import Releases
+from common.resources.decode import decode_spec
+from common.resources.kind import CustomResource, Kind
+from common.workload.manifests import json_digest, owner_reference, to_unstructured
+
+_NAME_PREFIX_LENGTH = 40  # the whole name must be a label value
+_NAME_DIGEST_LENGTH = 10
+
+
+@dataclass(frozen=True)
+class Upgrade:
+    """A change of the release that needs a rehearsal."""
+
+    releases: Releases
+    settings: RehearsalSettings | str
+    """A message if they are invalid."""
+    rehearsals: Sequence[CustomResource]
+    window: Window
+
+    @property
+    def description(self) -> str:
+        """A noun phrase."""
+        version = self.releases.desired.get(VERSION)
+        is_new_version = version not in (None, self.releases.current.get(VERSION))
+        return f"the upgrade to {version}" if is_new_version else "the change of the image"
+
+    @cached_property
+    def rehearsal_name(self) -> str:
+        """The name of the automatic rehearsal. It changes with whatever could change the result."""
+        releases = self.releases
+        meta = releases.resource.metadata
+        start = releases.policy.release(releases.current_spec)
+        edit = releases.policy.waiting_fields(releases.desired_spec)
+        digest = json_digest([meta.uid, start, edit, self.settings])[:_NAME_DIGEST_LENGTH]
+        return f"{meta.name[:_NAME_PREFIX_LENGTH].rstrip('.')}-upgrade-{digest}"
+
+    @cached_property
+    def rehearsal(self) -> CustomResource | None:
+        """The rehearsal that decides: one that has passed, or else the automatic one, or else one that is running."""
+        matching = [one for one in self.rehearsals if self._is_same_edit(one)]
+        own = [one for one in matching if one.metadata.name == self.rehearsal_name and self._is_automatic(one)]
+        others = [one for one in matching if self._has_same_start(one)]
+        passed = (one for one in (*own, *others) if one.status.get("phase") == SUCCEEDED)
+        running = (one for one in others if not is_finished(one) and not self._is_automatic(one))
+        return next(iter((*passed, *own, *running)), None)
+
+    @property
+    def has_passed(self) -> bool:
+        """Whether a rehearsal of this edit has succeeded."""
+        return self.rehearsal is not None and self.rehearsal.status.get("phase") == SUCCEEDED
+
+    @property
+    def waits(self) -> bool:
+        """It also waits here for the window, or an evicted pod would start the old version with the new settings."""
+        return not self.has_passed or self.window.is_closed
+
+    @cached_property
+    def held_spec(self) -> JsonDict:
+        """The current spec with the immediate fields of the edit."""
+        return self.releases.policy.with_immediate_fields(self.releases.current_spec, self.releases.desired_spec)
+
+    @cached_property
+    def held(self) -> CustomResource:
+        """The cluster as if only the immediate fields had been edited."""
+        resource = self.releases.resource
+        spec, problem = decode_spec(resource.kind, self.held_spec)
+        spec_json = msgspec.json.encode(self.held_spec, order="sorted")
+        return replace(resource, spec=spec, problem=problem, spec_json=spec_json)
+
+    def manifest(self, kind: Kind) -> Manifest:
+        """Return the automatic rehearsal."""
+        cluster = self.releases.resource
+        meta = cluster.metadata
+        options = {name: value for name, value in to_unstructured(self.settings).items() if value is not None}
+        del options["beforeUpgrade"]
+        target = next(field.encode_name for field in msgspec.structs.fields(kind.spec) if field.name == "cluster_name")
+        owner = owner_reference(cluster.kind.resource, meta)
+        return {
+            "apiVersion": kind.resource.api_version,
+            "kind": kind.resource.kind,
+            "metadata": {"namespace": meta.namespace, "name": self.rehearsal_name, "ownerReferences": [owner]},
+            "spec": {**options, target: meta.name, "template": self.releases.desired_spec},
+        }
+
+    def _is_automatic(self, rehearsal: CustomResource) -> bool:
+        return is_automatic(rehearsal, self.releases.resource)
+
+    def _has_same_start(self, rehearsal: CustomResource) -> bool:
+        version = str(rehearsal.status.get("fromVersion", "")).removeprefix("v")
+        is_same_cluster = rehearsal.status.get("clusterUID") == self.releases.resource.metadata.uid
+        return is_same_cluster and version == self.releases.current.get(VERSION)
+
+    def _is_same_edit(self, rehearsal: CustomResource) -> bool:
+        """The specs are compared with their defaults."""
+        if isinstance(self.settings, str):
+            return False
+        if to_unstructured(self.settings.check) not in (None, to_unstructured(rehearsal.spec.check)):
+            return False
+        cluster = self.releases.resource
+        template, _ = decode_spec(cluster.kind, to_unstructured(rehearsal.spec.template))
+        edit_of = self.releases.policy.waiting_fields
+        return template is not None and edit_of(to_unstructured(template)) == edit_of(to_unstructured(cluster.spec))
+
+
+def is_finished(rehearsal: CustomResource) -> bool:
+    """Whether a rehearsal has its result."""
+    return rehearsal.status.get("phase") in (SUCCEEDED, FAILED)
+
+
+def is_automatic(rehearsal: CustomResource, cluster: CustomResource) -> bool:
+    """Whether the operator created a rehearsal for this cluster."""
+    owner = rehearsal.metadata.controller
+    return owner is not None and owner.uid == cluster.metadata.uid

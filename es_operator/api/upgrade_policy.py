@@ -1,0 +1,28 @@
+"""Which fields of an ElasticsearchCluster apply while its upgrade waits for a rehearsal."""
+
+from common.keys import core_keys
+from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
+from es_operator.api import v1
+
+UPGRADE_POLICY = UpgradePolicy(
+    cluster_kind=v1.KIND,
+    container="elasticsearch",
+    containers_field="nodeSets[].podTemplate.spec.containers",
+    version_annotation=core_keys.VERSION,
+    immediate_fields=(
+        *STANDARD_IMMEDIATE_FIELDS,
+        "auth",
+        "exporter",
+        "extraServices",
+        "maxUnavailable",
+        "networkPolicy",
+        "nodeSets[].count",
+        "nodeSets[].podTemplate.metadata",
+        "nodeSets[].storage",
+        "podDisruptionBudget",
+        "rebalancing",
+        "restartedAt",
+        "takeover",
+        "tls",
+    ),
+)

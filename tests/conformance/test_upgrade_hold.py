@@ -1,0 +1,136 @@
+"""With `rehearsal.beforeUpgrade`, no pod gets a new release until its rehearsal has passed."""
+
+import pytest
+
+from common.kube.resource import POD, PVC, STATEFUL_SET
+from common.testing.kubernetes.documents import at, name_of
+from tests.conformance.held_upgrade import ADAPTERS, NEW_SETTING, running_cluster
+
+
+@pytest.fixture(params=ADAPTERS)
+def cluster(request):
+    with running_cluster(request.param) as running:
+        yield running
+
+
+def test_a_failed_rehearsal_holds_the_edit_while_the_cluster_is_managed(cluster):
+    pods = cluster.pod_uids()
+    cluster.edit(version=cluster.new, setting="1", option={})
+    assert cluster.state() == "RehearsalFailed"
+    assert cluster.pod_uids() == pods
+    [failed] = cluster.rehearsals()
+    assert failed["status"]["message"].rstrip(".") in cluster.condition("UpgradeRehearsed")["message"]
+    assert cluster.verdict() == "Rejected"
+
+    cluster.api.delete(POD, cluster.adapter.members()[0].name)
+    for action in ("scale-up", "growth", "restart", "snapshot", "pause", "hibernate"):
+        cluster.perform(action)
+        assert cluster.condition("Accepted")["status"] == "True"
+        assert all(pod.ready for pod in cluster.adapter.members())
+    assert set(cluster.adapter.mismatches()) == {
+        f"{p.name} has version {cluster.old}" for p in cluster.adapter.members()
+    }
+    assert cluster.started == {(cluster.old, None)}
+    assert cluster.rehearsals() == [failed]
+    assert not cluster.adapter.claims_ready(cluster.user.cluster)
+
+    cluster.delete_rehearsals()
+    cluster.scenario.finish()
+    assert cluster.started == {(cluster.old, None), (cluster.new, "1")}
+    assert cluster.phases() == ["Succeeded"]
+    assert cluster.state() is None
+
+
+def test_reverting_and_turning_the_option_off_end_the_wait(cluster):
+    cluster.edit(version=cluster.new, option={})
+    cluster.edit(version=cluster.old)
+    cluster.scenario.settle()
+    assert cluster.rehearsals() == []
+    cluster.edit(version=cluster.new)
+    assert cluster.state() == "RehearsalFailed"
+    cluster.edit(option={"beforeUpgrade": False})
+    cluster.scenario.finish()
+    assert cluster.rehearsals() == []
+    assert "settled-release" not in str(cluster.user.cluster["metadata"])
+    assert "data-release" not in str(cluster.api.all(PVC))
+
+
+def test_an_image_in_the_pod_template_waits(cluster):
+    cluster.edit(image=f"example.com/other:{cluster.new}", option={})
+    assert cluster.state() == "RehearsalFailed"
+    assert "example.com/other" not in str(cluster.api.all(STATEFUL_SET))
+
+
+def test_an_invalid_edit_does_not_release_the_upgrade(cluster):
+    cluster.edit(version=cluster.new, setting="1", option={})
+    cluster.edit(version="not a version")
+    assert cluster.condition("Accepted")["status"] == "False"
+    assert NEW_SETTING not in str(cluster.api.all(STATEFUL_SET))
+    assert cluster.started == {(cluster.old, None)}
+
+
+@pytest.mark.parametrize("had_option", [True, False])
+def test_a_recreated_resource_does_not_upgrade_its_pvcs(cluster, had_option):
+    cluster.retain_pvcs()
+    cluster.edit(option={"beforeUpgrade": had_option})
+    cluster.api.delete(cluster.user.resource, cluster.user.name)
+    cluster.scenario.hold()
+    cluster.edit(version=cluster.new, option={})
+    assert cluster.condition("Accepted")["reason"] == "UpgradeNotRehearsed"
+    assert cluster.adapter.members() == []
+    cluster.edit(version=cluster.old, option={"beforeUpgrade": had_option})
+    cluster.scenario.finish()
+    assert cluster.started == {(cluster.old, None)}
+
+
+def test_the_rehearsal_precedes_the_window_and_a_further_edit_supersedes_it(cluster):
+    cluster.perform("snapshot")
+    cluster.scenario.request("close-window")
+    cluster.edit(version=cluster.new, setting="1", option={}, seconds=6)
+    assert cluster.forecast.restarts
+    assert [status.waits_for for status in cluster.forecast.waits] == ["Rehearsal"]
+    assert cluster.forecast.unknown == ()
+    assert cluster.state() == "Rehearsing"
+    assert cluster.verdict() == "Progressing"
+    assert {("Rehearsal", ""), ("Upgrade", "Rehearsal")} <= cluster.operations()
+
+    names = {name_of(cluster.rehearsals()[0])}
+    for setting in ("2", "3"):
+        cluster.edit(setting=setting)
+        assert cluster.phases() == ["Succeeded"]
+        names.add(name_of(cluster.rehearsals()[0]))
+    assert len(names) == 3
+    assert cluster.verdict() == "Ready"
+    assert ("Upgrade", "ClosedWindow") in cluster.operations()
+    assert NEW_SETTING not in str(cluster.api.all(STATEFUL_SET))
+    cluster.scenario.finish()
+    assert cluster.started == {(cluster.old, None), (cluster.new, "3")}
+
+
+def test_an_upgrade_that_has_begun_needs_no_rehearsal(cluster):
+    cluster.perform("snapshot")
+    cluster.edit(version=cluster.new, option={}, seconds=0)
+    assert cluster.scenario.wait(1800, lambda: (cluster.new, None) in cluster.started)
+    cluster.delete_rehearsals()
+    cluster.scenario.finish()
+    assert cluster.rehearsals() == []
+    assert cluster.new in at(cluster.user.cluster, "metadata", "annotations", "triad.dev/settled-release")
+
+
+def test_a_manual_rehearsal_of_the_same_edit_counts(cluster):
+    cluster.perform("snapshot")
+    name = cluster.rehearse(cluster.new)
+    cluster.edit(version=cluster.new, option={})
+    cluster.scenario.finish()
+    assert list(map(name_of, cluster.rehearsals())) == [name]
+
+
+def test_a_denied_rehearsal_is_reported_until_it_can_be_created(cluster):
+    cluster.deny_rehearsals()
+    cluster.edit(version=cluster.new, option={})
+    assert cluster.state() == "RehearsalUnavailable"
+    assert "no rehearsals here" in cluster.condition("UpgradeRehearsed")["message"]
+    cluster.perform("snapshot")
+    assert cluster.started == {(cluster.old, None)}
+    cluster.api.policies.pop()
+    cluster.scenario.finish()

@@ -128,13 +128,9 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchclusters]
     verbs: [delete]
-  # Quote the server's own error when a copy crashes.
-  - apiGroups: [""]
-    resources: [pods/log]
-    verbs: [get]
-  # Keep the labels that a PodMonitor selects off a copy's pods.
+  # Keep the labels that a monitor selects off a copy.
   - apiGroups: [monitoring.coreos.com]
-    resources: [podmonitors]
+    resources: [podmonitors, servicemonitors]
     verbs: [list]
   # Change CPU and memory in place. Without these permissions, the pods restart.
   - apiGroups: [""]

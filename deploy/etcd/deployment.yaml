@@ -120,13 +120,13 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters]
     verbs: [delete]
-  # Quote the server's own error when a copy crashes.
-  - apiGroups: [""]
-    resources: [pods/log]
-    verbs: [get]
-  # Keep the labels that a PodMonitor selects off a copy's pods.
+  # Keep the labels that a NetworkPolicy needs on a copy's pods.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [list]
+  # Keep the labels that a monitor selects off a copy.
   - apiGroups: [monitoring.coreos.com]
-    resources: [podmonitors]
+    resources: [podmonitors, servicemonitors]
     verbs: [list]
   # Change CPU and memory in place. Without these permissions, the pods restart.
   - apiGroups: [""]

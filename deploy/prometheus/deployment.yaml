@@ -145,10 +145,10 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses]
     verbs: [delete]
-  # Quote the server's own error when a copy crashes.
-  - apiGroups: [""]
-    resources: [pods/log]
-    verbs: [get]
+  # Keep the labels that a NetworkPolicy needs on a copy's pods.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [list]
   # Only events say why a StatefulSet or Job cannot create a pod.
   - apiGroups: [events.k8s.io]
     resources: [events]

@@ -28,7 +28,7 @@ from es_operator.act.shutdown import enable_allocation_on_shutdown
 from es_operator.analyze import analyze
 from es_operator.api import v1_config, v1_restore, v1_snapshot
 from es_operator.api.upgrade_policy import UPGRADE_POLICY
-from es_operator.controllers import restore, snapshot, user
+from es_operator.controllers import rehearsal, restore, snapshot, user
 from es_operator.controllers.access import cached_blocker
 from es_operator.objects.names import OPERATOR as NAME
 from es_operator.observation.environment import CSI_DRIVER, StorageClass
@@ -48,6 +48,7 @@ ROLES = Reconcilers(
     Reconciler((v1_restore.KIND,), restore.observe, restore.analyze, restore.act),
     Reconciler((v1_config.KIND,), config_observe.observe, config_rules.analyze, config_act.act),
     user.RECONCILER,
+    rehearsal.RECONCILER,
 )
 
 _DECLARED = Operator(

@@ -48,6 +48,11 @@ class Version(base.Version):
         return self.api >= Version(7, 6, 0)
 
     @property
+    def has_hidden_indices(self) -> bool:
+        """Whether `expand_wildcards` accepts `hidden`."""
+        return self.api >= Version(7, 7, 0)
+
+    @property
     def has_node_roles(self) -> bool:
         """Whether `node.roles` exists. Older versions have one boolean setting per role."""
         return self.api >= Version(7, 9, 0)

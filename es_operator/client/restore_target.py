@@ -1,4 +1,4 @@
-"""Reads what the target cluster of a restore already has, and prepares the temporary node of a drill."""
+"""Reads what the target cluster of a restore already has, and prepares that of a drill or a rehearsal."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from msgspec import Struct
 from common.sdk import Failure
 from es_operator.client.snapshots import REQUEST_REJECTED, SnapshotClient
 from es_operator.observation.restore import Inventory, LiveIndex
+from es_operator.observation.settings import DISK_THRESHOLD_SETTING, flatten_settings
 
 BACKGROUND_JOBS_OFF = {
     "data_streams.lifecycle.poll_interval": "3650d",
@@ -19,6 +20,9 @@ BACKGROUND_JOBS_OFF = {
     "plugins.scheduled_jobs.enabled": False,  # alerting monitors, which would send notifications
 }
 """Settings that exist only with some modules and plugins, so they cannot be in elasticsearch.yml."""
+LIMITS_OFF = {"cluster.max_shards_per_node": 1_000_000, DISK_THRESHOLD_SETTING: False}
+"""A rehearsal's copy may have fewer nodes than the original, and gets its persistent settings after the restore."""
+_MOUNTED_STORE_TYPES = ("snapshot", "remote_snapshot")
 _INDEX_FIELDS = ("state", "system", "aliases", "settings.index.creation_date")
 
 
@@ -82,6 +86,22 @@ async def stop_background_jobs(snapshots: SnapshotClient) -> None:
     """Keep a drill's node from acting on the restored policies and monitors."""
     for name, value in BACKGROUND_JOBS_OFF.items():
         await _if_supported(snapshots, "PUT", "/_cluster/settings", {"persistent": {name: value}})
+
+
+async def prepare_copy(snapshots: SnapshotClient) -> None:
+    """Prepare the copy of a rehearsal for its restore. A new cluster has ILM policies of its own."""
+    await stop_background_jobs(snapshots)
+    for name, value in LIMITS_OFF.items():
+        await _if_supported(snapshots, "PUT", "/_cluster/settings", {"persistent": {name: value}})
+    await _if_supported(snapshots, "POST", "/_ilm/stop")
+
+
+async def mounted_indices(snapshots: SnapshotClient) -> list[str]:
+    """Return the searchable snapshots, whose data stays in a repository."""
+    path = "/_cluster/state/metadata?filter_path=metadata.indices.*.settings.index.store.type"
+    indices = (await snapshots.request("GET", path)).get("metadata", {}).get("indices", {})
+    types = {name: flatten_settings(index).get("settings.index.store.type") for name, index in indices.items()}
+    return sorted(name for name, store_type in types.items() if store_type in _MOUNTED_STORE_TYPES)
 
 
 async def _if_supported(snapshots: SnapshotClient, method: str, path: str, body: object = None) -> Any:

@@ -39,7 +39,9 @@ from common.snapshot.on_demand import (
 )
 from common.snapshot.operations import run_operation, waiting_reason
 from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
+from common.workload.rehearsal_copy import is_copy
 from es_operator.api import v1, v1_restore
+from es_operator.api.plain_spec import plain_spec
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.controllers.access import ClusterAccess, add_repository_keys, observe_access
 from es_operator.objects.backup import RESTORE_APPLICATION, repository_for
@@ -47,6 +49,7 @@ from es_operator.objects.restore import RESTORE_JOB_SUFFIX, restore_task
 from es_operator.observation.recovery_sources import destination_id, recorded_sources
 from es_operator.observation.restore import Recovery, RestoreResult, SnapshotLocation, SourceRepository
 from es_operator.observe.cache import find_cluster
+from es_operator.observe.rehearsal import has_fewer_nodes
 from es_operator.observe.restore import locate_snapshot, locate_sources, restore_progress
 
 PROGRESS_POLL_SECONDS = 3.0
@@ -74,6 +77,9 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """Whether the cluster was created for this restore, and so has nothing to save."""
     repositories: tuple[tuple[SourceRepository, ClusterAccess], ...] = ()
     """The sources of an optional restore, each with the nodes' access to it."""
+    rehearsal: bool = False
+    """Whether the cluster is the copy of a rehearsal."""
+    fewer_nodes: bool = False
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
@@ -139,6 +145,8 @@ async def _observe_alone(key: Key, resource: CustomResource, world: World) -> Re
         percent=await restore_progress(cluster_key, cluster, resource.metadata.uid, world) if under_way else "",
         absent_nodes=_absent_nodes(cluster) if new_cluster else 0,
         new_cluster=new_cluster,
+        rehearsal=is_copy(cluster.metadata),
+        fewer_nodes=is_copy(cluster.metadata) and has_fewer_nodes(cluster, world),
     )
 
 
@@ -224,6 +232,8 @@ def _recovery(observed: RestoreObservation, closed_since: str, place: SnapshotLo
         sources=tuple(sources),
         ancestry=recorded.ancestry,
         left_out=recorded.left_out if sources else _other_destinations(place),
+        rehearsal=observed.rehearsal,
+        fewer_nodes=observed.fewer_nodes,
     )
 
 
@@ -246,7 +256,7 @@ def _without_cluster(observed: RestoreObservation) -> Plan:
     if observed.spec.template is None:
         message = f"Elasticsearch cluster {name} does not exist. Create it or set spec.template."
         return _in_progress(observed, "Pending", message)
-    template = replace(observed.spec.template, restore_from=None)  # prevents a second restore
+    template = plain_spec(replace(observed.spec.template, restore_from=None))  # prevents a second restore
     call = create_cluster_call(v1.KIND.resource, observed.key.namespace, name, observed.meta.uid, template)
     message = f"Creating cluster {name} from spec.template"
     return _in_progress(observed, "Pending", message, (Step(call, message),))

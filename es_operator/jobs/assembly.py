@@ -15,7 +15,14 @@ from common.control.condition import epoch
 from common.sdk import Failure, format_names, timestamp
 from common.snapshot.lineage.model import Ancestry, Fork, encode_ancestry
 from common.snapshot.restore import SKIP_INITIAL_RESTORE
-from es_operator.client.restore_target import delete_indices, has_taken_writes, read_inventory, stop_background_jobs
+from es_operator.client.restore_target import (
+    delete_indices,
+    has_taken_writes,
+    mounted_indices,
+    prepare_copy,
+    read_inventory,
+    stop_background_jobs,
+)
 from es_operator.client.snapshots import SnapshotClient, SnapshotInfo
 from es_operator.jobs import recovery, recovery_plan, safety
 from es_operator.jobs.aliases import remove_moved_aliases
@@ -108,7 +115,7 @@ def _plan(request: RestoreRequest, found: Mapping[str, list[SnapshotInfo]]) -> t
         covered = recovery_plan.drilled_snapshots(covered)
     pieces = recovery_plan.recovery_pieces(covered)
     notes = [*request.left_out, *recovery_plan.left_out(covered, pieces, request.indices)]
-    if not (request.global_state or request.drill):
+    if not (request.global_state or request.is_disposable):
         notes.append(f"{GLOBAL_STATE}: includeGlobalState is not set")
     return pieces, notes
 
@@ -127,12 +134,16 @@ class _Assembly:
         request = self._request
         if request.drill:
             await stop_background_jobs(self._snapshots)
+        if request.rehearsal:
+            await prepare_copy(self._snapshots)
         earlier = await recovery.restored_indices(self._snapshots, request.repository, request.closed_since)
         parts = []
         for piece in pieces:
             if restored := await self._restore_piece(piece, earlier):
                 log.info("Restored from a snapshot", extra={"snapshot": piece.backup.info.snapshot, "parts": restored})
                 parts.append(f"{format_names(restored)}: {describe(piece.backup.info)}")
+        if request.rehearsal:
+            await self._drop_mounted_indices()
         await recovery.require_started(self._snapshots, sorted(self._indices))
         self._notes += await remove_moved_aliases(self._snapshots, pieces)
         if extra := sorted(filter(is_user_index, earlier.keys() - self._indices)):
@@ -149,6 +160,13 @@ class _Assembly:
             parts=fitting_lines(parts, MAX_LIST_BYTES),
             ancestry=request.ancestry or _ancestry_of(newest, request.closed_since),
         )
+
+    async def _drop_mounted_indices(self) -> None:
+        """A copy keeps no repository, so they would stay red. Its repositories are read-only and lose nothing."""
+        if mounted := await mounted_indices(self._snapshots):
+            await delete_indices(self._snapshots, mounted, ())
+            self._indices.difference_update(mounted)
+            self._notes.append(f"{format_names(mounted)}: mounted from a searchable snapshot")
 
     async def _restore_piece(self, piece: SnapshotPiece, earlier: Mapping[str, str]) -> list[str]:
         """Return the parts that are known to come from this snapshot, with the user's data first."""

@@ -10,14 +10,12 @@ from msgspec import Struct
 
 from common.control.condition import epoch
 from common.sdk import Failure
-from es_operator.api.versions import Version
 from es_operator.client.restore_target import read_inventory
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs.repository import retry_while_unreachable
 from es_operator.observation.restore import Recoveries, RecoverySource
 
 POLL_SECONDS = 2.0
-OLDEST_WITH_HIDDEN_INDICES = Version(7, 7, 0)
 RESTORE_INCOMPLETE = "RestoreIncomplete"
 RESTORE_REPOSITORY_PREFIX = "restore-"
 _ACTIVITY_FIELDS = ("initializing_shards", "number_of_in_flight_fetch", "number_of_pending_tasks")
@@ -26,7 +24,7 @@ _ACTIVITY_FIELDS = ("initializing_shards", "number_of_in_flight_fetch", "number_
 async def _recovered_indices(snapshots: SnapshotClient, repository: str) -> dict[str, str]:
     """Return the snapshot of each index that has shards recovered from the repositories with this prefix."""
     fields = "*.shards.stage,*.shards.source.repository,*.shards.source.snapshot"
-    hidden = "&expand_wildcards=open,hidden" if snapshots.version.api >= OLDEST_WITH_HIDDEN_INDICES else ""
+    hidden = "&expand_wildcards=open,hidden" if snapshots.version.has_hidden_indices else ""
     response = await snapshots.request("GET", f"/_recovery?filter_path={fields}{hidden}")
     found = msgspec.convert(response, dict[str, Recoveries])
     sources = ((name, shard.source) for name, index in found.items() for shard in index.shards)

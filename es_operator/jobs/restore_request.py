@@ -45,6 +45,10 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     """If `base_path` has no such snapshot, try the paths that the cluster had under earlier UIDs."""
     drill: bool = False
     """Whether the target is the temporary node of a drill."""
+    rehearsal: bool = False
+    """Whether the target is the copy of a rehearsal."""
+    fewer_nodes: bool = False
+    """Whether that copy has fewer nodes than the cluster that took the snapshots."""
     closed_since: str = ""
     """When the cluster was created, if it has never been open to clients."""
     cluster_id: str = ""
@@ -61,6 +65,16 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
     def recovers(self) -> bool:
         """Whether the target has no data of its own, and gets all that the snapshots cover."""
         return (self.drill or bool(self.closed_since)) and not self.rename_pattern
+
+    @property
+    def is_disposable(self) -> bool:
+        """Whether the target exists only for a test."""
+        return self.drill or self.rehearsal
+
+    @property
+    def ignores_placement(self) -> bool:
+        """Whether any node may take any shard, and there are no replicas."""
+        return self.drill or self.fewer_nodes
 
     @property
     def cutoff(self) -> float:
@@ -111,6 +125,8 @@ def parser() -> argparse.ArgumentParser:
 def _add_recovery_options(command: argparse.ArgumentParser) -> None:
     add = command.add_argument
     add("--closed-since", default="", metavar="TIME", help="creation time of a cluster that has never had a client")
+    add("--rehearsal", action="store_true", help="restore into a rehearsal's copy: no lifecycle or background jobs")
+    add("--fewer-nodes", action="store_true", help="restore without replicas and allocation filters")
     add("--cluster-id", default="", metavar="UUID", help="prefer the snapshots of this cluster")
     add("--ancestry", default="", metavar="JSON", help="ancestry to report for the sources")
     add("--left-out", action="append", default=[], metavar="TEXT", help="backups to report as skipped (repeatable)")

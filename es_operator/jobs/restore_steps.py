@@ -37,8 +37,6 @@ NODE_FILTER_SETTINGS = [
     for by in ("_name", "_id", "_ip", "_host", "_host_ip", "_publish_ip")
 ]
 """Index settings that name nodes of the source cluster. If restored, they would leave shards unassigned."""
-DRILL_IGNORED_SETTINGS = ["index.routing.allocation.*", "index.lifecycle.*"]
-"""A drill's only node has to take every shard, and ILM must not delete or shrink an index before it is verified."""
 ALLOCATION_SETTINGS = ("enable", "awareness.*", "exclude.*", "include.*", "require.*")
 """Settings to reset after restoring global state: the source cluster may have been draining a node."""
 
@@ -86,8 +84,8 @@ def select_contents(
     *,
     protect_plugins: bool = False,
 ) -> Selection:
-    """Return what the request takes from the snapshot. A drill may replace the system indices of its own node."""
-    if request.drill:
+    """Return what the request takes from the snapshot. A disposable target may lose its own system indices."""
+    if request.is_disposable:
         live = replace(live, features=dict.fromkeys(live.features, frozenset()))
     patterns, features, renames = request.indices, request.feature_states, bool(request.rename_pattern)
     return select(
@@ -147,7 +145,7 @@ def _restore_body(
         "ignore_unavailable": True,
         "partial": chosen.state == "PARTIAL" and bool(request.key),
         "include_global_state": request.global_state,
-        "ignore_index_settings": DRILL_IGNORED_SETTINGS if request.drill else NODE_FILTER_SETTINGS,
+        "ignore_index_settings": _ignored_settings(request),
     }
     if version.has_feature_states:
         # Otherwise global state replaces the live system indices, whatever `indices` and the renaming say.
@@ -156,9 +154,15 @@ def _restore_body(
         # An alias on both the old and the renamed index would double what searches find.
         body |= {"rename_pattern": request.rename_pattern, "rename_replacement": request.rename_replacement}
         body["include_aliases"] = False
-    if request.drill:
+    if request.ignores_placement:
         body["index_settings"] = {"index.number_of_replicas": 0}
     return body
+
+
+def _ignored_settings(request: RestoreRequest) -> list[str]:
+    """ILM must not delete or shrink an index before it is verified."""
+    placement = ["index.routing.allocation.*"] if request.ignores_placement else NODE_FILTER_SETTINGS
+    return [*placement, "index.lifecycle.*"] if request.is_disposable else placement
 
 
 def _is_forbidden(refused: Failure, version: Version) -> bool:

@@ -105,11 +105,11 @@ def _patch(spec: object, observed: Observation, own_volumes: set[str], *, whole:
 
 
 def _process(node: JsonMapping) -> JsonMapping:
-    variables = [variable for variable in _items(node, "env") if _is_inherited(_setting_name(variable["name"]))]
+    variables = [variable for variable in _items(node, "env") if _is_inherited(setting_name(variable["name"]))]
     return {"env": variables, **{name: node[name] for name in _NODE_FIELDS if name in node}}
 
 
-def _setting_name(variable: str) -> str:
+def setting_name(variable: str) -> str:
     """Return the setting that the official images derive from an environment variable."""
     if variable == DISABLE_SECURITY_PLUGIN:
         return "plugins.security.disabled"

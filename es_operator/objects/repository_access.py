@@ -14,6 +14,7 @@ from common.snapshot.jobs import Manifest, build_job, job_name
 from common.snapshot.search import Location, listing_template
 from common.workload import names
 from common.workload.pod_template import as_mapping, as_mappings, merge_pod_template
+from common.workload.rehearsal_copy import is_copy
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version
 from es_operator.objects.backup import SNAPSHOT_APPLICATION, job_target, with_node_user
@@ -96,7 +97,8 @@ def with_repository_access(
     sidecar = next((index for index, found in enumerate(before) if found["name"] == CONTAINER), None)
     field = "containers" if sidecar is None else "initContainers"
     if access.volumes or access.azure_identity:
-        annotated = merge_pod_template(annotated, _repository_patch(access, distribution.home, field))
+        patch = _repository_patch(access, distribution.home, field, read_only=is_copy(observed.meta))
+        annotated = merge_pod_template(annotated, patch)
     if not access.cas and access.identity is None:
         return annotated
     identity = access.identity.web_identity if access.identity is not None else None
@@ -134,9 +136,9 @@ def _node_variables(identity: repositories.NodeIdentity | None, version: Version
     return variables
 
 
-def _repository_patch(access: NodeAccess, home: str, field: str) -> dict[str, object]:
+def _repository_patch(access: NodeAccess, home: str, field: str, *, read_only: bool) -> dict[str, object]:
     """Return the patch for a pod whose list `field` has the node's container."""
-    mounted = [backup_volume(BackupVolume(claim_name=claim)) for claim in access.volumes]
+    mounted = [backup_volume(BackupVolume(claim_name=claim), read_only=read_only) for claim in access.volumes]
     node: dict[str, object] = {"name": CONTAINER}
     if access.azure_identity:  # the plugin may read only below config/, and the webhook keeps a variable that is set
         folder = f"{home}/config/azure/tokens"

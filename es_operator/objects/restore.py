@@ -84,6 +84,8 @@ def restore_task(
             "source": [msgspec.json.encode(source).decode() for source in recovery.sources],
             "ancestry": recovery.ancestry or None,
             "left-out": list(recovery.left_out),
+            "rehearsal": recovery.rehearsal,
+            "fewer-nodes": recovery.fewer_nodes,
         }
     return job_template(target, "restore", options, {RESTORE_LABEL: name}, to)
 

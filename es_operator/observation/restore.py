@@ -78,6 +78,8 @@ class Recovery(Struct, frozen=True, kw_only=True):
     sources: tuple[SourceRepository, ...] = ()
     ancestry: str = ""
     left_out: tuple[str, ...] = ()
+    rehearsal: bool = False
+    fewer_nodes: bool = False
 
 
 class SnapshotContents(Struct, frozen=True, kw_only=True):

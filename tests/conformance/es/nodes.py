@@ -145,7 +145,18 @@ class Nodes:
             return 200, {"nodes": {node_id: _node_info(member) for node_id, member in self.es.members.items()}}
         if self.es.joined(node) and (path.startswith("/_recovery") or "expand_wildcards=closed" in path):
             return 200, {}
+        if self.es.joined(node) and (contents := self._contents(path.partition("?")[0])) is not None:
+            return 200, contents
         return Api(self.es).respond(node, method, path, body and msgspec.json.decode(body))
+
+    def _contents(self, path):
+        """Answer what a rehearsal reads."""
+        indices = {"documents": {"primaries": {"docs": {"count": len(self.documents)}}}}
+        if path == "/_stats/docs":
+            return {"_shards": {"failed": 0}, "indices": indices}
+        if path == "/_cluster/state/metadata":
+            return {"metadata": {"indices": {"documents": {"state": "open"}}}}
+        return {} if path.endswith(("_template", "/pipeline", "/_search", "/allocation/explain")) else None
 
 
 @contextmanager

@@ -29,6 +29,8 @@ class RecoveryApi(Elasticsearch):
         """The indices whose primary is recovering from its disk, until the next request for the health."""
         self.writes = {}
         """By index, the number of documents that clients have written to its started shards."""
+        self.mounted = set()
+        """The indices that are searchable snapshots."""
 
     def successor(self):
         """Return an empty cluster with the same buckets."""
@@ -48,6 +50,8 @@ class RecoveryApi(Elasticsearch):
         if parts[1:] == ["_stats", "indexing"]:
             counters = {"index_total": self.writes.get(parts[0], 0), "delete_total": 0}
             return 200, {"_all": {"total": {"indexing": counters}}}
+        if parts == ["_ilm", "stop"]:
+            return 200, DONE
         if parts == ["_aliases"]:
             for action in body["actions"]:
                 self.aliases[action["remove"]["index"]].remove(action["remove"]["alias"])
@@ -72,6 +76,8 @@ class RecoveryApi(Elasticsearch):
             created = 1 if name in self.restored else self.created.get(name, int(self.clock + 1) * 1000)
             index["aliases"] += self.aliases.get(name, [])
             index["settings"] = {"index": {"creation_date": str(created)}}
+            if name in self.mounted:
+                index["settings"]["index"]["store.type"] = "snapshot"
         return answer
 
     def _take(self, name, body):

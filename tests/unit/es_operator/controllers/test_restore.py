@@ -126,6 +126,7 @@ async def test_cluster_is_created_from_the_template_alone() -> None:
     (step,) = (await env.plan(env.restore(template=spec_of(), source={"destination": PLACE}))).steps
     assert isinstance(step.action, CreateCluster)
     assert "null" not in step.action.manifest
+    assert "roles" not in step.action.manifest
 
 
 async def test_final_status_is_permanent() -> None:

@@ -16,6 +16,7 @@ from es_operator.client.snapshots import SnapshotClient
 from es_operator.jobs import recovery
 from es_operator.jobs import restore as program
 from es_operator.observation.restore import SourceRepository
+from es_operator.rules.rehearsal.spec import RESTORED_INDICES
 from tests.support.es.recovery_api import RecoveryApi
 from tests.unit.es_operator.jobs import test_restore
 from tests.unit.es_operator.jobs.test_backup import OWNER, _no_pauses, make_request, take  # noqa: F401
@@ -305,3 +306,18 @@ async def test_outage_is_not_taken_for_a_prefix_without_successors(reason, resto
     with suppress(Failure):
         await program.run_restore(msgspec.structs.replace(test_restore.make_request(base_path=PATH), client=""))
     assert bool(es.restored) == restores
+
+
+@pytest.mark.parametrize("fewer_nodes", [False, True])
+async def test_copy_of_a_rehearsal_gets_no_policies_watches_or_searchable_snapshots(fewer_nodes):
+    es = RecoveryApi("orders", "frozen", ".watches")
+    await run(es, "nightly")
+    es = es.successor()
+    es.mounted = {"frozen"}
+    result = await recover(es, rehearsal=True, fewer_nodes=fewer_nodes, indices=RESTORED_INDICES["elasticsearch"])
+    assert (list(es.origins), es.repositories) == (["orders"], {})
+    assert result.skipped == ("frozen: mounted from a searchable snapshot",)
+    body = es.bodies[-1]
+    assert not body["include_global_state"]
+    assert "index.lifecycle.*" in body["ignore_index_settings"]
+    assert ("index.routing.allocation.*" in body["ignore_index_settings"]) == ("index_settings" in body) == fewer_nodes

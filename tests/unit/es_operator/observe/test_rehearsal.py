@@ -1,0 +1,47 @@
+"""Which snapshot and version a copy starts from, and what its restore reports."""
+
+import pytest
+
+from common.snapshot.restore import initial_restore_name
+from es_operator.api import v1, v1_restore, v1_snapshot
+from es_operator.observe.rehearsal import observe_original, restored_backup, running_spec
+from tests.support.es.observations import spec_of
+from tests.unit.es_operator.controllers.test_restore import PLACE, FakeCaches
+
+SCHEDULED = spec_of(snapshots=[{"name": "daily", "schedule": "@daily", "destination": PLACE}])
+SNAPSHOT = {"key": "k", "schedule": "daily", "time": "2026-11-25T02:00:00Z"}
+
+
+@pytest.fixture
+def caches():
+    return FakeCaches()
+
+
+def cluster(caches, spec, name="c", **status):
+    return caches.world.resource(caches.add(v1.KIND, name, spec, **status))
+
+
+async def test_scheduled_snapshots_come_before_an_on_demand_one_elsewhere(caches):
+    assert (await observe_original(cluster(caches, SCHEDULED), caches.world)).code == "NoBackup"
+    caches.add(v1_snapshot.KIND, "one", {"clusterName": "c", "destination": {"bucket": "other"}}, phase="Succeeded")
+    assert (await observe_original(cluster(caches, SCHEDULED), caches.world)).snapshot_name == "one"
+    assert not (await observe_original(cluster(caches, SCHEDULED, snapshots=[SNAPSHOT]), caches.world)).snapshot_name
+
+
+def test_copy_starts_on_the_running_version_while_an_upgrade_waits(caches):
+    waiting = cluster(caches, spec_of(version="9.2.0"), clusterUUID="u", version="8.19.0")
+    assert running_spec(waiting, caches.world).version == "8.19.0"
+
+
+def test_only_a_successful_restore_counts_and_what_it_skipped_is_unchecked(caches):
+    cluster(caches, SCHEDULED, snapshots=[SNAPSHOT])
+    copy = cluster(caches, spec_of(restoreFrom={"clusterName": "c"}), "copy")
+
+    def after(**status):
+        caches.add(v1_restore.KIND, initial_restore_name(copy.metadata), {"clusterName": "copy"}, **status)
+        return restored_backup(copy, caches.world)
+
+    assert after(phase="Restoring") is None
+    assert after(phase="Failed", message="Access denied").message == "Access denied"
+    backup = after(phase="Succeeded", key="k", skipped=["logs: incomplete"])
+    assert (backup.time, backup.unchecked) == (SNAPSHOT["time"], ("Not restored: logs: incomplete",))

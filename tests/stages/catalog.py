@@ -115,6 +115,7 @@ RELEASE = (
     _e2e("es-backup-security", "es", "snapshots security data_safety"),
     _e2e("es-s3", "es", "s3_access restore"),
     _e2e("es-recovery", "es", "recovery"),
+    _e2e("es-rehearsal", "rehearsal", "es"),
     _e2e("es-takeover", "es", "takeover_stopped takeover_pod takeover_certificates takeover"),
     _e2e("es-helm-uninstall", "es", "helm_uninstall"),
     Stage(

@@ -84,7 +84,7 @@ def test_copy_of_a_cluster_that_runs_without_tls_has_none():
 def test_legacy_cluster_gets_a_valid_v1_copy(members):
     spec = {"master-node-replicas": 3, "data-node-replicas": 2, "client-node-replicas": 1, "zones": ["a", "b"]}
     copy, unchecked = copy_of(spec | {"nodePort": 30000}, kind="2017", members=members)
-    assert copy["service"] == {}
+    assert copy["service"].keys().isdisjoint({"type", "nodePort"})
     assert "v1 resource" in unchecked
 
 

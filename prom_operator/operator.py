@@ -9,6 +9,8 @@ from typing import Any
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.objects import CronJob
+from common.rehearsal.application import RehearsalApplication
+from common.rehearsal.reconciler import rehearsal_reconciler
 from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.sdk import (
     Job,
@@ -26,7 +28,7 @@ from common.sdk import (
     watch_owned,
 )
 from common.workload.names import MANAGED_BY
-from prom_operator.api import alertmanager, thanos_ruler, v1_restore, v1_snapshot
+from prom_operator.api import alertmanager, thanos_ruler, v1_rehearsal, v1_restore, v1_snapshot
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
 from prom_operator.api.monitors import PROBE
 from prom_operator.api.rules import PROMETHEUS_RULE
@@ -38,6 +40,10 @@ from prom_operator.controllers.kubelet.act import maintain_kubelet_service
 from prom_operator.controllers.metrics import OPERATOR_METRICS
 from prom_operator.controllers.prometheus.analyze import analyze
 from prom_operator.controllers.prometheus.observe import observe, stateful_objects
+from prom_operator.controllers.rehearsal.objects import check_access, isolate
+from prom_operator.controllers.rehearsal.observe import resources as rehearsal
+from prom_operator.controllers.rehearsal.observe.fingerprint import ObserveServer, fingerprint
+from prom_operator.controllers.rehearsal.rules import compare, server_error
 from prom_operator.controllers.restore import observe as restore
 from prom_operator.controllers.restore.act import act as act_on_restore
 from prom_operator.controllers.restore.analyze import analyze_restore
@@ -93,6 +99,27 @@ WATCHES: tuple[Watch[Any], ...] = (
 )
 
 
+def rehearsal_application(observe_server: ObserveServer) -> RehearsalApplication:
+    """Return what rehearsals need, given the function that observes a Prometheus."""
+    return RehearsalApplication(
+        operator=names.OPERATOR,
+        kind=v1_rehearsal.KIND,
+        cluster_kinds=(names.SERVER.kind,),
+        current_spec=rehearsal.current_spec,
+        version=lambda spec: str(spec.get("version", "")),
+        source=rehearsal.find_source,
+        isolate=isolate,
+        restored=rehearsal.restored,
+        unsettled=rehearsal.unsettled,
+        fingerprint=partial(fingerprint, observe_server),
+        compare=compare,
+        check_access=lambda copy, world: check_access(copy.metadata, copy.spec),
+        server_error=server_error,
+        blocker=snapshot.live_blocker,
+        failure_reasons=frozenset({"SourceMissing"}),
+    )
+
+
 def operator(cache: ReferenceCache | None = None) -> Operator:
     """Build the operator, with an empty reference cache unless `cache` is given."""
     cache = ReferenceCache() if cache is None else cache
@@ -101,12 +128,14 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         observe_ = with_routine_operations(with_versions(with_reports(observe_)))
         return Reconciler(kinds_, observe_, analyze_, partial(act, cache=cache))
 
+    observe_prometheus = partial(observe, cache=cache)
     roles = Reconcilers(
-        server((names.SERVER.kind, names.AGENT.kind), validating_rules(partial(observe, cache=cache)), analyze),
+        server((names.SERVER.kind, names.AGENT.kind), validating_rules(observe_prometheus), analyze),
         server((alertmanager.KIND,), partial(observe_alertmanager, cache=cache), analyze_alertmanager),
         server((thanos_ruler.KIND,), validating_rules(partial(observe_ruler, cache=cache), thanos=True), analyze_ruler),
         Reconciler((v1_snapshot.KIND,), snapshot.observe, analyze_snapshot, act_on_snapshot),
         Reconciler((v1_restore.KIND,), restore.observe, analyze_restore, act_on_restore),
+        rehearsal_reconciler(rehearsal_application(observe_prometheus)),
     )
     declared: Operator = Operator(
         name=names.OPERATOR,

@@ -2,24 +2,30 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from common.sdk import CustomResource, World
+from common.workload.rehearsal_copy import copy_name, is_copy
 from prom_operator.api import alertmanager, thanos_ruler, v1
 from prom_operator.server.observation.selectors import matches
-from prom_operator.settings import CONTROLLER_ID, settings_of
+from prom_operator.settings import CONTROLLER_ID, copy_controller_id, settings_of
 
 
 def why_unmanaged(resource: CustomResource, world: World) -> str:
     """Say why another instance is responsible for a resource, or return an empty string.
 
-    A snapshot or restore belongs to the instance of its Prometheus. Until that exists, its own metadata decides.
+    A snapshot, restore or rehearsal belongs to the instance of its Prometheus, or else to that of the rehearsal's copy.
+    Without either, its own metadata decides.
     """
     if name := getattr(resource.spec, "prometheus_name", None):
-        resource = world.custom[v1.KIND.key].get(resource.metadata.namespace, name) or resource
+        find = partial(world.custom[v1.KIND.key].get, resource.metadata.namespace)
+        resource = find(name) or find(copy_name(resource.metadata.uid)) or resource
     settings, meta = settings_of(world), resource.metadata
     by_kind = {alertmanager.KIND.key: settings.alertmanager, thanos_ruler.KIND.key: settings.thanos_ruler}
     own = by_kind.get(resource.kind.key, settings.prometheus)
     subject = f"{resource.kind.resource.kind} {meta.namespace}/{meta.name}"
-    if (assigned := meta.annotations.get(CONTROLLER_ID, "")) != settings.controller_id:
+    expected = copy_controller_id(settings.controller_id) if is_copy(meta) else settings.controller_id
+    if (assigned := meta.annotations.get(CONTROLLER_ID, "")) != expected:
         return f"{subject} has {CONTROLLER_ID} {assigned!r}, but --controller-id is {settings.controller_id!r}"
     if not settings.includes(meta.namespace, own.namespaces):
         return f"{subject} is in a namespace that the operator's flags exclude"

@@ -13,6 +13,11 @@ CONTROLLER_ID = "operator.prometheus.io/controller-id"
 """The annotation that assigns a resource to the operator with that --controller-id."""
 
 
+def copy_controller_id(controller_id: str) -> str:
+    """Return the ID of a rehearsal's copy. Operators that would run it with its full configuration do not accept it."""
+    return f"{controller_id}/rehearsal"
+
+
 class KindSettings(Struct, frozen=True, kw_only=True):
     """The settings for one kind of server."""
 
@@ -21,6 +26,11 @@ class KindSettings(Struct, frozen=True, kw_only=True):
     selector: LabelSelector = LabelSelector()
     base_image: str = ""
     """The image for a spec that names none. With a tag or a digest, it is used for every version."""
+
+    def selected_labels(self, labels: Mapping[str, str]) -> dict[str, str]:
+        """Return those of a resource's labels that the selector reads."""
+        keys = {requirement.key for requirement in self.selector.match_expressions}
+        return {key: value for key, value in labels.items() if key in keys}
 
 
 class KubeletSettings(Struct, frozen=True, kw_only=True):

@@ -9,10 +9,11 @@ from common.control.key import owner_key
 from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NAMESPACE
 from common.sdk import JOB, SERVICE, STATEFUL_SET, Key, Object, ObjectMeta, RawObject, Resource, World
 from common.workload.names import APPLICATION, INSTANCE
+from common.workload.rehearsal_copy import is_copy
 from prom_operator.api import alertmanager, v1, v1_snapshot
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
-from prom_operator.server.names import ALL_SERVERS
+from prom_operator.server.names import ALL_SERVERS, COPY
 from prom_operator.server.observation.budgets import BUDGET_ANNOTATION
 from prom_operator.server.observation.selectors import (
     is_selectable,
@@ -25,7 +26,7 @@ from prom_operator.server.observation.workload import ServerSpec
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import REFERENCE_KINDS, SelectableView
 
-_KIND_BY_APPLICATION = {names.application: names.kind.key for names in ALL_SERVERS.values()}
+_KIND_BY_APPLICATION = {names.application: names.kind.key for names in (*ALL_SERVERS.values(), COPY)}
 
 
 def affected_keys(resource: Resource, old: Any, new: Any, world: World, cache: ReferenceCache) -> Iterable[Key]:
@@ -42,13 +43,18 @@ def affected_keys(resource: Resource, old: Any, new: Any, world: World, cache: R
         return list(_schedules_of_server(workload_owner(new or old), world))
     if resource == SERVICE:  # all resources that share a deleted governing Service, or one if it only changed
         kinds = (kind for kind, names in ALL_SERVERS.items() if names.governing_service == meta.name)
-        sharers = sorted(key for key, _ in _specs(world, *kinds) if key.namespace == meta.namespace)
+        sharers = sorted(key for key, _ in _specs(world, *kinds) if _shares_service(key, meta, world))
         return sharers if new is None else sharers[:1]
     if resource == DISRUPTION_BUDGET:
         return _keys_with_budget(old, new, world)
     if (source := REFERENCE_KINDS.get(resource)) is not None:
         return cache.referrers(source, meta.namespace, meta.name)
     return ()
+
+
+def _shares_service(key: Key, service: ObjectMeta, world: World) -> bool:
+    server = world.resource(key) if key.namespace == service.namespace else None
+    return server is not None and not is_copy(server.metadata)
 
 
 def _server_of_snapshot(owner: Key | None, world: World) -> Iterator[Key]:

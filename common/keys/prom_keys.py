@@ -3,6 +3,9 @@
 from common.keys.declaration import On, ValueType, record
 
 RUNNING_VERSIONS = record("running-versions", [On.SERVERS], ValueType.TEXT, "The versions that the spec does not set.")
+REHEARSAL_SNAPSHOT = record(
+    "rehearsal-snapshot", [On.SERVERS], ValueType.TEXT, "The PrometheusSnapshot that a rehearsal's copy restores."
+)
 
 # StatefulSets
 TEMPLATE = record("template", ["StatefulSet"], ValueType.DIGEST, "The pod template.")

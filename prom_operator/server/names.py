@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.keys import core_keys, prom_keys
 from common.sdk import Kind, Resource
@@ -57,7 +58,7 @@ class ServerNames(Struct, frozen=True, kw_only=True):
     @property
     def container(self) -> str:
         """The container that runs the server."""
-        return self.application.removesuffix("-agent")
+        return self.application.removesuffix("-agent").removesuffix("-rehearsal")
 
     def stateful_set(self, name: str, shard: int = 0) -> str:
         """The StatefulSet of a shard."""
@@ -131,6 +132,8 @@ SERVER = PrometheusNames(
     mode="server",
     own_label=("prometheus",),
 )
+COPY = replace(SERVER, application="prometheus-rehearsal")
+"""For the copy of a rehearsal. Services, budgets and anti-affinities select servers by their application label."""
 AGENT = PrometheusNames(
     kind=agent.KIND,
     prefix="prom-agent",

@@ -133,6 +133,7 @@ RELEASE = (
     _e2e("opensearch", "es", "opensearch"),
     _e2e("prom-servers", "prom", "prom agent alertmanager snapshots data_safety reloads"),
     _e2e("prom-recovery", "prom", "recovery"),
+    _e2e("prom-rehearsal", "rehearsal", "prometheus", ("prometheus-2.53.3",)),
     _e2e(
         "prom-stack",
         "prom",

@@ -44,15 +44,8 @@ def server_config(
 ) -> str:
     """Return the configuration of a server. Raises ConfigError if the Prometheus resource itself is invalid."""
     check_scrape_classes(context, values)
-    before, review = _header(name, context), review or Review(context)
-    server_globals = {
-        "evaluation_interval": spec.evaluation_interval or "30s",
-        "rule_query_offset": spec.rule_query_offset or None,
-        "query_log_file": log_file(spec.query_log_file),
-    }
-    before["global"] |= compat.supported(server_globals, compat.GLOBAL, context.version)
-    if spec.rule_selector is not None:
-        before["rule_files"] = list(rule_files)
+    before = _server_header(name, spec, context, rule_files)
+    review = review or Review(context)
     storage = server_storage(spec, context, retention)
     entries = partial(_additional_entries, spec, values, review)
     relabelings = entries("additional_alert_relabel_configs", "relabel.Config")
@@ -67,6 +60,31 @@ def server_config(
         after["remote_read"] = [remote.read_config(item, i, context, values) for i, item in enumerate(spec.remote_read)]
     jobs = "".join(f.text for f in fragments) + _additional_jobs(context, fragments, values, review)
     return _render(before, jobs, after | _telemetry(context, values))
+
+
+def offline_config(
+    name: str,
+    spec: PrometheusSpec,
+    context: PrometheusContext,
+    rule_files: Sequence[str],
+    retention: dict[str, object] | None,
+) -> str:
+    """Return the sections of a server's configuration that make it connect to nothing."""
+    storage = server_storage(spec, context, retention)
+    return _render(_server_header(name, spec, context, rule_files), "", {"storage": storage})
+
+
+def _server_header(name: str, spec: PrometheusSpec, context: PrometheusContext, rule_files: Sequence[str]) -> JsonDict:
+    header = _header(name, context)
+    server_globals = {
+        "evaluation_interval": spec.evaluation_interval or "30s",
+        "rule_query_offset": spec.rule_query_offset or None,
+        "query_log_file": log_file(spec.query_log_file),
+    }
+    header["global"] |= compat.supported(server_globals, compat.GLOBAL, context.version)
+    if spec.rule_selector is not None:
+        header["rule_files"] = list(rule_files)
+    return header
 
 
 def agent_config(

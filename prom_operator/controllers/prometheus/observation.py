@@ -8,7 +8,7 @@ from functools import cached_property
 from msgspec import Raw, Struct
 
 from common.resources.renamed import RenamedFields
-from common.sdk import JsonDict, ObjectMeta, Version
+from common.sdk import JobSettings, JsonDict, ObjectMeta, Version
 from common.snapshot.search import BackupSearch
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
@@ -19,7 +19,7 @@ from prom_operator.config.prometheus.split import JOB_FILE_COUNTS
 from prom_operator.config.references import reloader_variables
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.config.version import parse
-from prom_operator.server.names import AGENT, SERVER, PrometheusNames
+from prom_operator.server.names import AGENT, COPY, SERVER, PrometheusNames
 from prom_operator.server.observation.bindings import BindingState
 from prom_operator.server.observation.restored_volumes import STATE_ANNOTATION
 from prom_operator.server.observation.workload import Workload
@@ -50,6 +50,15 @@ class InitialRestore(Struct, frozen=True, kw_only=True):
         return sorted(pvc.name for pvc in self.pvcs if pvc.annotations.get(STATE_ANNOTATION) == state)
 
 
+class CopySource(Struct, frozen=True, kw_only=True):
+    """The PrometheusSnapshot from whose destination the copy of a rehearsal is restored."""
+
+    snapshot_name: str
+    jobs: JobSettings
+    volume_bytes: int
+    """The size of the original's largest PVC, which may have outgrown the template."""
+
+
 class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=RenamedFields):
     """One Prometheus or PrometheusAgent, with the monitors and rules that it selects."""
 
@@ -75,6 +84,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
     """Kubernetes labels pods with their zone. Observed only if targets are sharded by zone."""
     backup_search: BackupSearch = BackupSearch()
     initial_restore: InitialRestore = InitialRestore()
+    copy_source: CopySource | None = None
 
     @property
     def selected(self) -> tuple[Selected, ...]:
@@ -131,3 +141,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True, metaclass=Rena
     def is_agent(self) -> bool:
         """Whether this is a PrometheusAgent, which has no rules and no queryable storage."""
         return self.names is AGENT
+
+    @property
+    def is_copy(self) -> bool:
+        """Whether this is the disposable copy of a rehearsal."""
+        return self.names is COPY

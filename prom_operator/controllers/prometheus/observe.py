@@ -6,12 +6,15 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from common.keys import prom_keys
 from common.sdk import POD, PVC, SECRET, CustomResource, Key, Object, ObjectMeta, Resource, World
 from common.snapshot.arguments import key_prefix
 from common.snapshot.restore import CREATED_BY_RESTORE, initial_restore_name
 from common.snapshot.search import BackupSearch, Location
 from common.snapshot.search_observe import copy_location, observe_search
 from common.workload import names as common_names
+from common.workload.pvc import observe_pvc
+from common.workload.rehearsal_copy import is_copy
 from prom_operator.api import v1, v1_restore, v1_snapshot
 from prom_operator.api.agent import PrometheusAgentSpec, as_server
 from prom_operator.api.v1 import CommonSpec, PrometheusSpec
@@ -19,8 +22,8 @@ from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.prometheus.objects.replica import Replica, volume_blocker
-from prom_operator.controllers.prometheus.observation import InitialRestore, Observation
-from prom_operator.server.names import BY_KIND, OPERATOR, SNAPSHOT_APPLICATION
+from prom_operator.controllers.prometheus.observation import CopySource, InitialRestore, Observation
+from prom_operator.server.names import BY_KIND, COPY, OPERATOR, SNAPSHOT_APPLICATION
 from prom_operator.server.observation.defaults import prometheus_defaults
 from prom_operator.server.observation.restored_volumes import STATE_ANNOTATION, UNFINISHED
 from prom_operator.server.observation.selectors import is_config_unmanaged
@@ -34,7 +37,8 @@ from prom_operator.settings import settings_of
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
     """Observe one Prometheus or PrometheusAgent."""
-    names, desired = BY_KIND[key.kind], resource.hub.spec
+    names = COPY if key.kind == v1.KIND.key and is_copy(resource.metadata) else BY_KIND[key.kind]
+    desired = resource.hub.spec
     spec: PrometheusSpec = as_server(desired) if isinstance(desired, PrometheusAgentSpec) else desired
     spec = prometheus_defaults(spec, settings_of(world))
     selection = Selection(key, spec, world)
@@ -56,6 +60,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         pods_have_zones=await pods_have_zones(spec, world),
         backup_search=_observe_backup_search(key, resource, world),
         initial_restore=_observe_initial_restore(key, resource.metadata, world),
+        copy_source=_observe_copy_source(key, resource.metadata, world) if names is COPY else None,
     )
     if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
         observed = replace(observed, ignored_fields=omitted)
@@ -117,6 +122,16 @@ def _locations(key: Key, spec: v1.PrometheusSpec, world: World) -> Iterator[Loca
             if schedule.copy is not None:
                 copies.append(copy_location(key, location, schedule.copy))
     yield from copies
+
+
+def _observe_copy_source(key: Key, meta: ObjectMeta, world: World) -> CopySource | None:
+    name = meta.annotations.get(prom_keys.REHEARSAL_SNAPSHOT, "")
+    snapshot = world.custom[v1_snapshot.KIND.key].get(key.namespace, name)
+    if snapshot is None or snapshot.spec is None:
+        return None
+    pvcs = world.owned(key._replace(name=snapshot.spec.prometheus_name), PVC)
+    size = max((observe_pvc(pvc).least for pvc in pvcs), default=0)
+    return CopySource(snapshot_name=name, jobs=snapshot.spec.jobs, volume_bytes=size)
 
 
 def _observe_initial_restore(key: Key, meta: ObjectMeta, world: World) -> InitialRestore:

@@ -27,9 +27,13 @@ APPLICATION = names.RESTORE_APPLICATION
 
 def restore_pvc(replica: Replica, observed: RestoreObservation) -> Manifest:
     """Return the PVC that the StatefulSet would create, so that it uses this one."""
-    labels = names.SERVER.pod_selector(replica.name, replica.shard)
+    server = names.SERVER if observed.copy is None else names.COPY
+    labels = server.pod_selector(replica.name, replica.shard)
     marks = {CREATED_BY_RESTORE: observed.meta.uid, STATE_ANNOTATION: UNFINISHED}
     pvc = pvc_from_template(replica.pvc_template, observed.meta.namespace, replica.pvc_name, labels, marks)
+    if observed.copy is not None:  # the StatefulSet becomes its controller later
+        owner = {**owner_reference(server.resource, observed.copy), "controller": False}
+        pvc["metadata"]["ownerReferences"] = [owner]
     size = (observed.spec.recovery or Recovery()).volume_bytes
     if size <= replica.volume_bytes:
         return pvc
@@ -62,6 +66,8 @@ def restore_task(replica: Replica, location: SnapshotLocation, observed: Restore
         "replace": observed.initial,
         "retention": replica.retention_seconds,
         "ancestry": recovery.ancestry or None,
+        "owner-uid": location.owner_uid or None,
+        "no-hold": observed.copy is not None,
     }
     task = JobTemplate(
         program="restore",

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
-from common.sdk import Call, Destination, Gate, Manifest, ObservedJob
+from common.sdk import Call, Destination, Gate, Manifest, ObjectMeta, ObservedJob
 from common.snapshot.observation import OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
@@ -25,6 +25,8 @@ class SnapshotLocation(Struct, frozen=True, kw_only=True):
     """The keys of an on-demand snapshot, by shard. If empty, the newest snapshot is used."""
     schedule: str = ""
     """Restricts the selection to this schedule."""
+    owner_uid: str = ""
+    """The Prometheus whose snapshots are preferred, if several have written to the prefix."""
 
 
 RestoreRun = ObservedJob[RestoreResult]
@@ -38,6 +40,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The UID of the restore that created the target Prometheus; empty if none did, None if it does not exist."""
     initial: bool = False
     """Whether the target Prometheus created this restore and waits for it. Its spec is then the template."""
+    copy: ObjectMeta | None = None
+    """The target, if it is the copy of a rehearsal."""
     template: PrometheusSpec | str = ""
     """The decoded template, or the validation error."""
     location: SnapshotLocation | str = ""

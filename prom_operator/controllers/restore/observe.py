@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from common.keys import user_keys
 from common.resources.decode import decode
 from common.sdk import PVC, CustomResource, Key, ObjectMeta, World
 from common.snapshot.arguments import key_prefix
 from common.snapshot.observe import job_image, jobs_with_pods, observe_job
 from common.snapshot.restore import CREATED_BY_RESTORE
+from common.workload.rehearsal_copy import is_copy
 from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1 import PrometheusSpec
@@ -31,7 +34,10 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     owner, initial = resource.metadata.controller, False
     if found is not None and owner is not None and owner.uid == found.metadata.uid:
         decoded, initial = found, True
+    copy = decoded.metadata if initial and is_copy(decoded.metadata) else None
     location = resolve_location(spec, namespace, world)
+    if copy is not None and isinstance(location, SnapshotLocation):
+        location = replace(location, keys={}, schedule="", owner_uid=_original_uid(spec, namespace, world))
     replicas = _replicas(name, decoded.spec, world) if decoded.spec is not None else ()
     return RestoreObservation(
         key=key,
@@ -41,6 +47,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         now=world.now,
         created_by=None if found is None else found.metadata.annotations.get(CREATED_BY_RESTORE, ""),
         initial=initial,
+        copy=copy,
         template=decoded.problem.message if decoded.problem is not None else decoded.spec,
         location=location,
         missing_secret="" if isinstance(location, str) else missing_secret(namespace, location.destination, world),
@@ -53,10 +60,16 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     )
 
 
+def _original_uid(spec: PrometheusRestoreSpec, namespace: str, world: World) -> str:
+    """A copy gets the newest snapshots of its original in the destination, whichever resource has taken them."""
+    snapshot = world.custom[v1_snapshot.KIND.key].get(namespace, spec.source.snapshot_name or "")
+    original = world.custom[PROMETHEUS.key].get(namespace, snapshot.spec.prometheus_name) if snapshot else None
+    return "" if original is None else original.metadata.uid
+
+
 def _assignment(restore: ObjectMeta, settings: Settings) -> dict[str, dict[str, str]]:
-    selected = {requirement.key for requirement in settings.prometheus.selector.match_expressions}
     metadata = {
-        "labels": {name: value for name, value in restore.labels.items() if name in selected},
+        "labels": settings.prometheus.selected_labels(restore.labels),
         "annotations": {CONTROLLER_ID: settings.controller_id} if settings.controller_id else {},
     }
     if user_keys.COMMON_METADATA in restore.annotations:

@@ -34,7 +34,8 @@ def files_digest(chunks: Iterable[Mapping[str, str]], prefix: bytes = b"") -> st
     return digest.hexdigest()[:16]
 
 
-def _owned_metadata(observed: Workload, **more_labels: str) -> JsonDict:
+def owned_metadata(observed: Workload, **more_labels: str) -> JsonDict:
+    """Return the namespace, labels and owner of an owned object."""
     labels = {**observed.names.owned_labels(observed.name), **more_labels}
     owner = owner_reference(observed.names.resource, observed.meta)
     return {"namespace": observed.meta.namespace, "labels": labels, "owner": owner}
@@ -45,7 +46,7 @@ def render_stateful_set(observed: Workload, pod: JsonMapping, shard: int = 0, **
     if observed.assigned_uids:
         configured = {"securityContext": observed.spec.security_context or {}}
         pod = merge_pod_template(pod, without_fixed_ids({"spec": configured}))
-    spec, template, owned = observed.spec, observed.registry.pod_template(pod), _owned_metadata(observed)
+    spec, template, owned = observed.spec, observed.registry.pod_template(pod), owned_metadata(observed)
     annotations = {k: v for k, v in observed.meta.annotations.items() if not k.startswith(UNPROPAGATED_PREFIXES)}
     digest = json_digest(template)
     annotations |= {
@@ -88,7 +89,7 @@ def pvc_from_template(
 
 def secret(observed: Workload, name: str, data: Mapping[str, str | bytes]) -> Manifest:
     """Build an owned Secret with these files."""
-    return secret_object(object_metadata(name=name, **_owned_metadata(observed)), encode_data(data))
+    return secret_object(object_metadata(name=name, **owned_metadata(observed)), encode_data(data))
 
 
 def asset_secrets(observed: Workload, chunks: Iterable[Mapping[str, str | bytes]]) -> Iterator[Manifest]:
@@ -106,7 +107,7 @@ def web_secret(observed: Workload, web_config: WebConfig, more: Mapping[str, str
 
 def rule_config_maps(observed: Workload, chunks: Iterable[Mapping[str, str]]) -> Iterator[Manifest]:
     """Build the ConfigMaps with rule files."""
-    owned = _owned_metadata(observed, **{observed.names.rules_label: observed.name})
+    owned = owned_metadata(observed, **{observed.names.rules_label: observed.name})
     for n, chunk in enumerate(chunks):
         name = observed.names.rules_config_map(observed.name, n)
         yield TEMPLATES.render("rules_config_map", object=name, data=chunk, **owned)

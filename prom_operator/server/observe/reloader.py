@@ -65,12 +65,12 @@ async def read_reloader(address: str, listener: Listener) -> Reading:
     return Reading(succeeded == 1, *counters)
 
 
-async def read_metrics(address: str, listener: Listener, path: str = "/metrics") -> bytes:
+async def read_metrics(address: str, listener: Listener, path: str = "/metrics", seconds: float | None = None) -> bytes:
     """Return the metrics of a container, or raise Unreachable. During a rollout, it may still use the other scheme."""
     host = f"[{address}]:{listener.port}" if ":" in address else f"{address}:{listener.port}"
     first, second = ("https", "http") if listener.tls else ("http", "https")
     try:
-        async with asyncio.timeout(TIMEOUT_SECONDS):
+        async with asyncio.timeout(seconds or TIMEOUT_SECONDS):
             return await _get(f"{first}://{host}{path}") or await _get(f"{second}://{host}{path}")
     except ResponseTooLarge as error:
         raise Unreachable(str(error)) from None

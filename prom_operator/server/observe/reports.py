@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from common.control import accepted_spec
 from common.sdk import POD, CustomResource, Key, Kind, World
 from common.workload.full_volumes import exited_on_full_volume
+from common.workload.rehearsal_copy import is_copy
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observation.writes import ROOM_APPLICATION
@@ -28,7 +29,8 @@ def with_reports(observe: Observe) -> Observe:
     checks, writes = ReloadChecks(), WriteChecks()
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
-        MANAGED_PODS.record(key, world)
+        if not is_copy(resource.metadata):
+            MANAGED_PODS.record(key, world)
         observed = await observe(key, resource, world)
         always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind)
         explained = {text.partition(" (")[0] for text in observed.ignored_fields}

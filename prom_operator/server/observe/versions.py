@@ -34,7 +34,7 @@ def with_versions(observe: Observe) -> Observe:
         unset = [name for name in (server, SIDECAR) if _spec_version(spec, name) == ""]
         if not unset:
             return await observe(key, resource, world)
-        kept = {name: versions.choose(_evidence(name, key, resource, world), _DEFAULTS[name]) for name in unset}
+        kept = {name: kept_version(name, key, resource, world) for name in unset}
         if server in kept:
             spec = replace(spec, version=kept[server])
         if SIDECAR in kept:
@@ -43,6 +43,11 @@ def with_versions(observe: Observe) -> Observe:
         return replace(observed, versions_record=versions.write_record(kept))
 
     return observe_versioned
+
+
+def kept_version(container: str, key: Key, resource: CustomResource, world: World) -> str:
+    """Return the version of a container for which the spec names none."""
+    return versions.choose(_evidence(container, key, resource, world), _DEFAULTS[container])
 
 
 def _spec_version(spec: ServerSpec, container: str) -> str | None:

@@ -30,6 +30,7 @@ from common.workload.names import KIND
 from common.workload.payload import stored_data
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import can_expand_to
+from common.workload.rehearsal_copy import is_copy
 from prom_operator.config.references import NOT_READ, Reference, Value
 from prom_operator.server import names
 from prom_operator.server.observation import workload
@@ -192,7 +193,9 @@ def observe_service(key: Key, world: World, name: str) -> GoverningService:
     sharers = [
         (item.metadata.name, item.metadata.uid)
         for item in world.custom[key.kind].all()
-        if item.metadata.namespace == key.namespace and item.metadata.deletion_timestamp is None
+        if item.metadata.namespace == key.namespace
+        and item.metadata.deletion_timestamp is None
+        and not is_copy(item.metadata)
     ]
     live = world.store(SERVICE).get(key.namespace, name)
     owners = live.metadata.owner_references if live is not None else ()

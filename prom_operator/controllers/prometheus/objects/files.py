@@ -13,7 +13,7 @@ from prom_operator.config.errors import ConfigError, Skipped, field_of
 from prom_operator.config.packing import pack_files
 from prom_operator.config.prometheus.additional import Review
 from prom_operator.config.prometheus.fragment import Monitor, ReferenceValues, ScrapeFragment, scrape_fragment
-from prom_operator.config.prometheus.generate import MIN_RULE_DIRECTORIES, agent_config, server_config
+from prom_operator.config.prometheus.generate import MIN_RULE_DIRECTORIES, agent_config, offline_config, server_config
 from prom_operator.config.prometheus.split import size_warnings, split_config
 from prom_operator.config.published import published_text
 from prom_operator.config.references import Reference, Resolver, references_in
@@ -46,6 +46,8 @@ class PrometheusFiles(Struct, frozen=True):
     rule_files: int
     digest: str
     """The digest of all mounted files."""
+    offline: str = ""
+    """What the copy of a rehearsal loads instead of `configuration`."""
 
 
 def build_files(observed: Observation) -> PrometheusFiles:
@@ -68,6 +70,9 @@ def build_files(observed: Observation) -> PrometheusFiles:
         files.update(item.assets)
     assets = tuple(pack_files(files.items()))
     web_files = [{web.WEB_CONFIG_FILE: web_config.text}] if web_config.content else []
+    offline = ""
+    if observed.is_copy:
+        offline = offline_config(observed.name, observed.spec, context, directories, observed.retention)
     return PrometheusFiles(
         configuration=() if is_config_unmanaged(observed.spec) else compressed,
         rules=rules,
@@ -78,6 +83,7 @@ def build_files(observed: Observation) -> PrometheusFiles:
         jobs=sum(len(f.jobs) for f in fragments),
         rule_files=sum(map(len, rules)),
         digest=files_digest((*rules, *assets, *web_files), b"".join(compressed)),
+        offline=offline,
     )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.sdk import Manifest
-from prom_operator.controllers.prometheus.objects import pod
+from prom_operator.controllers.prometheus.objects import pod, rehearsal
 from prom_operator.controllers.prometheus.objects.files import CONFIG_KEY, PrometheusFiles
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server import names
@@ -17,6 +17,8 @@ def files(observed: Observation, rendered: PrometheusFiles) -> Iterator[Manifest
     if rendered.configuration:
         for name, part in zip(config_secrets(observed, rendered), rendered.configuration, strict=True):
             yield config_secret(observed, name, part)
+    if observed.is_copy:
+        yield rehearsal.offline_secret(observed, rendered.offline)
     yield from shared.asset_secrets(observed, rendered.assets)
     yield from shared.rule_config_maps(observed, rendered.rules)
 
@@ -33,6 +35,8 @@ def config_secret(observed: Observation, name: str, compressed: bytes) -> Manife
 
 def governing_service(observed: Observation) -> Iterator[Manifest]:
     """Build the governing Service, unless spec.serviceName names another one."""
+    if observed.is_copy:
+        return iter([rehearsal.copy_service(observed)])
     values = {"service": observed.names.governing_service, "application": observed.names.application}
     return shared.governing_service(observed, "governing_service", sidecars=observed.sidecars, **values)
 
@@ -44,5 +48,7 @@ def stateful_sets(observed: Observation, rendered: PrometheusFiles) -> Iterator[
     configs = config_secrets(observed, rendered)
     for shard in range(observed.shard_count):
         template = pod.pod_template(observed, shard, configs, rule_maps, assets, rendered.web_config)
+        if observed.is_copy:
+            template = rehearsal.offline_pod(template, observed, len(configs) - 1)
         labels = {names.SHARD: str(shard), names.NAME: observed.name, names.MODE: observed.names.mode}
         yield shared.render_stateful_set(observed, template, shard, **labels)

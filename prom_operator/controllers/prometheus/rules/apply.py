@@ -252,10 +252,10 @@ def apply(observed: Observation) -> Plan:
         conditions += report_outdated_flags(observed, desired[0])
     return replace(
         plan,
-        steps=(*_create_empty_config(observed, rendered), *plan.steps, *bindings),
+        steps=(*_create_empty_config(observed, rendered), *plan.steps, *(() if observed.is_copy else bindings)),
         conditions=with_deferral(conditions, deferred),
         reasons=(*([waiting] if waiting else []), *plan.reasons),
-        metrics=selection_counts(SELECTABLE_KINDS, selected, rendered.skipped),
+        metrics={} if observed.is_copy else selection_counts(SELECTABLE_KINDS, selected, rendered.skipped),
     )
 
 

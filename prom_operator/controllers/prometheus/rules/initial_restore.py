@@ -21,6 +21,7 @@ from common.snapshot.restore import (
 from common.snapshot.search import CONDITION, DISMISS_ANNOTATION, LEFT_OUT, SELECTED, Application, BackupSearch, Origin
 from common.snapshot.search_rules import await_search
 from prom_operator.controllers.prometheus.objects.recovery import recovery_manifest
+from prom_operator.controllers.prometheus.objects.rehearsal import copy_restore
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server.observation.calls import CreateRestore
@@ -98,7 +99,9 @@ def await_initial_restore(observed: Observation, desired: Plan) -> Plan:
     if _has_started(observed):
         return replace(desired, steps=(*desired.steps, *_record_restore(observed)))
     plan = None
-    if data_origin(observed) == "optional":
+    if observed.is_copy:
+        plan = _restore_copy(observed)
+    elif data_origin(observed) == "optional":
         _refuse_invalid(observed)
         plan = _next_step(observed)
     plan = plan or _await_unfinished_volumes(observed)
@@ -136,8 +139,24 @@ def _next_step(observed: Observation) -> Plan | None:
         return None
     if observed.terminating_claims or restore.writing:
         return wait("Restoring", "Waiting until the deleted PVCs and the pods of an earlier restore are gone")
-    plan = wait("Restoring", f"Creating PrometheusRestore {name}")
-    return replace(plan, steps=(Step(CreateRestore(recovery_manifest(observed, results)), plan.reasons[0].message),))
+    return _create_restore(observed, recovery_manifest(observed, results))
+
+
+def _restore_copy(observed: Observation) -> Plan | None:
+    """The copy of a rehearsal never starts without its data."""
+    restore = observed.initial_restore
+    if restore.phase == "Succeeded":
+        return None
+    if restore.phase:
+        return wait("Restoring", restore.message or "Waiting for the restore to start")
+    if observed.copy_source is None:
+        return wait("SourceMissing", "The PrometheusSnapshot was deleted. Take another snapshot, and rehearse again")
+    return _create_restore(observed, copy_restore(observed, observed.copy_source))
+
+
+def _create_restore(observed: Observation, manifest: str) -> Plan:
+    plan = wait("Restoring", f"Creating PrometheusRestore {initial_restore_name(observed.meta)}")
+    return replace(plan, steps=(Step(CreateRestore(manifest), plan.reasons[0].message),))
 
 
 def _skip(observed: Observation) -> str:

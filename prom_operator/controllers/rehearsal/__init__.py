@@ -1,0 +1,1 @@
+"""What Prometheus supplies for the rehearsal of an edit."""

@@ -1,0 +1,1 @@
+"""Observes the original and the copy of a rehearsal."""

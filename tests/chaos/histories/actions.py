@@ -7,11 +7,14 @@ from functools import partial
 
 CLASSES = ("standard", "histories")
 GROWTH_MEBIBYTES = 256
+RESIZE_MILLICORES = 5
 COMMON = (
     "scale-up",
     "scale-down",
     "restart",
+    "resize",
     "upgrade",
+    "rehearse",
     "move",
     "growth",
     "snapshot",
@@ -103,6 +106,9 @@ class Desired:
     shards: int = 1
     primary: int = 0
     restarts: int = 0
+    millicores: int = 10
+    """The CPU request of each member."""
+    rehearsals: int = 0
     rotations: int = 0
     configurations: int = 0
     users: int = 0
@@ -135,6 +141,8 @@ def after(action: str, desired: Desired, profile: Profile) -> Desired | None:
         "scale-down": (desired.size > desired.primary + 1, {"size": desired.size - 1}),
         "restart": (True, {"restarts": desired.restarts + 1}),
         "upgrade": (not desired.upgraded, {"upgraded": True}),
+        "resize": (True, {"millicores": desired.millicores + RESIZE_MILLICORES}),
+        "rehearse": (desired.snapshots > 0, {"rehearsals": desired.rehearsals + 1}),
         "move": (True, {"storage_class": other_class}),
         "unset-class": (desired.names_class, {"names_class": False}),
         "set-class": (not desired.names_class, {"names_class": True}),

@@ -23,6 +23,7 @@ EXPLAINED_BY = {
     "surplus": (Type.SCALE_DOWN, Type.VOLUME_MOVE),
     "version": (Type.UPGRADE,),
     "restart": (Type.RESTART, Type.UPGRADE),
+    "cpu": (Type.RESIZE, Type.RESTART, Type.UPGRADE),
     "class": (Type.VOLUME_MOVE,),
     "capacity": (Type.GROWTH, Type.VOLUME_MOVE),
     "leader": (Type.SWITCHOVER,),
@@ -76,6 +77,8 @@ class Evidence:
     """When each snapshot and restore was created."""
     sources: dict[str, str] = field(default_factory=dict)
     """The snapshot of each restore."""
+    rehearsals: dict[str, str] = field(default_factory=dict)
+    """The snapshot that each rehearsal waits for."""
     restores_in_place: bool = False
     reported_backups: frozenset[str] = frozenset()
     stored_backups: frozenset[str] = frozenset()
@@ -221,12 +224,23 @@ def stalls(evidence: Evidence) -> Iterator[str]:
                 yield f"{at:.0f} s: {one} and {other} wait for each other"
     runs = evidence.frames[-1].runs if evidence.frames else {}
     for run in (run for run in runs.values() if run.phase == "Failed"):
+        if run.name in evidence.rehearsals:
+            if not _lost_its_original(evidence, run.name):
+                yield f"{run.name} failed with {run.reason}: {run.message}"
+            continue
         snapshot = evidence.sources.get(run.name, run.name)
         without_source = snapshot != run.name and runs[snapshot].phase == "Failed"
         has_data = all(times and times[0] < evidence.requested[snapshot] for times in evidence.writes.values())
         empty = run.reason in NO_DATA_REASONS and not has_data
         if not (without_source or empty or _was_interrupted(evidence, run.name)):
             yield f"{run.name} failed with {run.reason}: {run.message}"
+
+
+def _lost_its_original(evidence: Evidence, rehearsal: str) -> bool:
+    start = evidence.requested[rehearsal]
+    end = evidence.reached(rehearsal, "Failed")
+    changes = (frame.change for frame in evidence.frames if start <= frame.at <= end)
+    return any(isinstance(change.subject, Status) and change.gone for change in changes)
 
 
 def _was_interrupted(evidence: Evidence, run: str) -> bool:

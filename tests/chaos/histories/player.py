@@ -146,6 +146,8 @@ class Player:
             return []
         if problem := self._application.backup_problem(self._user.desired):
             return [problem]
+        if remains := self._application.remains_of_copies():
+            return [f"a rehearsal left {', '.join(remains)}"]
         if self._user.rotated_ca and self._user.rotated_ca == self._user.current_ca():
             return ["the CA has not been rotated"]
         writes = self._load.writes()

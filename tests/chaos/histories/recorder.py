@@ -50,6 +50,10 @@ class Recorder:
         """Return the newest state of an object, which is empty if it does not exist."""
         return self._objects.get((kind, name), {})
 
+    def names(self) -> list[tuple[str, str]]:
+        """Return the kind and name of each object that exists."""
+        return [key for key, found in list(self._objects.items()) if found]
+
     def secret(self, name: str, key: str) -> bytes:
         """Raises KeyError if the Secret does not exist."""
         return base64.b64decode(self.get("Secret", name)["data"][key])

@@ -16,6 +16,7 @@ SETTLES_FIRST = 0.75
 WEIGHTS = {
     "snapshot": 2.0,
     "restore": 3.0,
+    "rehearse": 3.0,
     "hibernate": 1.5,
     "switchover": 2.0,
     "resume": 5.0,

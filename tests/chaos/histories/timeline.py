@@ -26,6 +26,7 @@ class Spec(NamedTuple):
     """Whether a removed member keeps its PVC."""
     leader: str = ""
     standby: bool = False
+    millicores: int = 0
 
 
 class Prediction(NamedTuple):
@@ -59,6 +60,8 @@ class Pod(NamedTuple):
     ready: bool = True
     deleted: bool = False
     revision: str = ""
+    millicores: int = 0
+    """The CPU request that the kubelet reports."""
 
 
 class Volume(NamedTuple):
@@ -83,7 +86,7 @@ class Status(NamedTuple):
 
 
 class Run(NamedTuple):
-    """A snapshot or restore resource."""
+    """A snapshot, restore or rehearsal resource."""
 
     name: str
     phase: str
@@ -141,6 +144,8 @@ class Frame:
                 yield "version", f"{name} runs {pod.version} instead of {spec.version}"
             if pod and pod.restart != spec.restart:
                 yield "restart", f"{name} has not been restarted"
+            if pod and pod.ready and pod.millicores != spec.millicores:
+                yield "cpu", f"{name} has {pod.millicores}m of CPU instead of {spec.millicores}m"
         for volume in (volume for volume in self.volumes.values() if volume.member in spec.members):
             if spec.storage_class and volume.storage_class != spec.storage_class:
                 yield "class", f"{volume.name} has the class {volume.storage_class}"

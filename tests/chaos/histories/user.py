@@ -65,6 +65,9 @@ class User:
         elif action == "restore":
             self._evidence.sources[f"restore-{desired.restores}"] = f"snapshot-{desired.snapshots}"
             self.send_runs()
+        elif action == "rehearse":
+            self._evidence.rehearsals[f"rehearsal-{desired.rehearsals}"] = f"snapshot-{desired.snapshots}"
+            self.send_runs()
         elif action == "delete-pod":
             self._delete_pod()
         elif action == "lose-disk":
@@ -90,8 +93,9 @@ class User:
         return self._recorder.get("Secret", self._application.ca_secret).get("data", {}).get("tls.crt", "")
 
     def send_runs(self) -> None:
-        """Create the requested snapshots, and the restores whose manifest can be written by now."""
+        """Create the requested snapshots, and the rehearsals and restores that can be requested by now."""
         self._send_snapshots()
+        self._send_rehearsals()
         application = self._application
         for name, snapshot in self._evidence.sources.items():
             if name not in self._evidence.requested and (
@@ -101,6 +105,15 @@ class User:
                 self._apply(
                     "restore", [manifest(application.restore_kind, name, application.run_api_version, spec=spec)]
                 )
+
+    def _send_rehearsals(self) -> None:
+        application = self._application
+        for name, snapshot in self._evidence.rehearsals.items():
+            if name not in self._evidence.requested and application.succeeded(snapshot):
+                spec = application.rehearsal_spec(self.desired)
+                resource = manifest(application.rehearsal_kind, name, application.run_api_version, spec=spec)
+                self._evidence.requested[name] = self._recorder.now()
+                self._cluster.apply(resource, self._namespace)
 
     def _send_snapshots(self) -> None:
         application = self._application

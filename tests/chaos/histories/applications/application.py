@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from common.certificates.secret_annotations import REMOVE_PREVIOUS_CA, ROTATE_CA
 from common.control.condition import epoch
-from common.kube.quantity import to_bytes
+from common.kube.quantity import to_bytes, to_millis
 from deploy.install.cluster import pod_is_ready
 from deploy.local.images.programs import BUSYBOX
 from tests.chaos.histories.actions import SCHEDULES, SITES, Desired
@@ -45,6 +46,7 @@ class Application(ABC):
     images: tuple[str, ...]
     versions: tuple[str, str]
     """Before and after the upgrade."""
+    cluster_field = "clusterName"
     stateful_set = NAME
     ca_secret = f"{NAME}-ca"
     restores_in_place = False
@@ -68,6 +70,10 @@ class Application(ABC):
         self.scratch = scratch
         self.snapshot_kind = f"{self.kind.removesuffix('Cluster')}Snapshot"
         self.restore_kind = f"{self.kind.removesuffix('Cluster')}Restore"
+        self.rehearsal_kind = f"{self.kind.removesuffix('Cluster')}Rehearsal"
+        self.run_kinds = (self.snapshot_kind, self.restore_kind, self.rehearsal_kind)
+        self.copies: set[str] = set()
+        """The names of the rehearsals' copies."""
         self.reported_backups: set[str] = set()
         self.recovery_points: set[Backup] = set()
         self.emptied_members: set[str] = set()
@@ -129,6 +135,17 @@ class Application(ABC):
     def snapshot_spec(self, name: str) -> Json:
         return {"clusterName": self.site}
 
+    def rehearsal_spec(self, desired: Desired) -> Json:
+        """Rehearse a restart, with the upgrade if that is still to come."""
+        edited = replace(desired, upgraded=True, restarts=desired.restarts + 1)
+        return {self.cluster_field: self.site, "template": self.spec(edited), "members": 1}
+
+    def remains_of_copies(self) -> list[str]:
+        return [f"{kind} {name}" for kind, name in self.recorder.names() if any(one in name for one in self.copies)]
+
+    def resources(self, desired: Desired) -> Json:
+        return {"requests": {**RESOURCES["requests"], "cpu": f"{desired.millicores}m"}}
+
     def common_spec(self, desired: Desired) -> Json:
         recovery = {"restoreFrom": {"optional": True}} if self.recovers else {}
         return {
@@ -148,7 +165,7 @@ class Application(ABC):
         storage = {"size": f"{desired.mebibytes}Mi"}
         if desired.names_class:
             storage["storageClassName"] = desired.storage_class
-        return {"podTemplate": template, "storage": storage, "resources": RESOURCES}
+        return {"podTemplate": template, "storage": storage, "resources": self.resources(desired)}
 
     def expected(self, desired: Desired) -> Spec:
         stateful_set = self.stateful_set.replace(NAME, desired.site)
@@ -160,6 +177,7 @@ class Application(ABC):
             volume_bytes=desired.mebibytes << 20,
             hibernated=desired.hibernated,
             standby=desired.standby,
+            millicores=desired.millicores,
         )
 
     def stored_backups(self) -> set[str]:
@@ -171,7 +189,7 @@ class Application(ABC):
         return status if status.get("phase") == "Succeeded" else None
 
     def custom_kinds(self) -> list[tuple[str, str]]:
-        runs = [(self.run_api_version, kind) for kind in (self.snapshot_kind, self.restore_kind)]
+        runs = [(self.run_api_version, kind) for kind in self.run_kinds]
         return [(self.api_version, self.kind), *runs]
 
     def project(self, found: Json) -> Pod | Volume | Status | Run | None:
@@ -179,7 +197,7 @@ class Application(ABC):
         kind = found["kind"]
         name = found["metadata"]["name"]
         status = found.get("status", {})
-        member = re.search(rf"({self.stateful_set}|{SITES[1]})(-shard-\d)?-\d$", name)
+        member = re.search(rf"\b({self.stateful_set}|{SITES[1]})(-shard-\d)?-\d$", name)
         if kind == "Pod":
             return _pod(found) if member and member.start() == 0 else None
         if kind == "PersistentVolumeClaim":
@@ -189,7 +207,9 @@ class Application(ABC):
             self._note_backups(found)
         if is_cluster:
             return self.status(found)
-        if kind in (self.snapshot_kind, self.restore_kind) and re.fullmatch(r"(snapshot|restore)-\d+", name):
+        if copy := status.get("copyName"):
+            self.copies = self.copies | {copy}  # another thread reads the set
+        if kind in self.run_kinds and re.fullmatch(r"(snapshot|restore|rehearsal)-\d+", name):
             ready = conditions_of(found).get("Ready", {})
             return Run(name, status.get("phase", "Pending"), ready.get("reason", ""), ready.get("message", ""))
         return None
@@ -232,15 +252,18 @@ def conditions_of(resource: Json) -> dict[str, Json]:
 def _pod(pod: Json) -> Pod:
     metadata = pod["metadata"]
     containers = pod["status"].get("containerStatuses", ())
+    main = pod["spec"]["containers"][0]
+    reported = next((one for one in containers if one["name"] == main["name"] and "resources" in one), main)
     return Pod(
         name=metadata["name"],
         uid=metadata["uid"],
-        version=pod["spec"]["containers"][0]["image"].rpartition(":")[2].removeprefix("v"),
+        version=main["image"].rpartition(":")[2].removeprefix("v"),
         restart=metadata.get("annotations", {}).get(RESTART, ""),
         running=any("running" in container["state"] for container in containers),
         ready=pod_is_ready(pod),
         deleted="deletionTimestamp" in metadata,
         revision=metadata["labels"].get("controller-revision-hash", ""),
+        millicores=to_millis(reported["resources"].get("requests", {}).get("cpu", 0)),
     )
 
 

@@ -36,7 +36,10 @@ class Elasticsearch(Application):
             "count": desired.size,
             "heap": "256m",
             "javaOptions": "-XX:TieredStopAtLevel=1",
-            "resources": {"requests": {"cpu": "100m", "memory": "512Mi"}, "limits": {"memory": "1Gi"}},
+            "resources": {
+                "requests": {"cpu": f"{desired.millicores}m", "memory": "512Mi"},
+                "limits": {"memory": "1Gi"},
+            },
             "config": {"node.attr.configuration": str(desired.configurations)},
         }
         spec = {**self.common_spec(desired), "nodeSets": [nodes]}

@@ -20,7 +20,6 @@ from tests.chaos.histories.applications.application import (
     CLOSED_WINDOWS,
     NAME,
     PASSWORD_SECRET,
-    RESOURCES,
     Application,
     Json,
     conditions_of,
@@ -42,6 +41,7 @@ class Prometheus(Application):
     deployment = "prom-operator"
     versions = ("v3.5.0", "v3.14.0")
     images = ("prometheus-3.5.0", "prometheus", "config-reloader")
+    cluster_field = "prometheusName"
     stateful_set = f"prometheus-{NAME}"
     ca_secret = TLS_SECRET
 
@@ -72,7 +72,7 @@ class Prometheus(Application):
             claim["storageClassName"] = desired.storage_class
         return {
             "version": self.versions[desired.upgraded],
-            "resources": RESOURCES,
+            "resources": self.resources(desired),
             "podMonitorSelector": {},
             "storage": {"volumeClaimTemplate": {"spec": claim}},
         }

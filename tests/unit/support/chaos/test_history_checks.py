@@ -279,3 +279,21 @@ def test_the_prediction_has_restarts_removals_and_volumes():
     loss = {"kind": "PersistentVolumeClaim", "name": "data-db-1", "replicated": True}
     resource = {"restarts": [{"pod": "db-0"}], "removed": ["db-1"], "dataLoss": [loss], "unknown": []}
     assert prediction_of({"resources": [resource]}) == Prediction(MEMBERS, ("data-db-1",))
+
+
+@pytest.mark.parametrize(("resized", "broken"), [(MEMBERS, set()), (MEMBERS[:1], {4})])
+def test_ready_needs_the_new_cpu_on_every_member(script, resized, broken):
+    script.edit("resize", millicores=15)
+    for name in resized:
+        script.add(script.pods[name]._replace(millicores=15))
+    script.add(READY)
+    assert script.broken() == broken
+
+
+@pytest.mark.parametrize(("deleted", "broken"), [(True, set()), (False, {5})])
+def test_a_rehearsal_may_fail_only_without_its_original(script, deleted, broken):
+    script.evidence.rehearsals["rehearsal"] = "snapshot"
+    script.run("rehearsal", "Restoring")
+    script.add(Status(), gone=deleted)
+    script.add(Run("rehearsal", "Failed"))
+    assert script.broken() == broken

@@ -116,9 +116,12 @@ site-serve: $(SITE_INSTALLED) ## Serve the manual on http://127.0.0.1:8000 (PORT
 version: ## Copy the version in common/version.py into the chart, the manifests and the docs
 	@$(PYTHON3) -m deploy.version
 
+# Runs tests that need no cluster, network or downloaded program.
+OFFLINE_PYTEST = env DECLARED_PROGRAMS= $(BIN)/python -m pytest -n auto --dist worksteal $(ARGS)
+
 .PHONY: unit
 unit: venv ## Run the unit tests, which need no cluster or network
-	DECLARED_PROGRAMS= $(BIN)/python -m pytest tests/unit tests/world tests/conformance -n auto --dist worksteal $(ARGS)
+	$(OFFLINE_PYTEST) tests/unit tests/world tests/conformance
 
 .PHONY: world
 world: venv ## Test the etcd and Elasticsearch rules in SEEDS random simulations of STEPS steps
@@ -171,8 +174,20 @@ parity: venv ## Compare generated configuration with prometheus-operator, and te
 parity-record: venv ## Record the output of prometheus-operator for tests/parity/cases
 	@$(call on_control_plane,$(PARITY),$(BIN)/python -m tests.parity record && $(BIN)/python -m tests.parity.alertmanager)
 
-.PHONY: test
-test: test-programs unit integration ## Run the unit and integration tests, with all their set-up
+.PHONY: test test-unit test-overlapped test-conformance
+test: test-programs test-unit test-overlapped ## Run the unit and integration tests, with all their set-up
+
+test-unit: venv
+	$(OFFLINE_PYTEST) tests/unit tests/world
+
+# The integration tests often wait. The conformance suite has a simulated clock, so it can use the CPU time that they leave.
+test-overlapped: test-programs
+	@echo integration test-conformance | xargs -n 1 -P 2 $(MAKE) --no-print-directory
+
+test-conformance: venv
+	@mkdir -p $(OUT)
+	@trap 'cat $(OUT)/conformance.log' EXIT; \
+	nice -n 19 $(OFFLINE_PYTEST) --timeout=1800 tests/conformance >$(OUT)/conformance.log 2>&1
 
 .PHONY: push
 push: ## Build the Dockerfile and push it as IMAGE (PLATFORMS, BASE_IMAGE, BUILDER)

@@ -127,11 +127,16 @@ def is_passive(plan: Plan) -> bool:
 def _run_rules(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Plan, tuple[str, ...]]:
     passive: list[Plan] = []
 
+    def is_allowed(step: Step) -> bool:
+        return not isinstance(step.action, Apply) or extra_objects.is_allowed(app, observed, step.action.object)
+
     def unless_passive(rule: _Rule, observed: ClusterObservation) -> Plan | None:
-        plan = rule(observed)
-        if plan is None or not is_passive(plan):
-            return plan
-        passive.append(plan)
+        if (plan := rule(observed)) is None:
+            return None
+        allowed = replace(plan, steps=tuple(filter(is_allowed, plan.steps)))
+        if not is_passive(plan):
+            return allowed
+        passive.append(allowed)
         return None
 
     rules: list[_Rule] = [partial(rule, app) for rule in _FIRST]

@@ -14,6 +14,7 @@ from common.keys.declaration import MetadataKey
 from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
+from common.rehearsal.api import RehearsalOptions, rehearsal_kind
 from common.rehearsal.upgrade.api import RehearsalSettings
 from common.resources import fields
 from common.resources.fields import Embedded, Image, Label, ObjectName, Quantity, Resources, Text, doc, keyed
@@ -141,6 +142,13 @@ class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
             raise ValueError("source.optional applies only to a cluster's restoreFrom; set source.destination instead")
 
 
+class RehearsalSpec(RehearsalOptions, rename="camel", frozen=True, kw_only=True):
+    """The cluster to copy, and the edit to try on the copy."""
+
+    cluster_name: Annotated[Label, doc("Name of the cluster in the same namespace. It is not changed.")]
+    template: ClusterSpec
+
+
 class RunStatus(BaseRunStatus, rename="camel", frozen=True):
     """Observed state of the snapshot or restore."""
 
@@ -192,14 +200,10 @@ def cluster_kind(
 
 def run_kinds(cluster: Kind[ClusterSpec]) -> tuple[Kind[SnapshotSpec], Kind[RestoreSpec]]:
     """Return the snapshot and restore kinds of a cluster kind: FooSnapshot and FooRestore for FooCluster."""
-    template = ("template", Annotated[cluster.spec, doc("Spec of the cluster to create.")])
-    restore = defstruct(
-        RestoreSpec.__name__, [template], bases=(RestoreSpec,), kw_only=True, namespace={"__doc__": RestoreSpec.__doc__}
-    )
+    restore = _with_template(RestoreSpec, cluster, "Spec of the cluster to create.")
 
     def kind(family: Literal["snapshot", "restore"], spec: type) -> Kind:
-        name = cluster.resource.kind.removesuffix("Cluster") + family.title()
-        resource = Resource(cluster.resource.group, cluster.resource.version, name, f"{name.lower()}s")
+        resource = _run_resource(cluster, family)
         text = f"A one-time {family} of a {cluster.resource.kind}."
         declared: Kind = run_kind(
             family, resource, spec, RunStatus, columns=(PHASE, KEY), doc=text, revision=cluster.revision
@@ -207,3 +211,21 @@ def run_kinds(cluster: Kind[ClusterSpec]) -> tuple[Kind[SnapshotSpec], Kind[Rest
         return replace(declared, categories=())
 
     return kind("snapshot", SnapshotSpec), kind("restore", restore)
+
+
+def rehearsal_kind_of(cluster: Kind[ClusterSpec]) -> Kind:
+    """Return the rehearsal kind of a cluster kind: FooRehearsal for FooCluster."""
+    spec = _with_template(RehearsalSpec, cluster, "The whole spec of the cluster after the edit.")
+    text = f"A one-time test of an edit on a disposable copy of a {cluster.resource.kind}."
+    declared: Kind = rehearsal_kind(_run_resource(cluster, "rehearsal"), spec, text, revision=cluster.revision)
+    return replace(declared, categories=())
+
+
+def _run_resource(cluster: Kind[ClusterSpec], family: str) -> Resource:
+    name = cluster.resource.kind.removesuffix("Cluster") + family.title()
+    return Resource(cluster.resource.group, cluster.resource.version, name, f"{name.lower()}s")
+
+
+def _with_template(spec: type[Struct], cluster: Kind[ClusterSpec], description: str) -> type:
+    template = ("template", Annotated[cluster.spec, doc(description)])
+    return defstruct(spec.__name__, [template], bases=(spec,), kw_only=True, namespace={"__doc__": spec.__doc__})

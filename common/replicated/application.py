@@ -11,7 +11,7 @@ from typing import Generic
 from common.control.admission import Operation
 from common.control.plan import Call, Manifest, Plan
 from common.kube.resource import Resource
-from common.replicated.api import ClusterStatus, RestoreSpec, SnapshotSpec, run_kinds
+from common.replicated.api import ClusterStatus, RestoreSpec, SnapshotSpec, rehearsal_kind_of, run_kinds
 from common.replicated.observation import AppSpecT, ClusterObservation, FactsT, Member
 from common.resources.kind import Kind
 
@@ -74,6 +74,23 @@ class Backups:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Rehearsals:
+    """What the copy of a rehearsal may have. It fails if an own field is set that is neither kept nor dropped."""
+
+    kept_fields: Sequence[str] = ()
+    """The application's own spec fields, as a manifest spells them, that affect nothing outside the cluster."""
+    dropped_fields: Sequence[str] = ()
+    """Those that have their defaults in the copy. They are reported as unchecked."""
+    object_kinds: Sequence[str] = ("ConfigMap", "NetworkPolicy")
+    """The kinds of extra objects that the copy gets, if their names contain the cluster's."""
+    fingerprint: Callable[[Connection], Awaitable[str]] | None = None
+    """Summarizes the data of a member for the status, such as `1200 keys`. It must be equal on all members and in
+    all versions. Without it, the data is reported as not compared."""
+    unchecked: Sequence[str] = ()
+    """Sentences for the report, such as what the container turns off in a copy."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     """An application whose members each hold all the data, and copy it from the others when their volume is empty.
 
@@ -127,6 +144,8 @@ class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     """The namespaced kinds of `objects`, apart from Service, ConfigMap and PodDisruptionBudget."""
     immediate_fields: Sequence[str] = ()
     """Your fields, as in a manifest, whose edits apply while an upgrade waits for its rehearsal. The others wait."""
+    rehearsals: Rehearsals | None = None
+    """Enables rehearsals, given `backups`. A restored copy must then harm nothing, whatever its data says."""
 
     @property
     def operator_name(self) -> str:
@@ -137,6 +156,11 @@ class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     def run_kinds(self) -> tuple[Kind[SnapshotSpec], Kind[RestoreSpec]]:
         """The kinds of its snapshots and restores, which are served only if it has `backups`."""
         return run_kinds(self.kind)
+
+    @cached_property
+    def rehearsal_kind(self) -> Kind:
+        """The kind of its rehearsals, which is served only if it has `backups` and `rehearsals`."""
+        return rehearsal_kind_of(self.kind)
 
     @cached_property
     def reports_operations(self) -> bool:

@@ -35,12 +35,23 @@ def is_extra(found: ObjectMeta, owner: ObjectMeta) -> bool:
 
 def desired(app: ReplicatedApplication, observed: ClusterObservation) -> list[Manifest]:
     """Return the application's objects with the metadata that ties them to the resource. Raises Refused."""
-    return [] if app.objects is None else [_owned(app, observed, manifest) for manifest in app.objects(observed)]
+    manifests = () if app.objects is None else app.objects(observed)
+    return [_owned(app, observed, manifest) for manifest in manifests if is_allowed(app, observed, manifest)]
+
+
+def is_allowed(app: ReplicatedApplication, observed: ClusterObservation, manifest: Manifest) -> bool:
+    """Whether a cluster gets an extra object. In a copy, one that is not named after it could be the original's."""
+    if not observed.is_copy:
+        return True
+    is_harmless = app.rehearsals is not None and manifest["kind"] in app.rehearsals.object_kinds
+    return is_harmless and observed.key.name in manifest["metadata"]["name"]
 
 
 def _owned(app: ReplicatedApplication, observed: ClusterObservation, manifest: Manifest) -> Manifest:
     given = manifest["metadata"]
     name = given["name"]
+    if observed.is_copy:
+        given = {"name": name}  # other controllers find objects by their labels and annotations
     subject = f"{app.operator_name} cannot add {manifest['kind']} {name}"
     kind = next((k for k in kinds(app) if (k.api_version, k.kind) == (manifest["apiVersion"], manifest["kind"])), None)
     if kind is None:

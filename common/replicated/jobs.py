@@ -155,6 +155,7 @@ def _restore_program(app: ReplicatedApplication, backups: Backups, arguments: Se
     parser = _parser(app)
     parser.add_argument("--key", default="", help="key of the snapshot; by default the newest")
     parser.add_argument("--data", type=Path, default=DATA_DIRECTORY, help="directory to create")
+    parser.add_argument("--no-hold", action="store_true", help="do not protect the snapshot from retention")
     parser.add_argument("--max-volume-bytes", type=int, default=0, metavar="BYTES", help="how far the volume can grow")
     options = _parse(parser, arguments)
     work = partial(_restore, options, _owner(options), partial(_load, app, backups.load))
@@ -183,7 +184,8 @@ def _restore(options: argparse.Namespace, owner: Owner, load: Load) -> JobResult
             return _earlier_result(options.data)
         storage = open_storage(entrypoint.bucket_config_from(options))
         snapshot, result = _select(storage, options, owner)
-        catalog.hold_snapshot(storage, snapshot.key)
+        if not options.no_hold:
+            catalog.hold_snapshot(storage, snapshot.key)
         size = restored_bytes(options.volume_bytes, options.max_volume_bytes, snapshot)
         if size > options.volume_bytes:
             return JobResult(volume_bytes=size)

@@ -80,7 +80,8 @@ def labels(app: ReplicatedApplication, key: Key, job: str = "") -> dict[str, str
 def state_config_map(app: ReplicatedApplication, observed: ClusterObservation) -> Manifest:
     """Return the state ConfigMap, whose data only calls write. It describes the PVCs, and like them has no owner."""
     manifest = owned(app, observed.resource, CONFIG_MAP, "-state")
-    del manifest["metadata"]["ownerReferences"]
+    if not observed.is_copy:
+        del manifest["metadata"]["ownerReferences"]
     manifest["metadata"]["annotations"] = {RESOURCE_UID: observed.resource.metadata.uid, **state_annotations(observed)}
     if (volume := last_volume(observed)) is not None:
         manifest["metadata"]["annotations"] |= _volume_annotations(volume)
@@ -127,7 +128,13 @@ def _container(app: ReplicatedApplication, observed: ClusterObservation) -> Json
     }
     if ports := [{"name": name, "containerPort": number} for name, number in _extra_ports(app, observed)]:
         container["ports"] = [*container.get("ports", ()), *ports]
-    return container
+    return _copy_container(container) if observed.is_copy else container
+
+
+def _copy_container(container: JsonDict) -> JsonDict:
+    """A rehearsal reports why the server exits, and takes no port of a node."""
+    ports = [{name: port[name] for name in port if name != "hostPort"} for port in container.get("ports", ())]
+    return container | without_empty({"ports": ports, "terminationMessagePolicy": "FallbackToLogsOnError"})
 
 
 def desired_version(app: ReplicatedApplication, observed: ClusterObservation) -> str:
@@ -179,13 +186,15 @@ def pod_annotations(app: ReplicatedApplication, observed: ClusterObservation) ->
 
 
 def claim_template(app: ReplicatedApplication, observed: ClusterObservation, name: str = "data") -> JsonDict:
-    """Return the metadata and spec of a member's PVC. It has no owner, so it outlives the resource."""
+    """Return the metadata and spec of a member's PVC. It outlives the resource, unless that is a copy."""
     storage = observed.spec.storage
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": str(storage.size)}}}
-    return {
-        "metadata": {"name": name, "labels": labels(app, observed.key), "annotations": dict(PRUNE_PROTECTION)},
-        "spec": spec | without_empty({"storageClassName": storage.storage_class_name}),
-    }
+    metadata: JsonDict = {"name": name, "labels": labels(app, observed.key), "annotations": dict(PRUNE_PROTECTION)}
+    if observed.is_copy:
+        owner = manifests.owner_reference(app.kind.resource, observed.resource.metadata)
+        del owner["blockOwnerDeletion"]  # the StatefulSet controller may lack the permission to set it
+        metadata["ownerReferences"] = [owner]
+    return {"metadata": metadata, "spec": spec | without_empty({"storageClassName": storage.storage_class_name})}
 
 
 def stateful_set(app: ReplicatedApplication, observed: ClusterObservation, replicas: int) -> JsonDict:

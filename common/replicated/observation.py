@@ -25,6 +25,7 @@ from common.snapshot.result import BaseResult
 from common.snapshot.search import BackupSearch
 from common.workload import names
 from common.workload.pvc import ObservedPVC
+from common.workload.rehearsal_copy import is_copy
 
 SpecT = TypeVar("SpecT", bound=ClusterSpec, covariant=True, default=ClusterSpec)
 AppSpecT = TypeVar("AppSpecT", bound=ClusterSpec, default=Any)
@@ -126,6 +127,11 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     def key(self) -> Key:
         """The kind, namespace and name of the resource."""
         return Key(self.resource.kind.key, self.resource.metadata.namespace, self.resource.metadata.name)
+
+    @property
+    def is_copy(self) -> bool:
+        """Whether it is the disposable copy of a rehearsal, which must affect nothing outside itself."""
+        return is_copy(self.resource.metadata)
 
     @property
     def blocker(self) -> str:

@@ -26,12 +26,14 @@ from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod
 from common.kube.unstructured import Unstructured
 from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
+from common.rehearsal.reconciler import rehearsal_reconciler
 from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
 from common.replicated.application import ClusterContext, ReplicatedApplication
 from common.replicated.observation import AdoptState, AppSpecT, FactsT, RecordState
 from common.replicated.observe import MAX_MEMBERS, connections, error_text, observe, observe_objects
 from common.replicated.operations import cached_blocker
+from common.replicated.rehearsal import rehearsal_application
 from common.resources.kind import CustomResource
 from common.snapshot.act import create_restored_cluster
 from common.snapshot.limits import schedule_limits
@@ -39,6 +41,7 @@ from common.snapshot.observation import ON_DEMAND_LABEL
 from common.snapshot.restore import CreateCluster
 from common.workload.pvc_annotations import annotate_pvc
 from common.workload.pvc_expansion import expand_pvc
+from common.workload.rehearsal_copy import is_copy
 
 _VIEWS: Mapping[kinds.Resource, type[Object]] = {
     kinds.STATEFUL_SET: StatefulSet,
@@ -64,6 +67,8 @@ def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Oper
             Reconciler((snapshot,), partial(runs.observe_snapshot, app), partial(runs.analyze_snapshot, app)),
             Reconciler((restore,), partial(runs.observe_restore, app), partial(runs.analyze_restore, app), act),
         ]
+        if app.rehearsals is not None:
+            reconcilers.append(rehearsal_reconciler(rehearsal_application(app, app.rehearsals, partial(_blocker, app))))
 
     def affected(resource: kinds.Resource, old: Object | None, new: Object | None, world: World) -> Iterable[Key]:
         metas = (found.metadata for found in (old, new) if found is not None)
@@ -111,7 +116,7 @@ def _blocker(app: ReplicatedApplication, admission: Admission, world: World) -> 
 
 
 def _retained(key: Key, resource: CustomResource, world: World) -> Retained:
-    if not resource.kind.is_cluster:
+    if not resource.kind.is_cluster or is_copy(resource.metadata):
         return Retained()
     certificates = objects.desired_certificates(key)
     return Retained(
@@ -188,7 +193,8 @@ def _secret(
 ) -> JsonDict:
     secret = objects.owned(app, owner, kinds.SECRET, "", type="kubernetes.io/tls", data=data)
     secret["metadata"] |= {"name": name, "annotations": annotations}
-    del secret["metadata"]["ownerReferences"]  # the clients of a recreated resource still trust this CA
+    if not is_copy(owner.metadata):
+        del secret["metadata"]["ownerReferences"]  # the clients of a recreated resource still trust this CA
     return secret
 
 

@@ -97,6 +97,7 @@ from common.replicated.application import Backups as Backups
 from common.replicated.application import ClusterContext as ClusterContext
 from common.replicated.application import Connection as Connection
 from common.replicated.application import Credential as Credential
+from common.replicated.application import Rehearsals as Rehearsals
 from common.replicated.application import ReplicatedApplication as ReplicatedApplication
 from common.replicated.observation import ClusterObservation as ClusterObservation
 from common.replicated.observation import Member as Member

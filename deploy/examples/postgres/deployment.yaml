@@ -13,16 +13,26 @@ rules:
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
     resourceNames:
-      [postgresclusters.example.triad.dev, postgressnapshots.example.triad.dev, postgresrestores.example.triad.dev]
+      - postgresclusters.example.triad.dev
+      - postgressnapshots.example.triad.dev
+      - postgresrestores.example.triad.dev
+      - postgresrehearsals.example.triad.dev
     verbs: [get, patch]
   - apiGroups: [example.triad.dev]
     resources: ["*"]
     verbs: [get, list, watch, create, patch, update]
+  # The copies of rehearsals, and the rehearsals of spec.rehearsal.
+  - {apiGroups: [example.triad.dev], resources: [postgresclusters, postgresrehearsals], verbs: [delete]}
   - apiGroups: ["", apps, batch, policy]
     resources:
       [configmaps, secrets, services, persistentvolumeclaims, statefulsets, jobs, cronjobs, poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
   - {apiGroups: [""], resources: [pods], verbs: [get, list, watch, delete]}
+  - {apiGroups: [""], resources: [pods/resize], verbs: [patch]}
+  - {apiGroups: [""], resources: [persistentvolumes], verbs: [get]}
+  # What could select the pods of a rehearsal's copy.
+  - {apiGroups: [monitoring.coreos.com], resources: [podmonitors, servicemonitors], verbs: [list]}
+  - {apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list]}
   - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get]}
   - {apiGroups: [events.k8s.io], resources: [events], verbs: [create, list]}
 ---
@@ -33,7 +43,7 @@ metadata:
   labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true"}
 rules:
   - apiGroups: [example.triad.dev]
-    resources: [postgresclusters, postgresclusters/scale, postgressnapshots, postgresrestores]
+    resources: [postgresclusters, postgresclusters/scale, postgressnapshots, postgresrestores, postgresrehearsals]
     verbs: [get, list, watch, create, patch, update, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -23,7 +23,7 @@ KIND = cluster_kind(
     ClusterStatus,
     Column("Primary", ".status.leader"),
     Column("Version", ".spec.version"),
-    revision=3,
+    revision=4,
     stalled=("PrimaryLost",),
 )
 

@@ -1,7 +1,7 @@
 """Declares the application to the core."""
 
 from common.sdk import Backups, ReplicatedApplication
-from postgres_operator import api, backup, client, health, operations, pod, rules
+from postgres_operator import api, backup, client, health, operations, pod, rehearsal, rules
 
 POSTGRES = ReplicatedApplication[api.PostgresSpec, api.Facts](
     name="postgres",
@@ -23,4 +23,6 @@ POSTGRES = ReplicatedApplication[api.PostgresSpec, api.Facts](
     data_loss=operations.data_loss,
     used_bytes=lambda facts: facts.used_bytes,
     backups=Backups(backup.take, backup.load),
+    rehearsals=rehearsal.REHEARSALS,
+    immediate_fields=("primary", "readService"),
 )

@@ -47,11 +47,13 @@ def conninfo(to: Connection) -> str:
     )
 
 
-async def query(to: Connection, statement: str) -> tuple[Any, ...]:
+async def query(to: Connection, statement: str, database: str = "postgres") -> tuple[Any, ...]:
     """Return the first row. A pod's address can pass to another member, so the server's name is checked first."""
     async with (
         limited_connection(to.address, to.port) as (address, port),  # libpq reads a result of any size
-        await AsyncConnection.connect(conninfo(to), hostaddr=address, port=port, autocommit=True) as session,
+        await AsyncConnection.connect(
+            conninfo(to), hostaddr=address, port=port, dbname=database, autocommit=True
+        ) as session,
     ):
         if await (await session.execute("SHOW cluster_name")).fetchone() != (to.member,):
             raise ConnectionError(f"{to.address} is no longer the address of {to.member}")

@@ -6,6 +6,11 @@ from common.sdk import DATA_DIRECTORY, TLS_DIRECTORY, Manifest
 from postgres_operator.api import Observation
 
 START_SCRIPT = files("postgres_operator").joinpath("start.sh").read_text()
+COPY_OPTIONS = (
+    "-c archive_mode=off -c restore_command= -c archive_cleanup_command= -c recovery_end_command= "
+    "-c max_logical_replication_workers=0"
+)
+"""A snapshot has the original's settings and subscriptions, so a copy would use its archive and replication slots."""
 
 
 def container(observed: Observation) -> Manifest:
@@ -15,8 +20,9 @@ def container(observed: Observation) -> Manifest:
         f"sslrootcert={TLS_DIRECTORY}/ca.crt sslcert={TLS_DIRECTORY}/tls.crt sslkey={TLS_DIRECTORY}/tls.key"
     )
     variables = {"PGDATA": DATA_DIRECTORY, "PGHOST": "/tmp", "TLS": TLS_DIRECTORY, "UPSTREAM": upstream}
+    script = f"{START_SCRIPT.rstrip()} {COPY_OPTIONS}" if observed.is_copy else START_SCRIPT
     return {
-        "command": ["sh", "-c", START_SCRIPT],
+        "command": ["sh", "-c", script],
         "env": [{"name": name, "value": value} for name, value in variables.items()],
         "readinessProbe": {
             "exec": {"command": ["pg_isready", "-U", "postgres"]},

@@ -24,9 +24,9 @@ from common.kube.informer import identities
 from common.kube.json_types import JsonDict
 from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.unstructured import Unstructured
+from common.rehearsal.reconciler import rehearsal_reconciler
 from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
-from common.rehearsal.reconciler import rehearsal_reconciler
 from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
 from common.replicated.application import ClusterContext, ReplicatedApplication

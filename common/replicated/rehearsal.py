@@ -28,7 +28,9 @@ FINGERPRINT_TIMEOUT_SECONDS = 30.0
 MAX_FINGERPRINT_LENGTH = 200
 
 
-def rehearsal_application(app: ReplicatedApplication, rehearsals: Rehearsals, blocker: Callable[[Admission, World], Operation | None]) -> RehearsalApplication[RestoreSource]:
+def rehearsal_application(
+    app: ReplicatedApplication, rehearsals: Rehearsals, blocker: Callable[[Admission, World], Operation | None]
+) -> RehearsalApplication[RestoreSource]:
     """Return the rehearsals of an application."""
     return RehearsalApplication(
         operator=app.operator_name,

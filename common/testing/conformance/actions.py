@@ -78,9 +78,14 @@ def standard_actions(sizes: Sequence[int], versions: Sequence[str]) -> dict[str,
     }
 
 
-def _advance(user: User, setting: str, values: Sequence[object]) -> None:
+def next_value(user: User, setting: str, values: Sequence[object]) -> object:
+    """Return the value that follows the manifest's, or the last."""
     position = values.index(user.get(setting) or values[0])
-    user.set(setting, values[min(position + 1, len(values) - 1)])
+    return values[min(position + 1, len(values) - 1)]
+
+
+def _advance(user: User, setting: str, values: Sequence[object]) -> None:
+    user.set(setting, next_value(user, setting, values))
 
 
 def _restart(user: User) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 
 from common.cli.applications import IN_POD_TEMPLATE, RESTARTED_AT, Application
@@ -50,6 +50,7 @@ class ConformanceAdapter(Processes):
         "hibernated": ("spec", "hibernated"),
         "paused": ("spec", "paused"),
         "windows": ("spec", "maintenanceWindows"),
+        "rehearsal": ("spec", "rehearsal"),
     }
     """Where the manifest has the settings that the standard actions change."""
     schedule = SCHEDULE
@@ -102,6 +103,19 @@ class ConformanceAdapter(Processes):
     @abstractmethod
     def read(self) -> Collection[int] | None:
         """Return the values that a client can read, or None if the cluster does not serve."""
+
+    def read_copy(self, cluster: str) -> Collection[int] | None:
+        """For rehearsals: like `read`, for the copy with this name."""
+        raise NotImplementedError
+
+    def stored_snapshots(self) -> Iterable[Collection[int]]:
+        """For rehearsals: the values in each snapshot of the cluster."""
+        raise NotImplementedError
+
+    def writes_to_bucket(self, pod: FakePod) -> bool:
+        """For rehearsals: whether the real program of a pod would write to the bucket, as a restore does for a hold."""
+        program = pod.container["name"]
+        return program == "snapshot" or (program == "restore" and "--no-hold" not in pod.container["args"])
 
     def start_seconds(self, pod: FakePod) -> float:
         """Members take minutes to start while none is ready, which is longer than a snapshot Job waits."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -24,6 +24,7 @@ from common.snapshot.lineage.graph import Lineage
 from common.snapshot.lineage.model import encode_ancestry
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.bucket import FakeCatalog, job_option
+from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.user import User, UserAction
 from common.testing.kubernetes.cluster import FakeKubernetes
 from common.testing.kubernetes.documents import merged, name_of
@@ -53,6 +54,8 @@ class ReplicatedAdapter(ConformanceAdapter):
     def __init__(self, kubernetes: FakeKubernetes) -> None:
         super().__init__(kubernetes)
         modeled = replace(self.app, probe=self._probe, act=self._act)
+        if modeled.rehearsals is not None and modeled.rehearsals.fingerprint is not None:
+            modeled = replace(modeled, rehearsals=replace(modeled.rehearsals, fingerprint=self._fingerprint))
         self.application = adapt(modeled.name, modeled.package, modeled)
         self.bucket = {_ARCHIVE: _ARCHIVED}
         """The values in each snapshot, by key."""
@@ -99,7 +102,8 @@ class ReplicatedAdapter(ConformanceAdapter):
         """Return the standard actions. A restore creates a second cluster."""
         if self.app.backups is None:
             return super().actions() | dict.fromkeys(("snapshot", "restore"), "The application has no backups")
-        return super().actions() | {"restore": UserAction(self._request_restore, unmet=self._unrestored)}
+        actions = super().actions() | {"restore": UserAction(self._request_restore, unmet=self._unrestored)}
+        return actions if self.app.rehearsals is None else actions | rehearsal_actions(self)
 
     def _request_restore(self, user: User) -> None:
         name = user.unique("copy")
@@ -153,8 +157,16 @@ class ReplicatedAdapter(ConformanceAdapter):
 
     def read(self) -> Collection[int] | None:
         """Read through the Service."""
-        pod = self.serving(self.user.name)
+        return self.read_copy(self.user.name)
+
+    def read_copy(self, cluster: str) -> Collection[int] | None:
+        """Read through the Service of any cluster."""
+        pod = self.serving(cluster)
         return None if pod is None else frozenset(pod.volume.data)
+
+    def stored_snapshots(self) -> Iterable[Collection[int]]:
+        """Return what the snapshot Jobs have stored."""
+        return (values for key, values in self.bucket.items() if key != _ARCHIVE)
 
     def run_job(self, pod: FakePod) -> Program:
         """Take or load a snapshot, or search for earlier ones."""
@@ -213,11 +225,17 @@ class ReplicatedAdapter(ConformanceAdapter):
         taken = SnapshotInfo(key=key, schedule=schedule, time=timestamp(self.kubernetes.now), size=1)
         return _encoded(JobResult(bucket=_BUCKET, taken=taken, newest=(taken,)))
 
-    async def _probe(self, connection: Connection) -> object:
+    def _reach(self, connection: Connection) -> FakePod:
         pod = self.kubernetes.pod_at(connection.address)
         if pod is None or pod.volume.data is None:
             raise ConnectionRefusedError("connection refused")
-        return self.facts(pod)
+        return pod
+
+    async def _probe(self, connection: Connection) -> object:
+        return self.facts(self._reach(connection))
+
+    async def _fingerprint(self, connection: Connection) -> str:
+        return f"{len(self._reach(connection).volume.data)} values"
 
     async def _act(self, call: Call, connections: Mapping[str, Connection]) -> None:
         pods = (self.kubernetes.pod_at(connection.address) for connection in connections.values())

@@ -9,11 +9,13 @@ from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from typing import Any
 
+from common.control.admission import OperationType
 from common.kube.json_types import JsonDict
 from common.kube.resource import CRON_JOB, POD, PVC, Resource, resource_of
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.forecasts import Forecasts
 from common.testing.conformance.oracle import Oracle
+from common.testing.conformance.rehearsal_oracle import RehearsalOracle
 from common.testing.conformance.reports import Reports
 from common.testing.conformance.trace import Tracer
 from common.testing.conformance.user import Request, User, UserAction
@@ -50,12 +52,15 @@ class Scenario:
         self.oracle = Oracle(adapter, self.forecasts)
         self.manager.on_call.append(self.oracle.on_call)
         self.reports = Reports(self.user, self.manager, self.oracle, self.actions.values())
+        self._rehearsals: RehearsalOracle | None = None
         self._writes = 0
         self._is_writable = False
 
     def request(self, name: str) -> None:
         """Request an action."""
         self.kubernetes.log(f"=== {name}")
+        if OperationType.REHEARSAL in self.actions[name].types and self._rehearsals is None:
+            self._rehearsals = RehearsalOracle(self.adapter, self.manager, self.oracle)
         self.user.requests.append(Request(name, self.actions[name], self.kubernetes.now))
         self.actions[name].request(self.user)
 
@@ -91,6 +96,8 @@ class Scenario:
         if not self.wait(MAX_HOLD_SECONDS, lambda: not self.reports.listed()):
             self.oracle.fail(Check.STILL_REPORTED, self.reports.listed())
         self.oracle.check_data()
+        if self._rehearsals is not None:
+            self._rehearsals.finish()
         for run in self._runs():
             if at(run, "status", "phase") == "Failed":
                 self.oracle.fail(Check.RUN_FAILED, name_of(run), f"says: {run['status'].get('message')}")
@@ -151,6 +158,8 @@ class Scenario:
         if self._is_writable:
             self.adapter.acknowledged.add(self._writes)
         self.oracle.tick()
+        if self._rehearsals is not None:
+            self._rehearsals.tick()
         self.raise_violation()
 
     def _is_idle(self, seconds: float) -> bool:

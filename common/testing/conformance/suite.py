@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import closing
 from itertools import product
 
@@ -32,18 +32,22 @@ def conformance_pairs(adapter: AdapterFactory, timings: Sequence[str] = ()) -> l
     """Name every ordered pair, such as `hibernate.during.upgrade`, in which the upgrade is requested first.
 
     The timings are `during`, `with` and `after`. The default is the list in TRIAD_TIMINGS, or else `during` for
-    all pairs and `with` for those in which two controllers compete.
+    all pairs and `with` for those in which two controllers compete. An action's `partners` limit that default.
     """
     timings = timings or os.environ.get(TIMINGS_VARIABLE, "").replace(",", " ").split()
     names = declared_actions(adapter)
     return [
         f"{second}.{timing}.{first}"
         for first, second in product(names, names)
-        for timing in timings or _default_timings({first, second})
+        for timing in timings or _default_timings({first, second}, names)
     ]
 
 
-def _default_timings(pair: set[str]) -> tuple[str, ...]:
+def _default_timings(pair: set[str], actions: Mapping[str, UserAction]) -> tuple[str, ...]:
+    for name in pair:
+        partners = actions[name].partners
+        if partners is not None and not pair <= {name, *partners}:
+            return ()
     compete = pair & _RUNS and pair <= _RUNS | _STOPS_PODS
     return ("during", "with") if compete else ("during",)
 

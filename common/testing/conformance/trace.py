@@ -60,6 +60,8 @@ def _state(found: JsonDict) -> str:
     ready = condition_of(found, "Ready")
     if found["kind"] == JOB.kind:
         return outcome_of(found)
+    if at(found, "status", "copyName"):
+        return f"{found['status']['phase']}: {found['status'].get('message')}"
     if found["kind"] != POD.kind:
         return f"Ready={ready['status']} {ready.get('reason')}" if ready else ""
     if ready.get("status") == "True":

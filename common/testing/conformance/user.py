@@ -38,6 +38,8 @@ class UserAction:
     """Says which of its effects is still missing at the end, beyond what `mismatch` compares."""
     creates: bool = False
     """Whether it calls `User.submit`. A pair with such an action starts without a cluster, and skips `prepare`."""
+    partners: tuple[str, ...] | None = None
+    """For an expensive action: the others that it is paired with by default. Explicit timings pair it with all."""
 
 
 class Request(NamedTuple):
@@ -80,7 +82,7 @@ class User:
         self.resource = resource_of(manifest)
         self.requests: list[Request] = []
         self.runs: list[JsonDict] = []
-        """The snapshot and restore resources that must succeed."""
+        """The snapshots, restores and rehearsals that must succeed."""
         self._fields = fields
         self._changed_at: dict[str, float] = {}
         self._names = 0
@@ -141,11 +143,11 @@ class User:
             self.session.forecast(before, api.apply(manifest, "kubectl", dry_run=True))
         api.apply(manifest, "kubectl")
 
-    def run(self, resource: Resource, spec: JsonDict) -> str:
-        """Create a snapshot or restore resource, and return its name. It must succeed if the cluster exists."""
+    def run(self, resource: Resource, spec: JsonDict, *, plan: bool = True) -> str:
+        """Create a snapshot, restore or rehearsal, and return its name. It must succeed if the cluster exists."""
         name = self.unique(resource.kind.lower())
         manifest = {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": {"name": name}, "spec": spec}
-        self.apply(manifest)
+        self.apply(manifest, plan=plan)
         if self.cluster is not None:
             self.runs.append(manifest)
         return name

@@ -12,6 +12,7 @@ INVARIANTS = {
     5: "The cluster converges, or names a remedy that works",
     6: "Nothing more destructive happens than `triad plan` predicted",
     7: "The reported operations are those that happen",
+    8: "A rehearsal harms nothing, leaves nothing, and passes only if it has happened",
 }
 
 
@@ -32,11 +33,15 @@ class Check(Enum):
     SNAPSHOT_FAILED = 3, "a snapshot fails"
     FALSE_READY = 4, "the cluster is reported as ready"
     STUCK = 5, "the cluster does not converge"
-    RUN_FAILED = 5, "a snapshot or restore resource fails"
+    RUN_FAILED = 5, "a snapshot, restore or rehearsal fails"
     UNPREDICTED = 6, "an effect was not predicted"
     UNREPORTED = 7, "an operation is not reported"
     UNKNOWN_OPERATION = 7, "an operation is reported that the suite does not cover"
     STILL_REPORTED = 7, "an operation is reported at rest"
+    ORIGINAL_HARMED = 8, "a rehearsal reaches beyond its copy"
+    COPY_LEFT = 8, "the copy outlives its rehearsal"
+    FALSE_PASS = 8, "a rehearsal passes"
+    NOT_REHEARSED = 8, "an upgrade starts before its rehearsal has passed"
 
 
 class Violation(AssertionError):

@@ -1,0 +1,70 @@
+"""The actions of an application that has rehearsals."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from common.control.admission import OperationType as Type
+from common.kube.json_types import JsonDict
+from common.kube.resource import Resource
+from common.testing.conformance.actions import next_value
+from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.user import User, UserAction
+from common.testing.kubernetes.documents import at
+
+
+def rehearsal_resource(adapter: ConformanceAdapter) -> Resource:
+    """Return the rehearsal kind of an application. Raises ValueError."""
+    if adapter.application.rehearsal is None:
+        raise ValueError(f"{adapter.application.name} has no rehearsals")
+    return adapter.application.rehearsal.resource
+
+
+def rehearsal_actions(adapter: ConformanceAdapter) -> dict[str, UserAction]:
+    """Return a rehearsal on request, and an upgrade that waits for its own."""
+    requests = _Requests(adapter)
+    action = partial(UserAction, prepare=requests.prepare, under_way=requests.has_copy)
+    return {
+        "rehearse": action(requests.rehearse, (Type.REHEARSAL,), partners=("snapshot", "pause", "hibernate")),
+        "rehearsed-upgrade": action(
+            requests.upgrade, (Type.REHEARSAL, Type.UPGRADE), partners=("scale-up", "upgrade", "recreate")
+        ),
+    }
+
+
+class _Requests:
+    def __init__(self, adapter: ConformanceAdapter) -> None:
+        self._adapter = adapter
+        self._backed_up_uid: str | None = None
+
+    def prepare(self, user: User) -> None:
+        self._back_up(user)
+        user.session.settle()
+
+    def has_copy(self, user: User) -> bool:
+        rehearsals = user.kubernetes.api.all(rehearsal_resource(self._adapter))
+        copies = {at(rehearsal, "status", "copyName") for rehearsal in rehearsals}
+        return any(self._adapter.cluster_of(pod) in copies for pod in user.kubernetes.pods.values())
+
+    def rehearse(self, user: User) -> None:
+        self._back_up(user)
+        template = {**user.manifest["spec"], "version": next_value(user, "version", self._adapter.versions)}
+        spec = {self._adapter.application.cluster_field: user.name, "template": template, **self._options()}
+        user.run(rehearsal_resource(self._adapter), spec, plan=False)  # so no effect on the original is predicted
+
+    def upgrade(self, user: User) -> None:
+        self._back_up(user)
+        user.set("rehearsal", {"beforeUpgrade": True, **self._options()}, plan=False)
+        user.set("version", next_value(user, "version", self._adapter.versions))
+
+    def _options(self) -> JsonDict:
+        """To save CPU time, only a repeated request gets a copy of full size."""
+        is_repeated = len(self._adapter.user.requested(Type.REHEARSAL)) > 1
+        return {} if is_repeated else {"members": 1}
+
+    def _back_up(self, user: User) -> None:
+        """Request the first snapshot of the resource, which its rehearsals wait for."""
+        uid = at(user.cluster, "metadata", "uid")
+        if uid not in (None, self._backed_up_uid):
+            self._backed_up_uid = uid
+            self._adapter.request_snapshot(user)

@@ -176,6 +176,9 @@ from common.kube.store import Store as Store
 from common.operations.hibernation import Hibernation as Hibernation
 from common.operations.settings import Operations as Operations
 from common.operations.window import Window as Window
+from common.rehearsal.api import RehearsalCheck as RehearsalCheck
+from common.rehearsal.api import RehearsalOptions as RehearsalOptions
+from common.rehearsal.upgrade.api import RehearsalSettings as RehearsalSettings
 from common.replicated.api import RestoreSource as RestoreSource
 from common.replicated.api import RestoreSpec as RestoreSpec
 from common.replicated.api import SnapshotInfo as SnapshotInfo

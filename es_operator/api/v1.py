@@ -8,7 +8,6 @@ from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
 from common.operations.api import Hibernated, MaintenanceWindows, Rebalancing
-from common.rehearsal.upgrade.api import RehearsalSettings
 from common.resources.fields import CertificatesExpire, Image, ObjectName, Text, keyed
 from common.resources.kind import AGE
 from common.sdk import (
@@ -22,6 +21,7 @@ from common.sdk import (
     ObservedGeneration,
     OperationStatuses,
     Quantity,
+    RehearsalSettings,
     Resource,
     Resources,
     ValidationRule,

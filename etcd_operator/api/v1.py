@@ -10,7 +10,6 @@ from msgspec import Meta, Struct, field
 from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.quantity import to_bytes
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize, Rebalancing
-from common.rehearsal.upgrade.api import RehearsalSettings
 from common.resources.fields import (
     SUBDOMAIN_PATTERN,
     CertificatesExpire,
@@ -35,6 +34,7 @@ from common.sdk import (
     ObservedGeneration,
     OperationStatuses,
     Quantity,
+    RehearsalSettings,
     Resource,
     Resources,
     Scale,

@@ -6,9 +6,9 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.rehearsal.api import RehearsalOptions, rehearsal_kind
+from common.rehearsal.api import rehearsal_kind
 from common.resources.fields import ObjectName
-from common.sdk import Embedded, Resource, doc
+from common.sdk import Embedded, RehearsalOptions, Resource, doc
 
 
 class PrometheusRehearsalSpec(RehearsalOptions, rename="camel", frozen=True, kw_only=True):

@@ -46,4 +46,4 @@ def test_program_that_only_a_node_installs_is_refused(tmp_path):
 def test_make_test_sets_up_its_programs_before_the_first_test():
     planned = subprocess.check_output(["make", "--dry-run", "test"], cwd=TREE, text=True)
     assert "-m tests.integration.programs" in planned.partition("-m pytest")[0]
-    assert planned.count(f"{declared.VARIABLE}=") == 2, "for the unit tests and for the integration tests"
+    assert planned.count(f"{declared.VARIABLE}=") == 3, "for the unit, integration and conformance tests"

@@ -31,7 +31,7 @@ def test_standby_is_rehearsed_on_the_continuous_backup_without_a_promotion(clust
     status = primary.run(lambda: primary.create("upgrade", clusterName="standby", template=edited))
     assert_passed_with_all_keys(status)
     assert "timeline" in status["backup"]
-    assert any("spec.standby.promote" in line for line in status["unchecked"])
+    assert "The edit of spec.standby is not rehearsed" in status["unchecked"]
 
 
 def test_legacy_cluster_with_its_own_certificates_and_no_volumes(cluster, namespace, bucket, triad):

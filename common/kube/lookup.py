@@ -68,7 +68,7 @@ class Lookup:
 
     async def live(self, resource: Resource, namespace: str, name: str, type_: type[X]) -> X | None:
         """Return the object without the cache, for a short operation that changes it. Raises Forbidden."""
-        return await self._client.get_as(resource, namespace, name, type_)
+        return await self._client.get_as(resource, namespace or None, name, type_)
 
     async def live_list(
         self,

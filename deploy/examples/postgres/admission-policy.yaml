@@ -91,7 +91,6 @@ spec:
       expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
     - name: oldSpec
       expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
-    # Any edit of a rehearsal counts, because it could direct the check at another cluster.
     - name: fields
       expression: |-
         [

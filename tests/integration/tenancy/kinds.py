@@ -23,6 +23,7 @@ SPECS = {
     "EtcdUser": {"clusterName": "db", "permissions": [{"key": "/app"}]},
     "EtcdSnapshot": {"clusterName": "db", "destination": S3},
     "EtcdRestore": {"clusterName": "db", "source": SOURCE},
+    "EtcdRehearsal": {"clusterName": "db", "template": {"version": "3.6.16"}},
     "EtcdCluster.etcd.database.coreos.com": {"size": 3},
     "EtcdBackup.etcd.database.coreos.com": {"clusterName": "db", "storageType": "S3"},
     "EtcdRestore.etcd.database.coreos.com": {"etcdCluster": {"name": "db"}},
@@ -32,11 +33,13 @@ SPECS = {
     "ElasticsearchUser": {"clusterName": "c"},
     "ElasticsearchSnapshot": {"clusterName": "db", "destination": S3},
     "ElasticsearchRestore": {"clusterName": "db", "source": SOURCE, "template": SEARCH},
+    "ElasticsearchRehearsal": {"clusterName": "db", "template": SEARCH},
     LEGACY_ELASTICSEARCH: {"data-node-replicas": 1},
     "Prometheus": SERVER | {"shards": 1, "enableAdminAPI": True},
     "PrometheusAgent": SERVER | {"shards": 1},
     "PrometheusSnapshot": {"prometheusName": "db", "destination": S3},
     "PrometheusRestore": {"prometheusName": "db", "source": SOURCE, "template": SERVER},
+    "PrometheusRehearsal": {"prometheusName": "db", "template": SERVER},
     "Alertmanager": {"replicas": 1},
     "ThanosRuler": {"ruleSelector": {}},
     "ServiceMonitor": {"selector": {}, "endpoints": [{"port": "web"}]},
@@ -45,6 +48,11 @@ SPECS = {
     "ScrapeConfig": {"staticConfigs": [{"targets": ["app.invalid:80"]}]},
     "PrometheusRule": {"groups": []},
     "AlertmanagerConfig": {"receivers": [{"name": "team"}]},
+}
+REHEARSALS = {
+    "EtcdRehearsal": "EtcdCluster",
+    "ElasticsearchRehearsal": "ElasticsearchCluster",
+    "PrometheusRehearsal": "Prometheus",
 }
 
 MONITORS = ("serviceMonitor", "podMonitor", "probe", "scrapeConfig")
@@ -84,8 +92,10 @@ def nested(path, value):
 def _guarded():
     yield "certificates", "EtcdCluster", "tls.issuerRef", ISSUER
     yield "certificates", "EtcdRestore", "template.tls.issuerRef", {"template": ISSUER}
+    yield "certificates", "EtcdRehearsal", "template.tls.issuerRef", {"template": ISSUER}
     yield "import-clusters", "EtcdCluster", "importFrom.endpoints", IMPORT
     yield "import-clusters", "EtcdRestore", "template.importFrom.endpoints", {"template": IMPORT}
+    yield "import-clusters", "EtcdRehearsal", "template.importFrom.endpoints", {"template": IMPORT}
     yield "storage-classes", LEGACY_ELASTICSEARCH, "storage.storage-class-provisioner", ZONE_CLASSES
     for kind, prefixes in SELECTS.items():
         for prefix in prefixes:
@@ -94,6 +104,7 @@ def _guarded():
             yield "select-namespaces", kind, field, spec
             if kind == "Prometheus":
                 yield "select-namespaces", "PrometheusRestore", f"template.{field}", {"template": spec}
+                yield "select-namespaces", "PrometheusRehearsal", f"template.{field}", {"template": spec}
     for kind, parent in {"ServiceMonitor": "", "PodMonitor": "", "Probe": "targets.ingress."}.items():
         field = f"{parent}namespaceSelector"
         for selector in ({"any": True}, {"matchNames": ["other"]}):

@@ -6,7 +6,7 @@ import pytest
 
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
 from tests.integration.tenancy.conftest import GRANTS
-from tests.integration.tenancy.kinds import GUARDED, IMPORT, ISSUER, KINDS, LEGACY_ELASTICSEARCH, ZONE_CLASSES, nested
+from tests.integration.tenancy.kinds import GUARDED, IMPORT, ISSUER, KINDS, LEGACY_ELASTICSEARCH, REHEARSALS, ZONE_CLASSES, nested
 from tests.integration.tenancy.users import binding, rbac
 from tests.support.waiting import eventually
 
@@ -31,7 +31,10 @@ def allowed(response):
 @each_guarded_field
 def test_field_is_denied_by_name_on_create_and_update(user, policy, kind, field, spec):
     tenant = user("tenant")
-    for response in (tenant.create(kind, spec), tenant.patch(tenant.create(kind).path, spec=spec)):
+    responses = [tenant.create(kind, spec), tenant.patch(tenant.create(kind).path, spec=spec)]
+    if kind in REHEARSALS:
+        assert "The spec cannot be changed" in responses.pop().message
+    for response in responses:
         assert not allowed(response)
         assert f"spec.{field}: " in response.message
 

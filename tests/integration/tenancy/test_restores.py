@@ -5,7 +5,7 @@ import pytest
 from common.resources.crd import build_crds
 from postgres_operator.application import POSTGRES
 from tests.integration.tenancy.chart import EXAMPLE_POLICY, objects
-from tests.integration.tenancy.kinds import GUARDED, KINDS, S3, SPECS, nested
+from tests.integration.tenancy.kinds import GUARDED, KINDS, REHEARSALS, S3, SPECS, nested
 from tests.integration.tenancy.test_policies import DESTINATIONS, allowed
 from tests.integration.tenancy.users import binding, rbac
 from tests.support.waiting import eventually
@@ -68,13 +68,13 @@ def test_restore_in_place_needs_no_more_until_it_gets_a_template(restorer, user,
 
 
 def test_every_restore_that_can_create_a_cluster_is_covered(restorer):
-    assert {name for name, kind in KINDS.items() if hasattr(kind.spec, "template")} == CLUSTERS.keys()
+    assert {name for name, kind in KINDS.items() if hasattr(kind.spec, "template")} == {*CLUSTERS, *REHEARSALS}
     assert allowed(restorer().create(LEGACY_RESTORE))
 
 
 def test_every_guarded_field_of_a_cluster_is_guarded_in_a_template():
     guarded = {(policy, kind, field) for policy, kind, field, _ in GUARDED}
-    for restore, cluster in CLUSTERS.items():
+    for restore, cluster in (CLUSTERS | REHEARSALS).items():
         assert {(policy, restore, f"template.{field}") for policy, kind, field in guarded if kind == cluster} <= guarded
 
 

@@ -45,10 +45,11 @@ Guarded through a parent or child field:
     kubernetesSDConfigs kubernetesSDConfigs[].namespaces.ownNamespace
 Needs the permission to create its kind, which edit has:
   EtcdRestore ElasticsearchRestore PrometheusRestore: template
+  EtcdRehearsal ElasticsearchRehearsal PrometheusRehearsal: template
 The owner of the cluster decides which namespaces it admits:
   EtcdUser ElasticsearchUser: clusterNamespace
   EtcdCluster ElasticsearchCluster: auth.allowedNamespaces
-  EtcdRestore ElasticsearchRestore: template.auth.allowedNamespaces
+  EtcdRestore ElasticsearchRestore EtcdRehearsal ElasticsearchRehearsal: template.auth.allowedNamespaces
 A credential in a kind that view cannot read:
   ElasticsearchCluster.enterprises.upmc.com: >
     snapshot.authentication.password snapshot.repo-authentication.access-key snapshot.repo-authentication.secret-key
@@ -60,6 +61,6 @@ The ID of a key whose secret part is in a Secret:
   ScrapeConfig: scalewaySDConfigs[].accessKey
 A Secret in the author's own namespace:
   EtcdCluster: tls.issuerSecret
-  EtcdRestore: template.tls.issuerSecret
+  EtcdRestore EtcdRehearsal: template.tls.issuerSecret
   ElasticsearchCluster: tls.issuerSecret
-  ElasticsearchRestore: template.tls.issuerSecret
+  ElasticsearchRestore ElasticsearchRehearsal: template.tls.issuerSecret

@@ -76,7 +76,6 @@
 {{- end }}
 ---
 {{ include "triad.tenancy.policy" (dict "root" . "name" "check-jobs" "annotation" $annotation "resources" $resources) }}
-    # Any edit of a rehearsal counts, because it could direct the check at another cluster.
     - name: fields
       expression: |-
         [

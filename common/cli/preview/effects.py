@@ -17,6 +17,7 @@ from common.cli.applications import Application
 from common.cli.preview.forecast import Edit, Forecast, unknown_effect
 from common.cli.preview.held_upgrade import after_rehearsal, with_rehearsal
 from common.cli.preview.protection import assume_protection
+from common.cli.preview.rehearsals import rehearsal_notes, suggest_rehearsal
 from common.cli.preview.users import revocations, without_login
 from common.control import accepted_spec, one_shot, verdict
 from common.control.bookkeeping import dry_run_stateful_sets
@@ -33,6 +34,7 @@ from common.kube.errors import Conflict, Forbidden, Invalid, NotFound
 from common.kube.resource import CRON_JOB, DEPLOYMENT, SERVICE, STATEFUL_SET, STORAGE_CLASS
 from common.operations.settings import read_operations
 from common.operations.table import STATES
+from common.rehearsal.api import FAMILY as REHEARSAL
 from common.rehearsal.upgrade.api import is_required
 from common.resources.kind import CustomResource
 from common.users.rules import PROVISIONING
@@ -78,13 +80,15 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
         return Forecast(messages=("It carries the record of an earlier run, so it does not run again.",))
     if (rejection := _rejection(resource, plan)) is not None:
         raise Refused(rejection.reason, rejection.message, field=rejection.field)
+    if resource.kind.family == REHEARSAL:
+        return Forecast(messages=tuple(rehearsal_notes(resource, plan)))
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)
     module = application.feature("forecast")
     forecast = await _across_windows(module.forecast, dataclasses.replace(edit, plan=plan))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
     return replace(
         forecast,
-        messages=(*forecast.messages, *protection, *messages),
+        messages=(*forecast.messages, *protection, *messages, *suggest_rehearsal(application, edit, resource)),
         unknown=tuple(dict.fromkeys((*forecast.unknown, *map(unknown_effect, calls)))),
         findings=(*await all_findings(resource, plan, edit.after), *forecast.findings, *revocations(application, edit)),
         waits=tuple(status for status in plan.operations if status.waits_for and status.waits_for not in STATES),

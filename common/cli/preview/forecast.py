@@ -5,6 +5,8 @@ A Plan has only the next step, so each application's `cli.forecast` module predi
 the operator reconciles and accepts, except for a snapshot or restore that has already run.
 The module's `KnownCall` is the union of the calls whose effects it predicts. Any other call is reported as unknown.
 
+An application whose upgrades cannot be undone has `def is_irreversible(live, edited) -> bool`, of two clusters.
+
 An operator that selects other resources has
 `async def check_unselected(documents: Sequence[Document], namespace: str) -> list[SpecFinding]`.
 

@@ -20,6 +20,7 @@ from common.cli.preview.run import Request, read_input
 from common.cli.preview.unknown.resolve import Resolver
 from common.cli.rehearsal.template import decode_edited, edits_without_effect, template_of
 from common.cli.session import Session
+from common.control.verdict import UPGRADE_REHEARSED
 from common.resources.kind import CustomResource
 
 
@@ -96,7 +97,7 @@ def _choose(outcomes: Sequence[Outcome], reference: str | None) -> tuple[Cluster
     live = [(Cluster(*supported[_kind_key(o)], o.before), o) for o in clusters if o.before is not None]
     if not live:
         raise CommandError(f"{_title(clusters[0])} does not exist, so it has no data to copy. Check -n and --context.")
-    edited = [(cluster, outcome) for cluster, outcome in live if cluster.spec != (outcome.after or {}).get("spec")]
+    edited = [(cluster, outcome) for cluster, outcome in live if _has_edit(cluster, outcome)]
     if not edited:
         names = " or ".join(str(cluster) for cluster, _ in live)
         raise CommandError(f"The input does not change the spec of {names}. Rehearse an edit before you apply it.")
@@ -104,6 +105,12 @@ def _choose(outcomes: Sequence[Outcome], reference: str | None) -> tuple[Cluster
         names = ", ".join(f"{cluster} in namespace {cluster.namespace}" for cluster, _ in edited)
         raise CommandError(f"The input edits several clusters: {names}. Name one, or pass only its manifest.")
     return edited[0]
+
+
+def _has_edit(cluster: Cluster, outcome: Outcome) -> bool:
+    """An upgrade that waits for its rehearsal is in the spec already, but not in effect."""
+    is_held = cluster.condition(UPGRADE_REHEARSED).get("status") in ("False", "Unknown")
+    return is_held or cluster.spec != (outcome.after or {}).get("spec")
 
 
 def _other_input(outcomes: Sequence[Outcome], coverage: Coverage) -> Iterator[str]:

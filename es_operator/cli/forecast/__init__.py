@@ -9,9 +9,10 @@ from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit, Forecast, Restart
 from common.cli.preview.retention import retention_losses
-from common.sdk import Reason, Refused, Window
+from common.sdk import CustomResource, Reason, Refused, Window
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 from es_operator.api import v1_config, v1_restore, v1_user
+from es_operator.api.versions import parse_version
 from es_operator.cli.forecast.calls import KnownCall as KnownCall
 from es_operator.cli.forecast.config import predict_config
 from es_operator.cli.forecast.projection import Projection
@@ -56,6 +57,13 @@ async def forecast(edit: Edit) -> Forecast:
     if edit.after.offline and not restores and spec.destination is not None:
         return Forecast(unknown=("Whether the nodes restart to reach the destination: its Secret cannot be read.",))
     return replace(effects, restarts=await _restarts_for_destination(dataclasses.replace(edit, key=found[0])))
+
+
+def is_irreversible(live: CustomResource, edited: CustomResource) -> bool:
+    """Whether the edit upgrades the nodes. None of them starts on the data of a later version."""
+    running = parse_version(str(live.status.get("version", "")))
+    desired = parse_version(edited.hub.version)
+    return running is not None and desired is not None and running < desired
 
 
 async def _restarts_for_destination(edit: Edit) -> tuple[Restart, ...]:

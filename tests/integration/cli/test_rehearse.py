@@ -2,6 +2,7 @@
 
 import json
 import signal
+from functools import partial
 
 import pytest
 
@@ -29,8 +30,8 @@ def upgrade_file(db, tmp_path):
 
 @pytest.fixture
 def set_status(cluster, namespace):
-    def patch(**status):
-        path = cluster.path(OURS, KIND, namespace, first(cluster, namespace, OURS, KIND)["metadata"]["name"])
+    def patch(kind=KIND, **status):
+        path = cluster.path(OURS, kind, namespace, first(cluster, namespace, OURS, kind)["metadata"]["name"])
         cluster.request("PATCH", f"{path}/status", {"status": status}, content_type="application/merge-patch+json")
 
     return patch
@@ -164,3 +165,31 @@ def test_other_commands_show_a_rehearsal_and_its_copy(cluster, namespace, triad,
     archive = Unpacked(tmp_path / "report.tar.gz")
     assert archive.leaks([PASSWORD, "word-in-a-script", "the-encoded-specs", output]) == {}
     assert "CheckFailed" in archive[f"namespaces/{namespace}/{KIND}.data.triad.dev/try.yaml"]
+
+
+def test_upgrade_that_waits_for_its_rehearsal_counts_as_an_edit(cluster, namespace, triad, set_status):
+    cluster.apply(UPGRADE, namespace)
+    set_status("EtcdCluster", conditions=[samples.condition("UpgradeRehearsed=False RehearsalFailed")])
+    assert dry_run(triad, UPGRADE)[0]["template"]["version"] == "3.7.3"
+
+
+def test_plan_of_a_rehearsal_reports_a_missing_backup_or_what_is_unchecked(triad, db, set_status):
+    rehearsal = text(manifest(OURS, KIND, "try", {"clusterName": "db", "template": UPGRADE["spec"], "members": 1}))
+    set_status("EtcdCluster", **samples.manifest("etcd", lastSnapshotTime=None)["status"])
+    assert "NoBackup" in str(triad.json("plan", "-f-", stdin=rehearsal, code=1))
+    set_status("EtcdCluster", lastSnapshotTime=samples.CREATED)
+    shown = triad("plan", "-f-", "--fail-on=restart,data-loss", stdin=rehearsal).stdout
+    assert "Not checked: spec.size is 1 instead of 3" in shown
+
+
+def test_plan_suggests_a_rehearsal_for_an_irreversible_upgrade(cluster, namespace, triad, set_status):
+    sample = samples.manifest("es")
+    set_to = partial(manifest, OURS, sample["kind"], "db")
+    cluster.apply(set_to(sample["spec"]), namespace)
+    set_status(sample["kind"], **sample["status"])
+
+    def suggests(**edit):
+        return "`triad rehearse`" in triad("plan", "-f-", stdin=text(set_to(sample["spec"] | edit))).stdout
+
+    assert suggests(version="9.2.0")
+    assert not suggests(plugins=["analysis-icu"])

@@ -6,7 +6,16 @@ import pytest
 
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
 from tests.integration.tenancy.conftest import GRANTS
-from tests.integration.tenancy.kinds import GUARDED, IMPORT, ISSUER, KINDS, LEGACY_ELASTICSEARCH, REHEARSALS, ZONE_CLASSES, nested
+from tests.integration.tenancy.kinds import (
+    GUARDED,
+    IMPORT,
+    ISSUER,
+    KINDS,
+    LEGACY_ELASTICSEARCH,
+    REHEARSALS,
+    ZONE_CLASSES,
+    nested,
+)
 from tests.integration.tenancy.users import binding, rbac
 from tests.support.waiting import eventually
 

@@ -6,7 +6,9 @@ them: see controllers/prometheus/objects/rehearsal.py.
 
 from __future__ import annotations
 
-from common.keys import prom_keys
+import json
+
+from common.keys import prom_keys, user_keys
 from common.rehearsal.application import CheckAccess
 from common.rehearsal.isolation import CopySpec, Isolation
 from common.resources.decode import decode
@@ -67,10 +69,13 @@ def isolate(spec: JsonDict, source: Source, isolation: Isolation) -> CopySpec:
     spec = isolation.pod_spec(spec, "spec", _CONTAINER_FIELDS)
     if is_config_unmanaged(typed) and not source.always_generate_config:
         _mount_unmanaged_config(spec, isolation)
+    common = isolation.metadata(source.common_metadata, user_keys.COMMON_METADATA)
     return CopySpec(
         spec=spec,
-        labels=source.labels,
+        labels={**common.get("labels", {}), **source.labels},
         annotations={
+            **common.get("annotations", {}),
+            user_keys.COMMON_METADATA: json.dumps(common),
             prom_keys.REHEARSAL_SNAPSHOT: source.snapshot_name,
             CONTROLLER_ID: copy_controller_id(source.controller_id),
         },

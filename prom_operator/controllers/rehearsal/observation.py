@@ -6,6 +6,8 @@ from collections.abc import Mapping
 
 from msgspec import Struct
 
+from common.sdk import JsonMapping
+
 
 class Source(Struct, frozen=True, kw_only=True):
     """Where a copy gets its data, and which operator instance manages it."""
@@ -14,6 +16,8 @@ class Source(Struct, frozen=True, kw_only=True):
     controller_id: str = ""
     labels: Mapping[str, str] = {}
     """Those of the original that the instance selector reads."""
+    common_metadata: JsonMapping = {}
+    """The labels and annotations that the original requests for its objects."""
     always_generate_config: bool = False
 
 

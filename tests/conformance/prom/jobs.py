@@ -13,7 +13,13 @@ from common.snapshot.result import BaseResult
 from common.testing.kubernetes.pods import ProcessExit
 from prom_operator.controllers.snapshot.observation import FALLBACK, ROLE_LABEL
 from prom_operator.jobs.backup import STARTUP_TIMEOUT_SECONDS
-from prom_operator.server.observation.job_results import RestoreResult, RestoreSource, SnapshotResult, SnapshotSummary
+from prom_operator.server.observation.job_results import (
+    RestoredPart,
+    RestoreResult,
+    RestoreSource,
+    SnapshotResult,
+    SnapshotSummary,
+)
 
 RETRY_SECONDS = 5.0
 TRANSFER_SECONDS = 30.0
@@ -77,14 +83,15 @@ class FakeJobs:
         key = pod.option("key") or self._newest_key(pod)
         pod.volume.data = self.bucket[key]
         self.unused_restores.add(pod.volume.data)
-        return RestoreResult(key=key)
+        part = RestoredPart(key, next(one.time for one in self.listed if one.key == key), 1000, 2000)
+        return RestoreResult(key=key, shard=int(pod.option("shard") or 0), parts=(part,))
 
     def _newest_key(self, pod):
         """Unlike the real program, this reads only the first source and fills no gaps."""
         stored = [one for one in self.listed if one.shard == int(pod.option("shard") or 0)]
         if pod.option("source"):
-            ids = msgspec.json.decode(pod.option("source"), type=RestoreSource).ids
-            stored = [one for one in stored if one.owner_uid in ids]
+            ids = msgspec.json.decode(pod.option("source"), type=RestoreSource).ids or [pod.option("owner-uid")]
+            stored = [one for one in stored if one.owner_uid in ids] or (stored if pod.option("owner-uid") else [])
         if not stored:
             raise failure("SnapshotMissing", code=2)
         return stored[-1].key

@@ -1,5 +1,6 @@
 """What the fakes of the monitoring.coreos.com kinds share."""
 
+import json
 from abc import abstractmethod
 from dataclasses import replace
 from unittest.mock import patch
@@ -88,7 +89,18 @@ class Server(ConformanceAdapter):
             raise ConnectionRefusedError
         if address.port == 8080:
             return RELOADER_METRICS
+        if address.path.startswith("/api/"):
+            return json.dumps({"data": self.query(pod, address.path.removeprefix("/api/v1/"))}).encode()
         return self.server_metrics(pod)
+
+    def query(self, pod, path):
+        """All samples of a pod belong to one metric."""
+        samples = pod.volume.data or ()
+        return {
+            "status/buildinfo": {"version": self.version_of(pod).removeprefix("v")},
+            "label/__name__/values": ["up"],
+            "query_range": {"result": [{"values": [[2, str(len(samples))]]}]},
+        }[path]
 
     @abstractmethod
     def server_metrics(self, pod):

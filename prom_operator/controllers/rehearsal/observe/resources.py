@@ -6,9 +6,11 @@ import msgspec
 
 from common.control import accepted_spec
 from common.control.bookkeeping import resource_key
+from common.control.metadata.sources import own_entries
 from common.rehearsal.application import NO_BACKUP, RestoredBackup
 from common.sdk import CustomResource, JsonDict, Reason, World, format_names
 from common.snapshot.restore import initial_restore_name
+from common.workload.manifests import to_unstructured
 from prom_operator.api import v1_restore, v1_snapshot
 from prom_operator.api.v1_restore import PrometheusRestoreStatus
 from prom_operator.controllers.prometheus.objects.replica import volume_blocker
@@ -43,6 +45,7 @@ async def find_source(original: CustomResource, world: World) -> Source | Reason
         snapshot_name=max(taken)[1],
         controller_id=settings.controller_id,
         labels=settings.prometheus.selected_labels(meta.labels),
+        common_metadata=to_unstructured(own_entries(original) or {}),
         always_generate_config=settings.always_generate_config,
     )
 

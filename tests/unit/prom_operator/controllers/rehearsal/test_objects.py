@@ -2,9 +2,11 @@
 
 import pytest
 
+from common.control.metadata.sources import own_entries
 from common.sdk import Refused
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.rehearsal.objects import NOT_LOADED_FIELDS, check_access
+from tests.support.prom.observations import prometheus
 from tests.support.prom.rehearsal import COPY, Rehearsed, pod_of
 
 KEPT = """
@@ -82,6 +84,15 @@ def test_commands_and_patches_of_the_sidecar_are_dropped():
 def test_an_unmanaged_configuration_is_checked_from_the_secret_of_the_original():
     volumes = pod_of(Rehearsed(serviceMonitorSelector=None).start())["spec"]["volumes"]
     assert {"name": "config", "secret": {"secretName": "prometheus-p"}} in volumes
+
+
+def test_the_copy_has_the_common_metadata_that_nothing_selects():
+    cluster = Rehearsed()
+    original = prometheus(**cluster.spec)
+    original["metadata"]["annotations"] = {"triad.dev/common-metadata": "labels: {team: a, role: metrics}"}
+    cluster.put(original)
+    cluster.copy(selected_labels={"role"})
+    assert own_entries(cluster.server()).labels == cluster.server().metadata.labels == {"team": "a"}
 
 
 def test_an_invalid_template_names_its_field():

@@ -52,6 +52,8 @@ class Isolation:
     members: int | None = None
     current: JsonMapping = field(default_factory=dict)
     """The spec that the original runs."""
+    edited: JsonMapping = field(default_factory=dict)
+    """The rehearsal's template. Admission policies have checked only this spec against its author."""
     has_check: bool = False
     selected_labels: Collection[str] = ()
     """The keys of the labels by which something would select the copy's pods."""

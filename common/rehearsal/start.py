@@ -97,6 +97,7 @@ def _isolate(
             copy_name=copy_name(observed.resource.metadata.uid),
             members=options.members,
             current=specs[0],
+            edited=specs[-1],
             has_check=options.check is not None,
             selected_labels=frozenset(dropped),
         )

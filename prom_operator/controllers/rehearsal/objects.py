@@ -53,6 +53,7 @@ def isolate(spec: JsonDict, source: Source, isolation: Isolation) -> CopySpec:
     """Return the copy for the current or the edited spec. Raises Refused."""
     name = isolation.copy_name
     spec["version"] = spec.get("version") or isolation.current["version"]
+    _limit_selection(spec, isolation)
     typed = _decoded(spec)
     if isolation.has_check and (field := hidden_by(typed)):
         raise Refused("InvalidSpec", f"spec.check: {field} keeps it from reaching the copy. Rehearse without a check")
@@ -81,6 +82,15 @@ def isolate(spec: JsonDict, source: Source, isolation: Isolation) -> CopySpec:
         },
         pod_labels=tuple(COPY.owned_labels(name) | COPY.pod_selector(name, n) for n in range(spec["shards"])),
     )
+
+
+def _limit_selection(spec: JsonDict, isolation: Isolation) -> None:
+    """The copy gets the Secrets of other namespaces only as far as the rehearsal's author may select them."""
+    for namespaces in [field for field in spec if field.endswith("NamespaceSelector")]:
+        for field in (namespaces, namespaces.replace("Namespace", "")):
+            if spec.get(field) != isolation.edited.get(field):
+                spec[field] = isolation.edited.get(field)
+                isolation.note(f"spec.{field} has its edited value from the start")
 
 
 def _decoded(spec: JsonMapping) -> PrometheusSpec:

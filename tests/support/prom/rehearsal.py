@@ -43,8 +43,10 @@ class Rehearsed(Cluster):
         """Create or edit the copy, and return its spec."""
         original = self.server("p")
         current = current_spec(original, self.world)
+        spec = self.spec | dict(edit)
+        options.setdefault("edited", spec)
         isolation = Isolation(original=original, copy_name=COPY, current=current, **options)
-        copy = isolate(deepcopy(self.spec | dict(edit)), self.source(), isolation)
+        copy = isolate(deepcopy(spec), self.source(), isolation)
         self.unchecked = "\n".join(isolation.unchecked)
         self.generation += 1
         manifest = resource("Prometheus", COPY, copy.spec, **copy.labels)

@@ -95,6 +95,13 @@ def test_the_copy_has_the_common_metadata_that_nothing_selects():
     assert own_entries(cluster.server()).labels == cluster.server().metadata.labels == {"team": "a"}
 
 
+@pytest.mark.parametrize("edited", [{}, {"ruleSelector": {}}, {"ruleNamespaceSelector": {"matchLabels": {"a": "b"}}}])
+def test_the_copy_selects_no_more_in_other_namespaces_than_the_template(edited):
+    everything = {"ruleSelector": {}, "ruleNamespaceSelector": {}}
+    spec = Rehearsed(**everything).copy(edited=edited)
+    assert {field: spec[field] for field in everything if spec[field] is not None} == edited
+
+
 def test_an_invalid_template_names_its_field():
     with pytest.raises(Refused, match=r"spec\.template\.replicas"):
         Rehearsed().copy({"replicas": "two"})

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from common.kube.resource import JOB, PVC
 from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.kubernetes.documents import condition_of, name_of
 from common.testing.kubernetes.jobs import outcome_of
 from common.workload.names import INSTANCE
@@ -57,7 +58,7 @@ class ElasticsearchAdapter(ConformanceAdapter):
         }
 
     def actions(self):
-        actions = super().actions() | own_actions()
+        actions = super().actions() | own_actions() | rehearsal_actions(self)
         delete_pvc = actions["delete-pvc"].request
 
         def delete_spare_pvc(user):
@@ -116,8 +117,19 @@ class ElasticsearchAdapter(ConformanceAdapter):
         return True
 
     def read(self):
-        shards = self.nodes.es.shards
-        return self.nodes.documents if shards and shards[0].started and self.nodes.responds("db-es") else None
+        return self.read_copy(self.user.name)
+
+    def read_copy(self, cluster):
+        nodes = self.clusters[cluster]
+        shards = nodes.es.shards
+        return nodes.documents if shards and shards[0].started and nodes.responds(f"{cluster}-es") else None
+
+    def stored_snapshots(self):
+        return self.jobs.bucket.values()
+
+    def writes_to_bucket(self, pod):
+        """A restore registers its repository as read-only."""
+        return pod.container["name"] == "snapshot"
 
     def is_snapshot(self, job):
         return super().is_snapshot(job) and VERIFICATION_LABEL not in job["metadata"]["labels"]

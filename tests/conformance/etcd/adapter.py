@@ -11,10 +11,12 @@ from common.control.admission import OperationType
 from common.kube.resource import CONFIG_MAP, NODE
 from common.operations.table import Caveat
 from common.testing.conformance.adapter import ConformanceAdapter
+from common.testing.conformance.rehearsal_actions import rehearsal_actions
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import condition_of, name_of
 from common.testing.kubernetes.pods import data_of
 from etcd_operator.cli import APPLICATION
+from etcd_operator.objects.restore import RESTORE_PART_LABEL
 from etcd_operator.observation.recovery import decode_recovery_state
 from etcd_operator.observation.restore_result import Replay
 from etcd_operator.observation.standby import FOLLOWER_CONTAINER, FollowerReport
@@ -56,7 +58,7 @@ class Etcd(ConformanceAdapter):
         return {"apiVersion": "data.triad.dev/v1", "kind": "EtcdCluster", "metadata": {"name": NAME}, "spec": spec}
 
     def actions(self):
-        actions = super().actions() | self._own_actions.by_name()
+        actions = super().actions() | self._own_actions.by_name() | rehearsal_actions(self)
         rotation = actions["rotate-ca"]
 
         def finish_rotation(user):
@@ -114,6 +116,18 @@ class Etcd(ConformanceAdapter):
     def read(self):
         leader = self._leader()
         return None if leader is None else values_of(leader.data)
+
+    def read_copy(self, cluster):
+        leader = self.clusters[cluster].leader()
+        return None if leader is None else values_of(leader.data)
+
+    def stored_snapshots(self):
+        return self.jobs.bucket.values()
+
+    def writes_to_bucket(self, pod):
+        if pod.labels.get(RESTORE_PART_LABEL) == "choose":
+            return "--read-only" not in pod.container["args"]
+        return pod.container["name"] in ("snapshot", "stream") or "notify" in pod.container["args"]
 
     def version_of(self, pod):
         return pod.option("etcd-version") if follows(pod) else super().version_of(pod)

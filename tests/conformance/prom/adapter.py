@@ -3,10 +3,12 @@
 from collections import defaultdict
 
 from common.control.admission import OperationType as Type
+from common.keys.user_keys import REHEARSAL
 from common.kube.resource import JOB
 from common.operations.table import Caveat
 from common.snapshot.observation import SCHEDULE_LABEL
-from common.testing.conformance.user import UserAction
+from common.testing.conformance.rehearsal_actions import rehearsal_actions
+from common.testing.conformance.user import ANNOTATIONS, UserAction
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
 from common.workload.names import APPLICATION as APPLICATION_LABEL
@@ -20,7 +22,7 @@ FULL_SECONDS = 50.0
 
 class Prometheus(Server):
     versions = ("v3.5.0", "v3.6.0", "v3.7.0")
-    fields = Server.fields | {"shards": ("spec", "shards")}
+    fields = Server.fields | {"shards": ("spec", "shards"), "rehearsal": (*ANNOTATIONS, REHEARSAL)}
 
     def __init__(self, kubernetes):
         super().__init__(kubernetes)
@@ -52,6 +54,7 @@ class Prometheus(Server):
 
     def actions(self):
         return super().actions() | {
+            **rehearsal_actions(self),
             "restore": UserAction(self.restore, prepare=self.prepare_restore, unmet=self.missing_copy),
             "add-shard": UserAction(self.add_shard, (Type.SCALE_UP,)),
             "remove-shard": UserAction(self.remove_shard, (Type.SCALE_DOWN,), prepare=self.prepare_shards),
@@ -137,6 +140,13 @@ class Prometheus(Server):
         ready = [pod for pod in self.members() if pod.ready]
         lost = (self.scraped[pod.name] - pod.volume.data for pod in ready)
         return self.acknowledged.difference(*lost) if ready else None
+
+    def read_copy(self, cluster):
+        pod = self.kubernetes.pods.get(f"prometheus-{cluster}-0")
+        return None if pod is None else pod.volume.data
+
+    def stored_snapshots(self):
+        return self.jobs.bucket.values()
 
     def scaled_members(self):
         return [pod for pod in self.members() if pod.labels[SHARD] == str(self.user.get("shards") - 1)]

@@ -155,7 +155,7 @@ RELEASE = (
     Stage("stack-install", ".venv/bin/python -m pytest tests/integration/stack", ("tests/integration/stack",)),
     _e2e("alerts", "alerts", "delivery"),
     _e2e("sdk-example", "examples", "postgres postgres_recovery"),
-    _e2e("sdk-installed", "examples", "installed"),
+    _e2e("sdk-installed", "examples", "installed postgres_rehearsal"),
     _e2e("cli-installed", "cli", "installed"),
     _e2e("cli-plan", "cli", "plan_etcd plan_elasticsearch plan_prometheus plan_secrets"),
     _e2e("cli-commands", "cli", "backups connect doctor ready status"),

@@ -11,8 +11,10 @@ import yaml
 
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
+from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from deploy.local.images.postgres import VERSIONS
+from tests.support.cli import install_user_roles
 from tests.support.crds import await_crd
 
 EXAMPLE = ROOT / "deploy/examples/postgres"
@@ -127,6 +129,17 @@ class Postgres:
 @pytest.fixture(scope="session")
 def postgres_images(kubeconfig):
     make_images(kubeconfig, *(f"postgres-{version}" for version in VERSIONS), "postgres-operator")
+
+
+@pytest.fixture(scope="module")
+def example_operator(cluster, postgres_images):
+    name = "postgres-operator"
+    installation = Installation(EXAMPLE / "deployment.yaml", "default", name, f"app.kubernetes.io/name={name}")
+    installation.apply(cluster)
+    installation.wait(cluster)
+    install_user_roles(cluster)
+    yield
+    installation.delete_deployment(cluster)
 
 
 @pytest.fixture

@@ -4,28 +4,15 @@ import re
 import shutil
 import subprocess
 
-import pytest
 import yaml
 
 from deploy.install.kubeconfig import ROOT
-from deploy.install.operators import Installation
 from deploy.local.images.postgres import VERSIONS
 from tests.e2e.bucket import ENDPOINT, SECRET
-from tests.support.cli import Triad, install_user_roles, user_kubeconfig
+from tests.support.cli import Triad, user_kubeconfig
 from tests.support.cli.installed import run
 
 EXAMPLE = ROOT / "deploy/examples/postgres"
-
-
-@pytest.fixture(scope="module")
-def example_operator(cluster, postgres_images):
-    name = "postgres-operator"
-    installation = Installation(EXAMPLE / "deployment.yaml", "default", name, f"app.kubernetes.io/name={name}")
-    installation.apply(cluster)
-    installation.wait(cluster)
-    install_user_roles(cluster)
-    yield
-    installation.delete_deployment(cluster)
 
 
 def test_the_example_is_typed_and_has_the_commands(example_operator, scripts, db, cluster, namespace, bucket, tmp_path):

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from common.control.outcome import with_reason
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps
 from common.operations.hibernation import hibernation_blocker, with_stop_blocker
+from common.operations.resize.rules import with_resize_condition, with_resize_steps
 from common.operations.settings import with_operations
 from common.sdk import Apply, Gate, OperationType, Plan, Refused, Step, apply_all, with_gate
 from common.snapshot.copies.rules import with_copy_status
@@ -54,6 +55,7 @@ from es_operator.rules import (
 from es_operator.rules.conditions import unmigrated_eck_data
 from es_operator.rules.drain import drain
 from es_operator.rules.operations import cluster_gate
+from es_operator.rules.resize import RESIZE
 from es_operator.rules.restrictions import unless_read_only
 
 INDEPENDENT_RULES = (
@@ -197,7 +199,8 @@ def _plan_cluster(observed: Observation, gate: Gate) -> Plan:
         *_job_steps(observed, gate, release),
     )
     steps += tuple(step for one in independent for step in one.steps)
-    return Plan(steps, reasons=plan.reasons, requeue_after=plan.requeue_after)
+    plan = Plan(steps, reasons=plan.reasons, requeue_after=plan.requeue_after)
+    return with_resize_steps(plan, RESIZE, observed.resizes, gate)
 
 
 def _plan_hibernation(observed: Observation, gate: Gate, release: Release) -> Plan:
@@ -284,6 +287,7 @@ def _with_status(observed: Observation, gate: Gate, plan: Plan) -> Plan:
         annotations={} if observed.hub.paused else move_progress.move_annotations(observed),
     )
     reported = tls.with_certificate_status(observed, reported)
+    reported = with_resize_condition(reported, RESIZE, observed.resizes)
     reported = with_copy_status(reported, observed.snapshots)
     reported = with_gate(rebalancing.with_rebalancing(observed, reported, gate), gate)
     return with_operations(reported, observed.operations, observed.now, gate.deferred)

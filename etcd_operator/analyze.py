@@ -8,11 +8,13 @@ from contextlib import suppress
 from msgspec.structs import replace
 
 from common.control.plan import in_lane, merge_plans, refused_with_steps, remediation_steps, with_rejection
+from common.operations.resize.rules import with_resize_steps
 from common.sdk import Apply, Call, Gate, Plan, Reason, Refused, Step
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.calls import ConfirmNothingLeft
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
+from etcd_operator.observation.resize import RESIZE
 from etcd_operator.rules import health, validation
 from etcd_operator.rules.backup import snapshots, stream
 from etcd_operator.rules.backup.snapshots import with_backup_search
@@ -133,7 +135,8 @@ def _plan_cluster(observed: Observation) -> Plan:
         concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]
         outcome = next(plan for rule in RULES if (plan := rule(observed)) is not None)
     gate = full_gate(observed, outcome)
-    return with_report(observed, _with_idle_delay(observed, _with_objects(observed, gate, concurrent, outcome)), gate)
+    plan = with_resize_steps(_with_objects(observed, gate, concurrent, outcome), RESIZE, observed.resizes, gate)
+    return with_report(observed, _with_idle_delay(observed, plan), gate)
 
 
 def _rejection(observed: Observation) -> Refused | None:

@@ -2,34 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from contextlib import suppress
-
-from msgspec import Struct
+from collections.abc import Iterator
 
 from common.kube.compare import covers
-from common.kube.json_types import JsonDict, JsonMapping
-from common.kube.lookup import Lookup, LookupForbidden
-from common.kube.resource import Resource
+from common.kube.json_types import JsonMapping
 
 Template = JsonMapping
-CONTROLLER_REVISION = Resource("apps", "v1", "ControllerRevision", "controllerrevisions")
-
-
-class _Revision(Struct):
-    data: JsonDict
-
-
-async def read_revisions(lookup: Lookup | None, namespace: str, names: Iterable[str]) -> dict[str, Template]:
-    """Return the pod templates of a StatefulSet's revisions by name, as far as the user may read them."""
-    found: dict[str, Template] = {}
-    if lookup is None:
-        return found
-    for name in set(names) - {""}:
-        with suppress(LookupForbidden):
-            if revision := await lookup.get(CONTROLLER_REVISION, namespace, name, _Revision):
-                found[name] = {part: revision.data["spec"]["template"][part] for part in ("metadata", "spec")}
-    return found
 
 
 def is_equivalent(one: object, other: object) -> bool:

@@ -82,6 +82,8 @@ class World:
         """Maps a namespace, pod and port to a forwarded host and port; None where pod addresses are reachable."""
         self.rejections: dict[Key, accepted_spec.Rejection] = {}
         """Rejected edits, which the status reports only after the reconcile."""
+        self.resize_refusals: dict[tuple[str, str], str] = {}
+        """Why the record of a resize could not be written to a pod, by its UID and the desired revision."""
         self.inaccessible: set[str] = set()
         """The watched namespaces that RBAC hides. Their caches are stale or incomplete."""
         self.namespaces: frozenset[str] | None = None

@@ -12,6 +12,7 @@ from common.control.plan import Condition, Plan, SpecFinding
 MAX_MESSAGE_LENGTH = 1500
 MAINTENANCE_PENDING, HIBERNATED, HIBERNATION_REFUSED = "MaintenancePending", "Hibernated", "HibernationRefused"
 STANDBY = "Standby"
+RESIZED_IN_PLACE = "ResizedInPlace"
 OPERATIONS = "OperationsInProgress"
 UPGRADE_REHEARSED = "UpgradeRehearsed"
 REHEARSAL_CONFIGURED = "RehearsalConfigured"

@@ -63,6 +63,8 @@ CLAIM = record(
 DATA_RELEASE = record(
     "data-release", ["PVC"], ValueType.JSON, "The version and images that use the data, if upgrades are rehearsed."
 )
+RESIZE = record("resize", ["Pod"], ValueType.JSON, "An in-place resize that is under way, or why it was given up.")
+RESIZED = record("resized", ["Pod"], ValueType.TEXT, "The pod started with other resources than it has now.")
 COPY_DESTINATION = record("copy-destination", ["Job"], ValueType.TEXT, "Where the second copy of the backups goes.")
 
 # Certificates and users

@@ -19,6 +19,12 @@ ORIGINAL_IMAGE = record(
 TEMPLATE_HASH = record(
     "template-hash", ["StatefulSet"], ValueType.DIGEST, "A pod template that still has earlier defaults."
 )
+UNSIZED_TEMPLATE_HASH = record(
+    "unsized-template-hash",
+    ["StatefulSet"],
+    ValueType.DIGEST,
+    "A pod template with earlier defaults, without its resources.",
+)
 CREATED_FOR_VOLUME = record(
     "created-for-volume", ["StatefulSet"], ValueType.TEXT, "The StorageClass and size that it was created for."
 )

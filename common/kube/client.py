@@ -29,6 +29,7 @@ WATCH_SECONDS = (180, 300)  # a random timeout keeps watches from reconnecting a
 
 APPLY_PATCH = "application/apply-patch+yaml"
 MERGE_PATCH = "application/merge-patch+json"
+STRATEGIC_PATCH = "application/strategic-merge-patch+json"
 PARTIAL_METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
 PARTIAL_METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 
@@ -202,6 +203,10 @@ class Client:
         return await self._transport.request(
             "PATCH", resource, namespace, name, subresource, body=patch, content_type=MERGE_PATCH
         )
+
+    async def resize_pod(self, namespace: str, name: str, patch: Mapping[str, object]) -> None:
+        """Change the resources of a pod's containers, which the patch identifies by name."""
+        await self._transport.request("PATCH", POD, namespace, name, "resize", body=patch, content_type=STRATEGIC_PATCH)
 
     async def delete(
         self, resource: Resource, namespace: str | None, name: str, uid: str | None = None,

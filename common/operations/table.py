@@ -117,7 +117,7 @@ ROWS = (
         "Only with `rehearsal.beforeUpgrade`, and only for the rehearsal of this upgrade, which must pass.",
     ),
     Row(
-        (Type.REPAIR, *_MEMBER_CHANGES),
+        (Type.REPAIR, Type.RESIZE, *_MEMBER_CHANGES),
         Strength.YIELDS,
         (Type.HIBERNATE,),
         "The pods are stopped on purpose. They start with the newest spec, which saves a rollout.",

@@ -10,6 +10,8 @@ from common.certificates.calls import DropAuthority, PublishAuthority, TlsCall
 from common.control.executor import execute_delete
 from common.control.storage import GrowClaim, orphan_stateful_set
 from common.kube.client import annotate_pod
+from common.operations.resize.act import act_on_resize
+from common.operations.resize.observation import ResizeCall
 from common.sdk import PVC, STATEFUL_SET, Call, Conflict, CustomResource, Key, StatefulSet, World
 from common.sdk import Client as Kubernetes
 from common.workload.pvc_expansion import expand_pvc
@@ -93,6 +95,8 @@ async def _delegate(call: Call, key: Key, world: World, kubernetes: Kubernetes) 
         await confirm_takeover(kubernetes, key, world)
     elif isinstance(call, AdoptClientObjects):
         await adopt_client_objects(kubernetes, key, world, call)
+    elif isinstance(call, ResizeCall):
+        await act_on_resize(call, key.namespace, world, kubernetes)
     elif isinstance(call, HelmCall):
         await act_on_release(kubernetes, key, world, call)
     elif isinstance(call, calls.RecordInitialRestore):

@@ -1,5 +1,7 @@
 """How the reasons of an Elasticsearch cluster affect its Ready condition."""
 
+from common.control.verdict import RESIZED_IN_PLACE
+from common.operations.resize.decision import BLOCKED_REASONS
 from common.sdk import Readiness
 
 CLUSTER_READINESS = Readiness(
@@ -18,11 +20,12 @@ CLUSTER_READINESS = Readiness(
             "UpgradeRefused",
             "VolumesCannotGrow",
             "VolumesDoNotGrow",
+            *BLOCKED_REASONS,
         }
     ),
     # Running is the reason of a call that restarts and removes no node, such as the renewal of a certificate.
     routine=frozenset({"GrowingVolumes", "PasswordSpreads", "RotatingAuthority", "Running"}),
     # Every new index is yellow for a moment, and one with more replicas than nodes stays so whatever the spec says.
     tolerated=frozenset({"Yellow"}),
-    conditions=("VolumesAsAsked",),
+    conditions=("VolumesAsAsked", RESIZED_IN_PLACE),
 )

@@ -13,6 +13,7 @@ from common.control import retained
 from common.control.pvc_protection import PRUNE_PROTECTION
 from common.keys import core_keys, es_keys
 from common.operations.moves import VolumeSpec
+from common.operations.resize.sizes import with_sizes
 from common.sdk import JsonDict, Manifest
 from common.workload.common_metadata import with_pod_metadata
 from common.workload.manifests import container_security, json_digest, pod_security
@@ -79,6 +80,8 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
     defaults = pod_defaults(observed, group, effective)
     if defaults.template_hash:
         annotations[TEMPLATE_HASH_ANNOTATION] = defaults.template_hash
+    if defaults.unsized_hash:
+        annotations[es_keys.UNSIZED_TEMPLATE_HASH] = defaults.unsized_hash
     common = {
         "metadata": metadata(observed, group.name, annotations),
         "replicas": replicas,
@@ -112,13 +115,15 @@ class PodDefaults(NamedTuple):
     """Whether it has the pod defaults of 0.1.0."""
     template_hash: str = ""
     """The hash of a template that keeps earlier defaults."""
+    unsized_hash: str = ""
+    """The same without its resources, if its pods can be resized in place."""
 
 
 def pod_defaults(observed: Observation, group: NodeGroup, release: Release) -> PodDefaults:
     """Return the earlier defaults if the group has to keep them, or else today's.
 
     Upgrading the operator must restart no pod. So the first reconcile records the hash, and the defaults change only
-    together with an edit that changes the template anyway. A recreated workload follows the pods that it adopts.
+    together with an edit that changes more than resources. A recreated workload follows the pods that it adopts.
     """
     existing = observed.workload_for(group)
     built: Sequence[Workload | Pod] = [existing] if existing else [p for p in observed.pods if p.group == group.name]
@@ -130,9 +135,11 @@ def pod_defaults(observed: Observation, group: NodeGroup, release: Release) -> P
         config = settings_hash(node_settings(observed, basic, release.version))
         if any(found.config != config for found in built):
             return PodDefaults(group)
-    digest = json_digest(pod_template(observed, basic, release, pod_labels(observed, group), old_defaults=old))
-    unchanged = existing is None or existing.template_hash in ("", digest)
-    return PodDefaults(basic, old, digest) if unchanged else PodDefaults(group)
+    template = pod_template(observed, basic, release, pod_labels(observed, group), old_defaults=old)
+    digest = json_digest(template)
+    unsized = json_digest(with_sizes(template, {})) if group.workload == "StatefulSet" else ""
+    unchanged = existing is None or existing.template_hash in ("", digest) or "" != existing.unsized_hash == unsized
+    return PodDefaults(basic, old, digest, unsized) if unchanged else PodDefaults(group)
 
 
 def pod_template(

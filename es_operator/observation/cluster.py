@@ -8,6 +8,7 @@ from msgspec import Struct, field
 
 from common.operations import balance
 from common.operations.moves import Move, recorded_moves
+from common.operations.resize.observation import Resizes
 from common.resources.renamed import RenamedFields
 from common.sdk import Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.snapshot.observation import ObservedDrills
@@ -92,6 +93,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
     source: Source = Source()
     helm: HelmObservation = HelmObservation()
     operations: Operations = Operations()
+    resizes: Resizes = Resizes()
     imbalance: balance.Imbalance | None = None
     """A Kubernetes node with so many masters that losing it would lose the quorum."""
     edited: bool = False
@@ -266,9 +268,11 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True, metaclass=Rename
 
     @cached_property
     def stale_pods(self) -> tuple[Pod, ...]:
-        """The pods whose revision is older than their StatefulSet's update revision."""
+        """The pods whose revision is older than their StatefulSet's update revision, unless a resize is enough."""
         newest = {w.name: w.update_revision for w in self.workloads if w.kind == "StatefulSet"}
-        return tuple(p for p in self.pods if newest.get(p.group) and p.revision and p.revision != newest[p.group])
+        known = (pod for pod in self.pods if newest.get(pod.group) and pod.revision)
+        differing = (pod for pod in known if pod.resizing or pod.revision != newest[pod.group])
+        return tuple(pod for pod in differing if self.resizes.needs_restart(pod.name, outdated=True))
 
     @cached_property
     def outdated(self) -> tuple[Pod, ...]:

@@ -57,6 +57,8 @@ class Workload(Struct, frozen=True):
     plugins: tuple[str, ...] = ()
     """The plugins that its template installs."""
     java_options: str = ""
+    unsized_hash: str = ""
+    """Like `template_hash`, but without the resources."""
 
     @property
     def volume(self) -> VolumeSpec:
@@ -107,6 +109,8 @@ class Pod(Struct, frozen=True, metaclass=RenamedFields):
     """Whether the source of a takeover created it."""
     init_error: str = ""
     """Which init container has failed. Unlike `trouble`, it stays set while the kubelet retries."""
+    resizing: bool = False
+    """Whether an unfinished resize may have given it other resources than its revision has."""
 
     @property
     def ordinal(self) -> int:

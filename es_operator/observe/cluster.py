@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from functools import partial
 
 from msgspec.structs import replace
 
@@ -10,12 +11,14 @@ from common.control.ownership import find_unmanaged
 from common.kube.address import pod_address
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.observe import observe_imbalance
+from common.operations.resize.observe import Workloads, observe_resizes
 from common.sdk import SECRET, STATEFUL_SET, CustomResource, Key, Reason, World
 from common.workload.names import MANAGED_BY
 from common.workload.pvc_expansion import allows_expansion
 from es_operator.api.security import TLS
 from es_operator.client.cluster import Client, RequestFailed, Unauthorized, Unreachable, connect
 from es_operator.client.credentials import Credentials
+from es_operator.client.node_memory import committed_bytes
 from es_operator.objects.names import OPERATOR, layout_of
 from es_operator.objects.repository_needs import s3_destinations
 from es_operator.objects.storage import volume_bytes
@@ -35,12 +38,16 @@ from es_operator.observe.tls import observe_ca_rotation, observe_tls, with_hands
 from es_operator.observe.users import with_issued_credentials
 from es_operator.rules.bootstrap import masters_to_query_for_uuid
 from es_operator.rules.keystore import s3_keys_blocker, s3_plugin_is_bundled
+from es_operator.rules.resize import RESIZE
 from es_operator.rules.tls_mode import effective_tls_config
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
     """Observe one cluster."""
+    workloads = Workloads(world.owned(key, STATEFUL_SET), node_pods(key, world))
     observed = await with_source(await observe_security(key, resource, world), world)
+    resizes = await observe_resizes(RESIZE, workloads, world, partial(used_memory, observed, world))
+    observed = replace(observed, resizes=resizes)
     observed = await with_imbalance(await with_cluster_state(observed, world), world)
     observed = await with_helm_releases(observed, world)
     return await with_volume_expansion(await with_eck_pvcs(observed, resource, world), world)
@@ -91,6 +98,19 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
         return replace(observed, rejected=True)  # transient, so keep the last health metrics
     HEALTH_METRICS.record(key, world, cluster.health if cluster else None)
     return replace(observed, cluster=cluster)
+
+
+async def used_memory(observed: Observation, world: World, name: str) -> int:
+    """Return the bytes that a node holds; 0 if it does not say."""
+    pod = observed.pod(name)
+    secured = observed.tls.config.secured
+    known = await read_credentials(observed, observed.tls.config, world) if secured else None
+    if pod is None or not pod.ready or (secured and known is None):
+        return 0
+    with suppress(Unreachable, RequestFailed, Unauthorized):
+        async with connect([_address(observed, pod, world)], known) as client:
+            return await committed_bytes(client)
+    return 0
 
 
 def ready_addresses(observed: Observation, world: World) -> list[str]:

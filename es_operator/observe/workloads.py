@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from common.control.condition import epoch
 from common.control.pvc_protection import template_annotations
-from common.keys import es_keys
+from common.keys import core_keys, es_keys
 from common.kube import objects as kube
 from common.operations.moves import VolumeSpec
 from common.workload import volume_refresh
@@ -144,6 +144,7 @@ def _workload(found: kube.RawObject, spec: WorkloadSpec) -> Workload:
         terms=decode_tls_config(meta.annotations, TLS_ANNOTATION),
         old_defaults=workloads.DEFAULTS_ANNOTATION not in template.annotations,
         template_hash=meta.annotations.get(workloads.TEMPLATE_HASH_ANNOTATION, ""),
+        unsized_hash=meta.annotations.get(es_keys.UNSIZED_TEMPLATE_HASH, ""),
         s3_access=template.annotations.get(ACCESS_ANNOTATION, ""),
         master=template.labels.get(MASTER_LABEL) == "true",
         plugins=next((c.args for c in startup.init_containers if _is_plugin_installer(c)), ()),
@@ -190,6 +191,7 @@ def parse_pod(found: kube.Pod) -> Pod:
         refresh=volume_refresh.parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
         old_defaults=workloads.DEFAULTS_ANNOTATION not in meta.annotations and not adopted,
         adopted=adopted,
+        resizing=core_keys.RESIZE in meta.annotations,
         init_error="" if found.ready else _init_error(found),
         s3_access=meta.annotations.get(ACCESS_ANNOTATION, ""),
         master=meta.labels.get(MASTER_LABEL) == "true",

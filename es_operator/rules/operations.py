@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.certificates.overlap import is_changing, rotation_requested
+from common.operations.resize.rules import resize_operation, with_resize_obstacle
 from common.sdk import Exemption, Gate, Operation, OperationType
 from es_operator.objects.storage import group_pvcs, volume_bytes
 from es_operator.observation.cluster import Observation
@@ -51,7 +52,8 @@ def cluster_gate(observed: Observation) -> Gate:
         _scale_up(observed),
         _cleanup(observed),
         _removal(observed),
-        rollout_operation(observed) if observed.outdated else None,
+        resize_operation(observed.resizes),
+        with_resize_obstacle(rollout_operation(observed), observed.resizes) if observed.outdated else None,
         _next_upgrade(observed),
     )
     later = (_remaining_move(observed), _ca_rotation(observed), rebalance_operation(observed))

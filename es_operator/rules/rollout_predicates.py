@@ -224,6 +224,12 @@ def upgrade_imminent(observed: Observation) -> Reason | None:
 # Predicates that block a single node.
 
 
+def resources_unusable(observed: Observation, pod: Pod) -> Reason | None:
+    """Block a node that could not come back with its new resources."""
+    verdict = observed.resizes.verdicts.get(pod.name)
+    return None if verdict is None else verdict.blocker
+
+
 def node_draining(observed: Observation, pod: Pod) -> Reason | None:
     """Block a node that is being drained, because a restart would strand shards on it. Source: ECK #9732, #3861."""
     if observed.cluster is None or pod.name in observed.losing_data_role:
@@ -366,5 +372,5 @@ CLUSTER_PREDICATES: tuple[Callable[[Observation], Reason | None], ...] = (
 )  # fmt: skip
 POD_PREDICATES: tuple[Callable[[Observation, Pod], Reason | None], ...] = (
     node_draining, node_registered_for_removal, data_role_not_drained, upgrade_reverted, masters_go_last,
-    node_filtered_out, last_started_copy, quorum_at_risk, node_label_unavailable,
+    node_filtered_out, last_started_copy, quorum_at_risk, node_label_unavailable, resources_unusable,
 )  # fmt: skip

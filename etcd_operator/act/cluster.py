@@ -7,6 +7,8 @@ from collections.abc import Sequence
 from common.certificates.calls import PublishAuthority, TlsCall
 from common.control.ownership import set_secret_owner
 from common.control.storage import AnnotateClaim, GrowClaim
+from common.operations.resize.act import act_on_resize
+from common.operations.resize.observation import ResizeCall
 from common.sdk import POD, PVC, Call, Client, Key, PersistentVolumeClaim, Pod, World
 from common.workload.pvc_annotations import annotate_pvc
 from etcd_operator.act.auth import AuthExecutor
@@ -49,6 +51,9 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         return
     if isinstance(call, calls.SetServing):
         await _set_serving(call, key, world, client)
+        return
+    if isinstance(call, ResizeCall):
+        await act_on_resize(call, key.namespace, world, client)
         return
     if isinstance(call, AnnotateClaim):
         await _annotate_unless_deleted(call, key, world, client)

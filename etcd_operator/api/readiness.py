@@ -1,5 +1,7 @@
 """How the reasons of an etcd cluster affect its Ready condition."""
 
+from common.control.verdict import RESIZED_IN_PLACE
+from common.operations.resize.decision import BLOCKED_REASONS
 from common.sdk import Readiness
 
 CLUSTER_READINESS = Readiness(
@@ -24,7 +26,9 @@ CLUSTER_READINESS = Readiness(
             "UpgradeRefused",
             "UpgradeStalled",
             "VolumesCannotGrow",
+            *BLOCKED_REASONS,
         }
     ),
     routine=frozenset({"Authenticating", "Defragmenting", "Rebalancing", "RotatingAuthority", "TidyingUp"}),
+    conditions=(RESIZED_IN_PLACE,),
 )

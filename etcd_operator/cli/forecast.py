@@ -22,7 +22,7 @@ from etcd_operator.cli.dry_run import reported
 from etcd_operator.cli.dry_run.first_data import first_data_messages, forecast_decision
 from etcd_operator.cli.dry_run.known_calls import KnownCall as KnownCall
 from etcd_operator.cli.dry_run.live_import import forecast_import
-from etcd_operator.cli.dry_run.run import dry_run
+from etcd_operator.cli.dry_run.resizes import dry_run_with_resizes
 from etcd_operator.cli.dry_run.templates import read_templates
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.cluster import Observation
@@ -99,7 +99,9 @@ async def _effects(edit: Edit, resource: CustomResource, observed: Observation, 
         observed = reported.with_presumed_secrets(observed, {} if live is None else live.metadata.annotations)
     out_of_reach = reported.is_out_of_reach(observed, report)
     current = reported.with_reported_members(observed, report) if out_of_reach else observed
-    result = dry_run(_without_waits(current), await read_templates(before or observed, edit.before))
+    result = await dry_run_with_resizes(
+        edit, _without_waits(current), await read_templates(before or observed, edit.before)
+    )
     messages = [*_creation_messages(observed), *result.messages]
     losses = list(result.data_loss)
     if before is not None:

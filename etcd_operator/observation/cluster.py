@@ -10,6 +10,7 @@ from common.certificates.handshake_error import HandshakeError
 from common.control import inventory
 from common.control.condition import epoch
 from common.operations.balance import Imbalance
+from common.operations.resize.observation import Resizes
 from common.resources.renamed import RenamedFields
 from common.sdk import CustomResource, Key, ObjectMeta, Operation, Operations, OperationType, Resource
 from common.snapshot.search import BackupSearch
@@ -106,6 +107,7 @@ class Observation(Struct, frozen=True, kw_only=True, metaclass=RenamedFields):
     source: SourceObservation = SourceObservation()
     backup_search: BackupSearch = BackupSearch()
     operations: Operations = Operations()
+    resizes: Resizes = Resizes()
     imbalance: Imbalance | None = None
     followers: Mapping[str, FollowerReport] = {}
     """The reports of a standby's pods."""

@@ -63,6 +63,7 @@ from etcd_operator.observe.import_workload import observe_source_workload
 from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source, with_status
 from etcd_operator.observe.requests import legacy_backup_operations, snapshot_requests
+from etcd_operator.observe.resize import with_resizes
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores, observe_survivors, restore_destinations
 from etcd_operator.observe.standby import observe_followers
@@ -256,6 +257,7 @@ async def _build_observation(
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
     accounts = await observe_accounts(USER_POLICY, resource, world)
     observed = replace(observed, auth=await observe_auth(key, spec, leader, credentials, world, login, accounts))
+    observed = await with_resizes(observed, objects.stateful_set, objects.pods, world)
     return await with_certificate_checks(observed, lookup)
 
 

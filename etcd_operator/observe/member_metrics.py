@@ -10,7 +10,8 @@ from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS
 from etcd_operator.client.http import MAX_METRICS_BYTES, http_get
 from etcd_operator.observation.tls import Credentials
 
-_SAMPLE = re.compile(r'^etcd_(\w+)(?:\{\w+="([^"]*)"\})? ([0-9]+(?:\.[0-9]+)?(?:e[-+][0-9]{1,2})?)$', re.MULTILINE)
+_NUMBER = r"[0-9]+(?:\.[0-9]+)?(?:e[-+][0-9]{1,2})?"
+_SAMPLE = re.compile(rf'^(?:etcd|process)_(\w+)(?:\{{\w+="([^"]*)"\}})? ({_NUMBER})$', re.MULTILINE)
 
 
 class MemberMetrics(Struct, frozen=True, kw_only=True):
@@ -21,6 +22,7 @@ class MemberMetrics(Struct, frozen=True, kw_only=True):
     has_leader: bool = False
     applied_index: int = 0
     revision: int = 0
+    resident_bytes: int = 0
     reached: frozenset[int] = frozenset()
     """The peers that have answered its probes, which it sends to their peer URLs every few seconds."""
     sent_to: frozenset[int] = frozenset()
@@ -43,6 +45,7 @@ def parse_metrics(text: str) -> MemberMetrics:
         has_leader="server_has_leader" in samples,
         applied_index=int(samples.get("server_proposals_applied_total", {}).get("", 0)),
         revision=int(samples.get("debugging_mvcc_current_revision", {}).get("", 0)),
+        resident_bytes=int(samples.get("resident_memory_bytes", {}).get("", 0)),
         reached=ids("network_peer_round_trip_time_seconds_sum"),
         sent_to=ids("network_peer_sent_bytes_total"),
     )

@@ -10,6 +10,7 @@ import msgspec
 from common.control.condition import epoch
 from common.control.pvc_protection import template_annotations
 from common.kube.objects import HIBERNATED_REPLICAS
+from common.operations.resize.observation import RESIZED
 from common.sdk import JsonDict, JsonMapping, PersistentVolumeClaim, Pod, StatefulSet
 from common.workload.full_volumes import exited_on_full_volume
 from common.workload.manifests import decode_or_none
@@ -83,7 +84,7 @@ def _cluster_token(containers: Iterable[JsonMapping]) -> str:
 def observe_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) -> ObservedPod:
     """Describe a member pod."""
     current = stateful_set if stateful_set is not None and stateful_set.settled else None
-    predates_guard = stateful_set is not None and pod.revision == stateful_set.kept_revision
+    predates_guard = stateful_set is not None and _predates_guard(pod, stateful_set)
     return ObservedPod(
         name=pod.metadata.name,
         ordinal=int(pod.metadata.name.rpartition("-")[2]),
@@ -107,6 +108,13 @@ def observe_pod(pod: Pod, stateful_set: ObservedStatefulSet | None, now: float) 
         trust=pod.metadata.annotations.get(TRUST_ANNOTATION, ""),
         follows=_runs_follower(container.name for container in pod.spec.containers),
     )
+
+
+def _predates_guard(pod: Pod, stateful_set: ObservedStatefulSet) -> bool:
+    """A resize gives such a pod the newest revision, but not the guard."""
+    lacks_guard = stateful_set.guard is not None and decode_guard(pod.metadata.annotations) is None
+    is_resized = RESIZED in pod.metadata.annotations and pod.revision == stateful_set.revision
+    return pod.revision == stateful_set.kept_revision or (lacks_guard and is_resized)
 
 
 def _runs_follower(containers: Iterable[str]) -> bool:

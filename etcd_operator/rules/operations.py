@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control.outcome import join_names
+from common.operations.resize.rules import resize_operation
 from common.operations.table import STATES
 from common.sdk import Exemption, Gate, Operation, OperationType, Plan
 from etcd_operator.observation.calls import RestartMember
@@ -62,6 +63,7 @@ def halted_gate(observed: Observation, obstacle: str) -> Gate:
 
 def _requested(observed: Observation) -> Iterator[Operation | None]:
     yield _growth(observed)
+    yield resize_operation(observed.resizes)
     if observed.is_standby:
         if observed.replicas > observed.spec.size:
             yield member_changes.scale_down_operation(observed)

@@ -8,6 +8,7 @@ from common.operations.balance import with_balance
 from common.operations.gate import PAUSE
 from common.operations.growth import usage_metrics
 from common.operations.moves import moves_annotation
+from common.operations.resize.rules import with_resize_condition
 from common.operations.settings import with_operations
 from common.sdk import Condition, Gate, Plan, Reason, with_gate
 from common.snapshot.copies.rules import with_copy_status
@@ -15,6 +16,7 @@ from common.snapshot.rules import snapshot_events, snapshot_metrics
 from common.snapshot.schedule_metrics import drill_metrics, schedule_metrics
 from etcd_operator.api import v1
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.resize import RESIZE
 from etcd_operator.observation.volume_move import desired_move
 from etcd_operator.rules import status
 from etcd_operator.rules.backup.snapshots import describe_snapshot, with_schedule_status
@@ -48,6 +50,7 @@ def with_report(
     if halted is not None:
         plan = _without_progress(plan, halted)
     plan = with_certificate_status(observed, plan)
+    plan = with_resize_condition(plan, RESIZE, observed.resizes)
     plan = with_gate(plan, gate)
     return _with_routine_operations(observed, plan, gate) if observed.key.kind == v1.KIND.key else plan
 

@@ -10,6 +10,7 @@ from common.certificates.handshake_error import HANDSHAKE_FAILED
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.operations.growth import growth_condition
 from common.operations.moves import DATA_DOES_NOT_FIT
+from common.operations.resize.decision import BLOCKED_REASONS as RESIZE_BLOCKED
 from common.sdk import Condition, Plan, SpecFinding, timestamp
 from common.snapshot.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
 from common.snapshot.search import DIVERGED, PROMOTED, SEARCH_FAILED
@@ -74,6 +75,7 @@ _BLOCKED_REASONS = frozenset(
         "ImportBlocked",
         "ImportSnapshotFailed",
         HANDSHAKE_FAILED,
+        *RESIZE_BLOCKED,
     }
 )
 _NOT_PROGRESSING_REASONS = frozenset({"Paused", "MembersDown", "ImportAborted", *_BLOCKED_REASONS, *_FAILED_REASONS})

@@ -17,7 +17,7 @@ from common.cli.terminal import Styled, note, say, show, warn, write_data
 if TYPE_CHECKING:
     from common.cli.preview.result import Report
 
-GATE_NAMES = ("restart", "data-loss", "volume-deletion", "blocked", "unrendered", "unchecked")
+GATE_NAMES = ("restart", "certain-restart", "data-loss", "volume-deletion", "blocked", "unrendered", "unchecked")
 
 
 def _gates(context: click.Context, parameter: click.Parameter, values: tuple[str, ...]) -> list[str]:

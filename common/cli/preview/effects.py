@@ -128,7 +128,8 @@ async def all_findings(resource: CustomResource, plan: Plan, world: World) -> li
 
 def plan_findings(resource: CustomResource, plan: Plan) -> Iterator[SpecFinding]:
     """Yield the findings of an accepted resource. For a snapshot or restore, they include what it has to wait for."""
-    found = list(verdict.findings(plan.conditions))
+    # That condition is about the template before the edit. The forecast has the verdict on the next one.
+    found = list(verdict.findings([one for one in plan.conditions if one.type != verdict.RESIZED_IN_PLACE]))
     yield from (finding for finding in found if (resource.kind.family, finding.reason) != ("user", PROVISIONING))
     if resource.kind.one_shot is not None and not plan.steps and not found:
         yield from (SpecFinding(reason.code, reason.message, error=False) for reason in plan.reasons[:1])

@@ -65,6 +65,13 @@ class Restart(msgspec.Struct, frozen=True):
     """Waves run in order, starting at 1. The pods of one wave restart together, or in no fixed order."""
 
 
+class Resize(msgspec.Struct, frozen=True, rename="camel"):
+    """A running pod that gets new resources in place. It is restarted if Kubernetes refuses that."""
+
+    pod: str
+    restart_loses_data: bool = False
+
+
 class DataLoss(msgspec.Struct, frozen=True):
     """Stored data that is deleted or overwritten."""
 
@@ -99,6 +106,7 @@ class Forecast(msgspec.Struct, frozen=True, rename="camel"):
     """When the maintenance window opens that some of these effects wait for."""
     waits: tuple[OperationStatus, ...] = ()
     """The operations that would have to wait for another one."""
+    resizes: tuple[Resize, ...] = ()
 
 
 def unknown_effect(step: Step) -> str:

@@ -35,6 +35,7 @@ _COUNTS = {
 }
 _EFFECTS = {
     "restarts": "{} pod{} restarted",
+    "resizes": "{} pod{} resized in place",
     "added": "{} pod{} added",
     "removed": "{} pod{} removed",
     "volumeDeletions": "{} PVC{} deleted",
@@ -98,6 +99,8 @@ def forecast_lines(forecast: Forecast) -> Iterator[Line]:
     losses = [(loss.replicated, f"{loss.kind} {loss.name}: {loss.why}") for loss in forecast.data_loss]
     blocked = forecast.blocked
     yield from _section("Restart", "yellow", _restarts(forecast))
+    resized = ", ".join(resize.pod for resize in forecast.resizes)
+    yield from _section("Resize", "green", [f"{resized}: in place"] if resized else [])
     yield from _section("Add", "green", filter(None, [", ".join(forecast.added)]))
     yield from _section("Remove", "yellow", filter(None, [", ".join(forecast.removed)]))
     yield from _section("Delete", "yellow", (text for replicated, text in losses if replicated))

@@ -21,10 +21,16 @@ Action = Literal["create", "update", "affected", "unchanged", "rejected", "unkno
 
 GATES: dict[str, Callable[[Forecast], bool]] = {
     "restart": lambda forecast: bool(forecast.restarts),
+    "certain-restart": lambda forecast: bool(forecast.restarts),
     "data-loss": lambda forecast: any(not loss.replicated for loss in forecast.data_loss),
     "volume-deletion": lambda forecast: any(loss.kind == PVC.kind for loss in forecast.data_loss),
     "blocked": lambda forecast: forecast.blocked is not None,
 }
+_FALLBACK_GATES: dict[str, Callable[[Forecast], bool]] = {
+    "restart": lambda forecast: bool(forecast.resizes),
+    "data-loss": lambda forecast: any(resize.restart_loses_data for resize in forecast.resizes),
+}
+"""What cannot be ruled out, because a resize that Kubernetes refuses becomes a restart."""
 INPUT_GATES: dict[str, Callable[[Unchecked], bool]] = {
     "unrendered": lambda unchecked: unchecked.cause in ("unrendered", "variable"),
     "unchecked": lambda unchecked: True,
@@ -118,6 +124,8 @@ class Report(msgspec.Struct, frozen=True):
             if gate in INPUT_GATES or any(GATES[gate](preview.forecast) for preview in self.previews)
         ]
         why = f"matches {', '.join(known)}" if known else f"cannot rule out {', '.join(matched)}"
+        if matched == ["restart"] and not replace(self, gates=["certain-restart"]).matched:
+            why += ", which replaces a resize that Kubernetes refuses. To accept that, use certain-restart"
         return f"--fail-on: the plan {why}."
 
 
@@ -126,7 +134,8 @@ def matched_gates(previews: Sequence[Preview], gates: Iterable[str]) -> list[str
     forecasts = [preview.forecast for preview in previews]
     if any(forecast.unknown for forecast in forecasts):
         return [gate for gate in gates if gate != "unrendered"]
-    return [gate for gate in gates if gate in GATES and any(map(GATES[gate], forecasts))]
+    found = {gate for gate, matches in (*GATES.items(), *_FALLBACK_GATES.items()) if any(map(matches, forecasts))}
+    return [gate for gate in gates if gate in found]
 
 
 def gates_of(unchecked: Unchecked, gates: Iterable[str]) -> list[str]:
@@ -140,6 +149,7 @@ def summary(previews: Sequence[Preview]) -> dict[str, int]:
     return {
         **{action: actions[action] for action in ("create", "update", "affected", "unchanged", "rejected")},
         "restarts": sum(len({restart.pod for restart in f.restarts}) for f in forecasts),
+        "resizes": sum(len(f.resizes) for f in forecasts),
         "added": sum(len(f.added) for f in forecasts),
         "removed": sum(len(f.removed) for f in forecasts),
         "dataLoss": sum(not loss.replicated for f in forecasts for loss in f.data_loss),

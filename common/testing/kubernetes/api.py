@@ -15,6 +15,7 @@ from common.kube.json_types import JsonDict
 from common.kube.resource import POD, PVC, STORAGE_CLASS, Resource, resource_of
 from common.testing.kubernetes import admission
 from common.testing.kubernetes.documents import applied, at, is_terminating, merged, name_of, owners_of
+from common.testing.kubernetes.resizes import resized, resources_of
 
 NAMESPACE = "default"
 Actor = Literal["user", "operator", "kubernetes", "garbage collector"]
@@ -58,6 +59,8 @@ class Api:
         self.listeners: list[Callable[[Change], None]] = []
         self.policies: list[Callable[[JsonDict], JsonDict]] = []
         """Admission policies, which rewrite a new object or raise Forbidden."""
+        self.resize_policies: list[Callable[[JsonDict], JsonDict]] = []
+        """The same for a resized pod."""
         self._actor: Actor = "user"
         self._objects: dict[tuple[str, str], dict[str, JsonDict]] = defaultdict(dict)
         self._by_uid: dict[str, tuple[Resource, str]] = {}
@@ -143,7 +146,19 @@ class Api:
         old = self.require(resource, name)
         _check_update(old, patch)
         fields = {field: value for field, value in patch.items() if (field == "status") == (subresource == "status")}
-        return self._write(resource, old, merged(old, fields))
+        new = merged(old, fields)
+        if resource == POD and "spec" in fields and resources_of(new) != resources_of(old):
+            raise admission.invalid(old, "resources change only by a strategic merge patch of the resize subresource")
+        return self._write(resource, old, new)
+
+    def resize(self, name: str, patch: JsonDict) -> JsonDict:
+        """Apply a strategic merge patch to the `resize` subresource of a pod."""
+        old = self.require(POD, name)
+        _check_update(old, patch)
+        new = resized(old, patch)
+        for policy in self.resize_policies:
+            new = policy(new)
+        return self._write(POD, old, new)
 
     def set_status(self, resource: Resource, name: str, status: JsonDict) -> None:
         """Replace the status of an object."""

@@ -1,4 +1,4 @@
-"""The fake scheduler and kubelet. All containers of a pod share one state, and init containers are not reported."""
+"""The fake scheduler and kubelet. All containers of a pod share one state, and exited init containers are omitted."""
 
 from __future__ import annotations
 
@@ -10,9 +10,11 @@ from ipaddress import IPv4Address
 from common.control.condition import timestamp
 from common.kube.json_types import JsonDict
 from common.kube.resource import NODE, POD, PVC
+from common.operations.resize.sizes import run_once
 from common.testing.kubernetes.api import KUBELET_FINALIZER, Api
 from common.testing.kubernetes.documents import at, condition_of, is_terminating, name_of
 from common.testing.kubernetes.pods import FakePod, Processes, ProcessExit, Program, environment, missing_reference
+from common.testing.kubernetes.resizes import RESIZE_SECONDS, resize_condition, resources_of
 from common.testing.kubernetes.volumes import Volume, Volumes, claims_of
 
 STOP_SECONDS = 2.0
@@ -31,6 +33,9 @@ class _Run:
     stopping: bool = False
     restarts: int = 0
     last_exit: JsonDict | None = None
+    generation: int = 0
+    """Of the last spec whose resources were applied."""
+    resize_due: float = 0.0
 
 
 def is_job_pod(pod: JsonDict) -> bool:
@@ -50,12 +55,17 @@ class Kubelet:
         self._address = _FIRST_ADDRESS
         self.pods: dict[str, FakePod] = {}
         """The scheduled pods that have not finished, by name."""
+        self.supports_resize = True
+        """If False, it reports no resources, as before Kubernetes 1.33."""
+        self.resize_refusals: dict[str, str] = {}
+        """The pods that it does not resize, with Infeasible, Deferred, Error or no reason."""
 
     @property
     def next_due(self) -> float:
         """When the next process starts, continues or has stopped."""
         now = self._api.now()
-        return min((run.due for run in self._runs.values() if run.due > now), default=math.inf)
+        times = (due for run in self._runs.values() for due in (run.due, run.resize_due))
+        return min((due for due in times if due > now), default=math.inf)
 
     @property
     def is_progressing(self) -> bool:
@@ -109,6 +119,8 @@ class Kubelet:
             elif self.processes.is_ready(pod) != pod.ready:
                 pod.ready = not pod.ready
                 self._report(run, "Running", pod.manifest["status"]["containerStatuses"][0]["state"])
+            elif run.generation != pod.manifest["metadata"]["generation"]:
+                self._resize(run)
         except StopIteration as result:
             if run.program is None:
                 raise
@@ -116,12 +128,21 @@ class Kubelet:
         except ProcessExit as failure:
             self._exit(run, failure.code, str(failure))
 
+    def _resize(self, run: _Run) -> None:
+        pod = run.pod
+        run.resize_due = run.resize_due or self._api.now() + RESIZE_SECONDS
+        is_due = self._api.now() >= run.resize_due and pod.name not in self.resize_refusals
+        if is_due or pod.resources == resources_of(pod.manifest):
+            _apply_resources(run)
+        self._report(run, "Running", pod.manifest["status"]["containerStatuses"][0]["state"])
+
     def _start(self, run: _Run) -> None:
         pod = run.pod
         if missing := missing_reference(self._api, pod.manifest):
             reason, message = missing
             self._report(run, "Pending", {"waiting": {"reason": reason, "message": message}})
             return
+        _apply_resources(run)
         pod.env = environment(self._api, pod.container)
         if is_job_pod(pod.manifest):
             run.program = self.processes.run_job(pod)
@@ -163,16 +184,26 @@ class Kubelet:
     def _report(self, run: _Run, phase: str, state: JsonDict) -> None:
         pod = run.pod
         shared = {"ready": pod.ready, "restartCount": run.restarts, "state": state, "lastState": run.last_exit or {}}
-        containers = pod.manifest["spec"]["containers"]
-        status = {
+        spec = pod.manifest["spec"]
+        status: JsonDict = {
             "phase": phase,
             "conditions": [
                 self._condition(pod.manifest, "PodScheduled", True),
                 self._condition(pod.manifest, "Ready", pod.ready),
             ],
-            "containerStatuses": [{"name": one["name"], "image": one.get("image", ""), **shared} for one in containers],
+            "containerStatuses": [self._container_status(pod, one) | shared for one in spec["containers"]],
         }
+        if sidecars := [one for one in spec.get("initContainers", ()) if one["name"] not in run_once(pod.manifest)]:
+            status["initContainerStatuses"] = [self._container_status(pod, one) | shared for one in sidecars]
+        if run.resize_due:
+            status["conditions"].append(resize_condition(self.resize_refusals.get(pod.name, "")))
         self._api.set_status(POD, pod.name, status if phase == "Pending" else {**status, "podIP": pod.ip})
+
+    def _container_status(self, pod: FakePod, container: JsonDict) -> JsonDict:
+        status = {"name": container["name"], "image": container.get("image", "")}
+        if pod.running and self.supports_resize:
+            status["resources"] = pod.resources[container["name"]]
+        return status
 
     def _report_unscheduled(self, manifest: JsonDict, message: str, reason: str = "Unschedulable") -> None:
         condition = {**self._condition(manifest, "PodScheduled", False), "reason": reason, "message": message}
@@ -183,6 +214,12 @@ class Kubelet:
         if known.get("status") == str(holds):
             return known
         return {"type": type_, "status": str(holds), "lastTransitionTime": timestamp(self._api.now())}
+
+
+def _apply_resources(run: _Run) -> None:
+    run.pod.resources = resources_of(run.pod.manifest)
+    run.generation = run.pod.manifest["metadata"]["generation"]
+    run.resize_due = 0.0
 
 
 def _fits(spec: JsonDict, node: JsonDict) -> bool:

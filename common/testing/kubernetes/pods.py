@@ -38,6 +38,8 @@ class FakePod:
     """The first container's variables from values, ConfigMaps and Secrets, as of its last start."""
     running: bool = False
     ready: bool = False
+    resources: dict[str, JsonDict] = field(default_factory=dict)
+    """The requests and limits in effect, by container."""
 
     @property
     def name(self) -> str:

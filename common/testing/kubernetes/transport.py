@@ -8,7 +8,7 @@ from typing import TypeVar
 
 import msgspec
 
-from common.kube.client import APPLY_PATCH, Client
+from common.kube.client import APPLY_PATCH, STRATEGIC_PATCH, Client
 from common.kube.config import ClientConfig
 from common.kube.errors import NotFound
 from common.kube.json_types import JsonDict
@@ -67,6 +67,8 @@ class _FakeTransport(Transport):
                 api.delete(resource, name, sent["propagationPolicy"], sent["preconditions"])
             elif content_type == APPLY_PATCH:
                 response = api.apply(sent, query["fieldManager"], resource, dry_run="dryRun" in query)
+            elif subresource == "resize" and content_type == STRATEGIC_PATCH:
+                response = api.resize(name, sent)
             else:
                 response = api.patch(resource, name, sent, subresource)
         return msgspec.json.encode(response)

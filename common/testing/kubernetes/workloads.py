@@ -9,9 +9,8 @@ import zlib
 
 import msgspec
 
-from common.cli.revisions import CONTROLLER_REVISION
 from common.kube.json_types import JsonDict
-from common.kube.resource import DEPLOYMENT, POD, PVC, STATEFUL_SET
+from common.kube.resource import CONTROLLER_REVISION, DEPLOYMENT, POD, PVC, STATEFUL_SET
 from common.testing.kubernetes.api import Api
 from common.testing.kubernetes.documents import (
     at,

@@ -15,7 +15,7 @@ from es_operator.api import v1_config, v1_restore, v1_user
 from es_operator.api.versions import parse_version
 from es_operator.cli.forecast.calls import KnownCall as KnownCall
 from es_operator.cli.forecast.config import predict_config
-from es_operator.cli.forecast.projection import Projection
+from es_operator.cli.forecast.resizes import project
 from es_operator.cli.forecast.restore import closed_indices, predict_restore
 from es_operator.cli.forecast.start import Start, observe_edit
 from es_operator.cli.forecast.takeover import commit_messages, predict_takeover, with_stop
@@ -84,7 +84,7 @@ def predict(start: Start) -> Forecast:
         effects = predict(replace(start, observed=replace(observed, hub=replace(observed.hub, restore_from=None))))
         return replace(effects, messages=(*effects.messages, OPTIONAL_RESTORE_NOTE))
     try:
-        effects = Projection(replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False)))).run()
+        effects = project(replace(start, observed=replace(observed, hub=replace(observed.hub, paused=False))))
     except Refused as refused:
         effects = Forecast(blocked=refused.reason)
     except msgspec.ValidationError as error:
@@ -98,6 +98,7 @@ def _deferred(effects: Forecast) -> Forecast:
     """Return the forecast for a paused cluster, where the effects only follow once it is resumed."""
     counts = {
         "pod restarts": effects.restarts,
+        "pod resizes": effects.resizes,
         "new pods": effects.added,
         "removed pods": effects.removed,
         "deletions of data": effects.data_loss,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.certificates import calls as tls
 from common.control.storage import GrowClaim
+from common.operations.resize.observation import ResizeCall
 from common.users.observation import WriteBinding
 from es_operator.observation import calls
 from es_operator.observation.auth import LoadUsers
@@ -41,7 +42,7 @@ InertCall = (
     | calls.CreateKibanaKeys | calls.ConfirmStop | SyncItems | AdoptNodes | AdoptClientObjects
     | calls.RecordInitialRestore | InvalidateCredentials | WriteBinding | HelmCall | ConfirmTakeover | ReleaseClaims
     | calls.DropSurplusCopies | LoadUsers | tls.MakeAuthority | tls.ScheduleOverlap | tls.CompleteRotation | tls.Trust
-    | tls.PublishAuthority | PublishCertificate | DeleteEckRecords
+    | tls.PublishAuthority | PublishCertificate | DeleteEckRecords | ResizeCall
 )  # fmt: skip
 """These change nothing in the model."""
 KnownCall = DisruptiveCall | ClusterCall | ObjectCall | InertCall

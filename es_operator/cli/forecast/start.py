@@ -4,16 +4,20 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from functools import partial
 
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
 from common.cli.preview.forecast import Edit
-from common.cli.revisions import read_revisions
+from common.cli.preview.resizes import predict_resizes
+from common.cli.revisions import Template
 from common.control import accepted_spec
 from common.kube.resource import DEPLOYMENT
-from common.sdk import PVC, STATEFUL_SET, CustomResource, World, format_names
+from common.kube.revisions import read_revisions
+from common.operations.resize.observation import Resizes
+from common.sdk import PVC, STATEFUL_SET, CustomResource, Refused, World, format_names
 from es_operator.act.keystore import stored_entries
 from es_operator.act.keystore_file import SEED_ENTRY
 from es_operator.api.snapshots import IndexSchedule
@@ -24,11 +28,19 @@ from es_operator.objects.repository_needs import s3_destinations
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health
 from es_operator.observation.state import KeystoreState, SecureSettingsState
-from es_operator.observe.cluster import observe_security, with_cluster_state, with_imbalance, with_volume_expansion
+from es_operator.observe.cluster import (
+    observe_security,
+    used_memory,
+    with_cluster_state,
+    with_imbalance,
+    with_volume_expansion,
+)
 from es_operator.observe.repositories import with_repositories
 from es_operator.rules.keystore import s3_plugin_is_bundled
 from es_operator.rules.move_progress import is_stable
 from es_operator.rules.move_records import has_moves
+from es_operator.rules.resize import RESIZE
+from es_operator.rules.validation import validate
 
 
 class Start(Struct, frozen=True, kw_only=True):
@@ -44,6 +56,7 @@ class Start(Struct, frozen=True, kw_only=True):
     queried: bool = True
     """False if the nodes could not be asked, and the resource's status stands in for their answers."""
     unknown: tuple[str, ...] = ()
+    resizes: Resizes = Resizes()
 
 
 async def observe_edit(edit: Edit) -> Start:
@@ -56,10 +69,11 @@ async def observe_edit(edit: Edit) -> Start:
     observed = await _with_secure_settings(live, before, world)
     reported = _reported_state(before or observed, resource) if live.cluster is None else None
     workloads = (*world.owned(key, STATEFUL_SET), *world.owned(key, DEPLOYMENT))
+    desired = {} if before is None else desired_templates(before)
     return Start(
         observed=observed if reported is None else replace(observed, cluster=reported, rejected=False),
         templates=Templates(
-            desired={} if before is None else desired_templates(before),
+            desired=desired,
             live={found.metadata.name: msgspec.json.decode(found.spec)["template"] for found in workloads},
             revisions=await read_revisions(world.lookup, key.namespace, (pod.revision for pod in observed.stale_pods)),
         ),
@@ -70,7 +84,17 @@ async def observe_edit(edit: Edit) -> Start:
         },
         queried=reported is None,
         unknown=tuple(_unknown(before, observed, queried=reported is None)),
+        resizes=await _resizes(edit, observed, desired),
     )
+
+
+async def _resizes(edit: Edit, observed: Observation, before: Mapping[str, Template]) -> Resizes:
+    try:
+        validate(observed)
+    except Refused:  # of a paused cluster; the projection reports it
+        return Resizes()
+    memory = partial(used_memory, observed, edit.after)
+    return await predict_resizes(RESIZE, edit, memory, before, desired_templates(observed))
 
 
 async def _observe(observed: Observation, world: World) -> Observation:

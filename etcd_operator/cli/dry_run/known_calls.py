@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.certificates import calls as tls
 from common.control.storage import AnnotateClaim, GrowClaim
+from common.operations.resize.observation import ResizeCall
 from common.users.observation import WriteBinding
 from etcd_operator.observation import calls
 from etcd_operator.observation.calls import RecordPeerTls, UpdatePeerUrls
@@ -21,7 +22,7 @@ InertCall = (
     calls.SetSecretOwner | calls.Compact | calls.Defragment | calls.Disarm | calls.ConfirmNoVolume
     | calls.ConfirmNothingLeft | calls.ConfirmClaimsStay | calls.ConfirmRestore | calls.ConfirmStopped
     | calls.ConfirmLoss | calls.ConfirmVolume | calls.VerifyCopies | calls.SetServing | calls.ConfirmEmpty
-    | AnnotateClaim | tls.PublishAuthority | WriteBinding
+    | AnnotateClaim | tls.PublishAuthority | WriteBinding | ResizeCall
 )  # fmt: skip
 """These change neither pods nor data, and no later rule of a dry run depends on them."""
 KnownCall = (

@@ -52,6 +52,7 @@ class Model:
         self._template = templates.deployed
         self.pod_templates = {pod.name: None if pod.outdated else self._template for pod in observed.pods}
         """The template that each pod was created from; None for one from before the current rollout."""
+        self.pod_templates.update(templates.resized)
         self.versions = {pod.name: _version_of(observed, pod) for pod in observed.pods}
         self._starting = {m.pod for m in observed.members if _is_starting(observed, m)}
         """The pods whose members respond after the next `settle`."""

@@ -7,7 +7,8 @@ from collections.abc import Mapping
 import msgspec
 from msgspec import Struct
 
-from common.cli.revisions import Template, is_equivalent, is_stored_as, read_revisions
+from common.cli.revisions import Template, is_equivalent, is_stored_as
+from common.kube.revisions import read_revisions
 from common.sdk import POD, STATEFUL_SET, World
 from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.objects.tls import TRUST_ANNOTATION
@@ -23,6 +24,8 @@ class Templates(Struct, frozen=True):
     """The same one, as the API server stores it."""
     earlier: Mapping[str, Template] = {}
     """By outdated pod, its stored template."""
+    resized: Mapping[str, Template] = {}
+    """By pod, the edited template that it gets without a restart."""
 
     def is_reverted_to(self, pod: str, template: Template) -> bool:
         """Whether a template is the one that an outdated pod already has."""

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, join_names
+from common.operations.resize.rules import with_resize_obstacle
 from common.sdk import Action, Exemption, Operation, Plan, proceed, wait
 from etcd_operator.objects import quota
 from etcd_operator.observation.calls import RemoveMember, RestartMember
@@ -91,7 +92,7 @@ def rolling_restart(observed: Observation) -> Plan | None:
         who = join_names(unhealthy or unready) or "the leader"
         return wait(code, f"Waiting for {who} to become healthy{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     operation = restart_operation(observed)
-    if operation is None or not admits(observed, operation):
+    if operation is None or operation.obstacle or not admits(observed, operation):
         return None
     if pinned:
         return wait(
@@ -110,7 +111,9 @@ def rolling_restart(observed: Observation) -> Plan | None:
 def restart_operation(observed: Observation) -> Operation | None:
     """Return the rollout, with the reasons why its next restart cannot wait."""
     rollout = rollout_operation(observed)
-    return None if rollout is None else replace(rollout, exemptions=tuple(_exemptions(observed)))
+    if rollout is None:
+        return None
+    return with_resize_obstacle(replace(rollout, exemptions=tuple(_exemptions(observed))), observed.resizes)
 
 
 def _exemptions(observed: Observation) -> Iterator[Exemption]:

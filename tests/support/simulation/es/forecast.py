@@ -9,9 +9,8 @@ from typing import Any
 import msgspec
 
 from common.cli.preview.forecast import Edit, Forecast
-from common.cli.revisions import CONTROLLER_REVISION
 from common.control.operator import World
-from common.kube.resource import POD, PVC, SECRET, Resource
+from common.kube.resource import CONTROLLER_REVISION, POD, PVC, SECRET, Resource
 from common.kube.secrets import SecretCache
 from es_operator.cli.forecast import forecast
 from tests.support.simulation.es.world import EsWorld
@@ -25,6 +24,10 @@ class Revisions:
         self._templates = {pod.revision: world.kubernetes.running[pod.metadata.uid].template for pod in pods}
 
     async def all(self, resource: Resource, type_: type) -> list[Any]:
+        return []
+
+    async def live_list(self, resource: Resource, namespace: str, type_: type, selector: str = "") -> list[Any]:
+        """The simulated pods have no resources, so none is resized in place."""
         return []
 
     async def get(self, resource: Resource, namespace: str | None, name: str, type_: type) -> Any:

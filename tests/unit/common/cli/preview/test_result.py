@@ -1,7 +1,7 @@
 import pytest
 
 from common.cli.commands.plan import GATE_NAMES
-from common.cli.preview.forecast import DataLoss, Forecast, Restart
+from common.cli.preview.forecast import DataLoss, Forecast, Resize, Restart
 from common.cli.preview.result import GATES, INPUT_GATES, Preview, matched_gates
 from common.control.plan import Reason
 
@@ -12,12 +12,14 @@ PVC = "PersistentVolumeClaim"
     ("forecast", "matched"),
     [
         (Forecast(added=("db-3",), removed=("db-4",), messages=("x",)), []),
-        (Forecast(restarts=(Restart("db-0", "", 1),)), ["restart"]),
+        (Forecast(restarts=(Restart("db-0", "", 1),)), ["restart", "certain-restart"]),
+        (Forecast(resizes=(Resize("db-0"),)), ["restart"]),
+        (Forecast(resizes=(Resize("db-0", restart_loses_data=True),)), ["restart", "data-loss"]),
         (Forecast(data_loss=(DataLoss("Pod", "db-0", ""),)), ["data-loss"]),
         (Forecast(data_loss=(DataLoss("Pod", "db-0", "", replicated=True),)), []),
         (Forecast(data_loss=(DataLoss(PVC, "data", "", replicated=True),)), ["volume-deletion"]),
         (Forecast(data_loss=(DataLoss(PVC, "data", ""),)), ["data-loss", "volume-deletion"]),
-        (Forecast(unknown=("x",)), ["restart", "data-loss", "volume-deletion", "blocked"]),
+        (Forecast(unknown=("x",)), ["restart", "certain-restart", "data-loss", "volume-deletion", "blocked"]),
         (Forecast(blocked=Reason("UpgradeRefused", "")), ["blocked"]),
     ],
 )

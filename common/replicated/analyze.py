@@ -12,6 +12,7 @@ from common.control.outcome import REQUEUE_WAIT_SECONDS
 from common.control.plan import Apply, Manifest, Plan, Refused, Step, apply_all, merge_plans, remediation_steps
 from common.operations import hibernation
 from common.operations.gate import admitted_steps
+from common.operations.resize.rules import with_resize_steps
 from common.operations.window import select_rule
 from common.replicated import (
     certificates,
@@ -29,7 +30,8 @@ from common.replicated import (
 )
 from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import ClusterObservation
+from common.replicated.observation import ClusterObservation, resizes_of
+from common.replicated.resize import resize_application
 from common.snapshot import rules as snapshots
 from common.snapshot.copies.rules import copy_steps
 from common.snapshot.jobs import build_cron_job, cron_job_name
@@ -93,7 +95,8 @@ def _decide(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[P
     marks = tuple(Step(call, objects.APPLYING, quiet=True) for call in origin.missing_marks(app, observed))
     # A rule's steps are remediation: a rejected Service or CronJob must not block them.
     plan = replace(plan, steps=remediation_steps(plan) + cleanup + marks + publication)
-    return merge_plans([Plan(steps, requeue_after=POLL_SECONDS), expansion, plan]), deferred
+    plan = merge_plans([Plan(steps, requeue_after=POLL_SECONDS), expansion, plan])
+    return with_resize_steps(plan, resize_application(app), resizes_of(observed), observed.gate), deferred
 
 
 def _workload_steps(app: ReplicatedApplication, observed: ClusterObservation) -> tuple[Step, ...]:

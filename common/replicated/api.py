@@ -10,10 +10,12 @@ from msgspec import Meta, Struct, defstruct
 
 from common.control.accepted_spec import LastAcceptedSpec
 from common.control.admission import OperationStatuses
+from common.control.verdict import RESIZED_IN_PLACE
 from common.keys.declaration import MetadataKey
 from common.kube.quantity import to_bytes
 from common.kube.resource import Resource
 from common.operations.api import Hibernated, MaintenanceWindows, MaxSize
+from common.operations.resize.decision import BLOCKED_REASONS
 from common.rehearsal.api import RehearsalOptions, rehearsal_kind
 from common.rehearsal.upgrade.api import RehearsalSettings
 from common.resources import fields
@@ -191,7 +193,7 @@ def cluster_kind(
         revision=revision,
         accepted_spec="status",
         live_status=("size", "readyMembers", "leader", "operations"),
-        readiness=Readiness(_STALLED.union(stalled)),
+        readiness=Readiness(_STALLED.union(BLOCKED_REASONS, stalled), conditions=(RESIZED_IN_PLACE,)),
         container_resources={"StatefulSet": "spec.resources", **JOB_RESOURCES},
         operations="spec",
         metadata_keys=tuple(metadata_keys),

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Se
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
-from typing import Generic
+from typing import Generic, Literal
 
 from common.control.admission import Operation
 from common.control.plan import Call, Manifest, Plan
@@ -133,6 +133,10 @@ class ReplicatedApplication(Generic[AppSpecT, FactsT]):
     """Returns a status with the application's own fields."""
     used_bytes: Callable[[FactsT], int] | None = None
     """The space that a member uses. With it, nearly full volumes grow up to `spec.storage.maxSize`."""
+    resizable: Sequence[Literal["cpu", "memory"]] = ("cpu",)
+    """What changes without a restart. Add `memory` unless the process sizes itself from its limit when it starts."""
+    used_memory: Callable[[FactsT], int] | None = None
+    """The bytes of memory that a member needs now. Without it, a memory limit is lowered only by a restart."""
     backups: Backups | None = None
     credentials: Callable[[str, AppSpecT], Mapping[str, Credential]] | None = None
     """Given the cluster's name and spec, names the Secret keys that probes, calls and backups get."""

@@ -17,6 +17,7 @@ from common.control.plan import Call, Delete, Plan
 from common.kube.objects import ObjectMeta
 from common.kube.resource import POD, PVC, Resource
 from common.operations.gate import Gate, admitted_steps
+from common.operations.resize.observation import Resizes
 from common.operations.settings import Operations
 from common.replicated.api import ClusterSpec, SnapshotInfo
 from common.resources.kind import CustomResource
@@ -105,6 +106,7 @@ class ClusterObservation(Struct, Generic[SpecT, FactsT], frozen=True, kw_only=Tr
     restore: ObservedJob[JobResult] | None = None
     restore_uid: str = ""
     _search: BackupSearch = BackupSearch()
+    _resizes: Resizes = Resizes()
     fixed_classes: frozenset[str] = frozenset()
     """The StorageClasses of its PVCs that are known not to allow expansion."""
     missing_classes: frozenset[str] = frozenset()
@@ -184,6 +186,11 @@ def when_admitted(observed: ClusterObservation[SpecT, FactsT], operation: Operat
 def backup_search(observed: ClusterObservation) -> BackupSearch:
     """Return the search for earlier backups, whose types are not part of the SDK."""
     return observed._search
+
+
+def resizes_of(observed: ClusterObservation) -> Resizes:
+    """Return the resizes, whose types are not part of the SDK."""
+    return observed._resizes
 
 
 def core_operation(observed: ClusterObservation, *types: OperationType) -> Operation | None:

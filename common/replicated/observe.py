@@ -6,6 +6,7 @@ import asyncio
 import os
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager, suppress
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -25,11 +26,13 @@ from common.kube.ownership import may_delete
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, STORAGE_CLASS
 from common.limits.errors import ResponseTooLarge
 from common.operations.observe import observe_operations
+from common.operations.resize.observe import Workloads, observe_resizes
 from common.replicated import extra_objects, objects, volume_record
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
 from common.replicated.application import ClusterContext, Connection, ReplicatedApplication
 from common.replicated.certificates import publication
 from common.replicated.observation import ClusterObservation, JobResult, Member, SpecT, Workload
+from common.replicated.resize import resize_application
 from common.resources.kind import CustomResource
 from common.snapshot import observe as snapshots
 from common.snapshot.copies.observe import with_copies
@@ -141,6 +144,7 @@ async def observe(
     app: ReplicatedApplication, key: Key, resource: CustomResource[ClusterSpec], world: World
 ) -> ClusterObservation:
     """Observe a cluster."""
+    workloads = _workloads(key, world)
     observed = await _with_live_pvcs(app, observe_objects(app, key, resource, world), world)
     try:
         async with connections(app, key, resource.spec, world) as reachable:
@@ -164,7 +168,22 @@ async def observe(
         _search=_search(app, key, resource, world),
         missing_classes=await _missing_classes(observed, world),
     )
-    return with_problems(app, observed)
+    resizes = await observe_resizes(resize_application(app), workloads, world, partial(used_memory, app, observed))
+    return with_problems(app, replace(observed, _resizes=resizes))
+
+
+def _workloads(key: Key, world: World) -> Workloads:
+    stateful_sets = [found for found in world.owned(key, STATEFUL_SET) if found.metadata.name == key.name]
+    deployed = {found.metadata.annotations.get(objects.DIGEST) for found in stateful_sets}
+    pods = world.owned(key, POD)
+    current = [pod.metadata.name for pod in pods if pod.metadata.annotations.get(objects.DIGEST) in deployed]
+    return Workloads(stateful_sets, pods, current)
+
+
+async def used_memory(app: ReplicatedApplication, observed: ClusterObservation, name: str) -> int:
+    """Return the bytes that a member's probe has reported; 0 if it has not."""
+    facts = observed.member(name).facts
+    return 0 if facts is None or app.used_memory is None else app.used_memory(facts)
 
 
 def _search(app: ReplicatedApplication, key: Key, resource: CustomResource[ClusterSpec], world: World) -> BackupSearch:

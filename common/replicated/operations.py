@@ -8,9 +8,10 @@ from common.control.admission import Operation, OperationType
 from common.control.operation_status import is_reported_running
 from common.operations import hibernation
 from common.operations.gate import Gate
+from common.operations.resize.rules import resize_operation
 from common.replicated import certificates, creation, moves, rollout, scaling, volumes
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation
+from common.replicated.observation import BOOTSTRAP, CORE, ClusterObservation, resizes_of
 from common.snapshot.operations import snapshot_operations
 
 REPAIR = Operation(OperationType.REPAIR, "the replacement of a pod that does not work", identity=CORE)
@@ -82,6 +83,7 @@ def derive_gate(app: ReplicatedApplication, observed: ClusterObservation) -> Gat
     gate = gate.including(REPAIR if repair else None, *own, scaling.operation(app, observed))
     move = moves.operation(app, observed)
     return gate.including(
+        resize_operation(resizes_of(observed)),
         rollout.operation(app, observed, gate.including(move)),
         move,
         volumes.growth_operation(app, observed),

@@ -24,6 +24,8 @@ from common.kube.informer import identities
 from common.kube.json_types import JsonDict
 from common.kube.objects import CronJob, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.unstructured import Unstructured
+from common.operations.resize.act import act_on_resize
+from common.operations.resize.observation import ResizeCall
 from common.rehearsal.reconciler import rehearsal_reconciler
 from common.rehearsal.upgrade.hold import with_upgrade_hold
 from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
@@ -147,6 +149,8 @@ async def _act(app: ReplicatedApplication, call: Call, key: Key, world: World, c
             await Issuer(app.operator_name, key, resource, desired, build, world, client).do(call)
         case PublishAuthority():
             await publish(call, app.operator_name, _resource(key, world), objects.labels(app, key), world, client)
+        case ResizeCall():
+            await act_on_resize(call, key.namespace, world, client)
         case GrowClaim():
             await expand_pvc(client, world.store(kinds.PVC), key.namespace, call.claim, call.uid, call.size)
         case CreateCluster():

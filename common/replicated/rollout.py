@@ -10,6 +10,8 @@ from common.control.operation_status import is_reported_running
 from common.control.outcome import proceed, wait
 from common.control.plan import Plan
 from common.operations.gate import Gate
+from common.operations.resize.observation import RECORD
+from common.operations.resize.rules import with_resize_obstacle
 from common.replicated import objects, volume_record
 from common.replicated.application import ReplicatedApplication
 from common.replicated.observation import (
@@ -18,6 +20,7 @@ from common.replicated.observation import (
     Member,
     core_operation,
     delete_pod,
+    resizes_of,
     restart,
     when_admitted,
 )
@@ -36,7 +39,15 @@ def restart_order(app: ReplicatedApplication, observed: ClusterObservation) -> l
 def outdated_members(app: ReplicatedApplication, observed: ClusterObservation) -> list[Member]:
     """Return the members that need a restart, in its order."""
     digest = objects.pod_annotations(app, observed)[objects.DIGEST]
-    return [m for m in restart_order(app, observed) if m.pod and m.pod.annotations.get(objects.DIGEST) != digest]
+    is_applied = observed.workload is not None and observed.workload.metadata.annotations.get(objects.DIGEST) == digest
+    resizing = resizes_of(observed).in_place if is_applied else []
+    return [m for m in restart_order(app, observed) if _differs(m, digest) and m.name not in resizing]
+
+
+def _differs(member: Member, digest: str) -> bool:
+    """An unfinished resize may have given a pod other resources than its digest says."""
+    pod = member.pod
+    return pod is not None and (pod.annotations.get(objects.DIGEST) != digest or RECORD in pod.annotations)
 
 
 def _is_deployed(app: ReplicatedApplication, observed: ClusterObservation) -> bool:
@@ -63,13 +74,14 @@ def operation(app: ReplicatedApplication, observed: ClusterObservation, others: 
     is_upgrade = bool(versions - {version})
     description = f"a restart of {outdated[0].name}"
     expires = min(float(m.pod.annotations.get(objects.EXPIRES, "inf")) for m in outdated if m.pod)
-    return Operation(
+    rollout = Operation(
         OperationType.UPGRADE if is_upgrade else OperationType.RESTART,
         f"{description} for the upgrade to {version}" if is_upgrade else description,
         started=(bool(down) or len(versions) > 1) and not yields and not observed.operations.hibernation.stopped,
         exemptions=expiry_exemptions(observed, expires),
         identity=CORE,
     )
+    return with_resize_obstacle(rollout, resizes_of(observed))
 
 
 def expiry_exemptions(observed: ClusterObservation, expires: float) -> tuple[Exemption, ...]:
@@ -109,6 +121,8 @@ def _is_stuck(
     """A member that still runs is restarted only if the current template works wherever it was tried."""
     if member.facts is None and not member.ready:
         return True
+    if resizes_of(observed).blocker:
+        return False
     if not member.problem or any(other.problem for other in observed.members if other not in outdated):
         return False
     if not member.ready:
@@ -119,7 +133,7 @@ def _is_stuck(
 def roll_out(app: ReplicatedApplication, observed: ClusterObservation) -> Plan | None:
     """Restart one outdated member while all are healthy."""
     rolling = core_operation(observed, *TYPES)
-    if rolling is None or not (outdated := outdated_members(app, observed)):
+    if rolling is None or resizes_of(observed).blocker or not (outdated := outdated_members(app, observed)):
         return None
     return when_admitted(observed, rolling, _restart_next(app, observed, outdated))
 

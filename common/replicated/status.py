@@ -13,6 +13,7 @@ from common.control.pvc_protection import terminating_pvcs_condition
 from common.operations import growth, hibernation, table
 from common.operations.gate import waiting_message
 from common.operations.report import OPERATION_WAITS, with_gate
+from common.operations.resize.rules import with_resize_condition
 from common.operations.settings import with_operations
 from common.replicated import (
     certificates,
@@ -27,7 +28,8 @@ from common.replicated import (
 )
 from common.replicated.api import ClusterStatus
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import ClusterObservation
+from common.replicated.observation import ClusterObservation, resizes_of
+from common.replicated.resize import resize_application
 from common.snapshot import rules as snapshots
 from common.snapshot.copies.rules import copy_statuses, with_copy_status
 from common.snapshot.schedule_metrics import schedule_metrics
@@ -45,6 +47,7 @@ def report(
         plan = replace(plan, reasons=_reasons(app, observed, plan))
     plan = with_gate(_with_health(app, observed, plan), gate)
     plan = with_operations(plan, observed.operations, observed.now, (*deferred, *gate.deferred))
+    plan = with_resize_condition(plan, resize_application(app), resizes_of(observed))
     plan = with_copy_status(plan, observed.snapshots)
     plan = certificates.with_status(observed, plan)
     plan = _with_hibernation(observed, plan)

@@ -22,7 +22,7 @@ async def with_resizes(
     """Add the resizes, whose pods are not outdated. A standby and an import restart pods by their own rules."""
     if stateful_set is None or observed.is_standby or observed.importing:
         return observed
-    workloads = Workloads([stateful_set], pods)
+    workloads = Workloads([stateful_set], pods, current=[pod.name for pod in observed.pods if not pod.outdated])
     resizes = await observe_resizes(RESIZE, workloads, world, partial(used_memory, observed, world))
     judged = (replace(pod, outdated=resizes.needs_restart(pod.name, outdated=pod.outdated)) for pod in observed.pods)
     return replace(observed, resizes=resizes, pods=tuple(judged))

@@ -85,6 +85,8 @@ async def _predict(application: Application, edit: Edit, client: Client | None) 
     messages = () if client is None else await _validate_objects(client, plan, edit, resource)
     module = application.feature("forecast")
     forecast = await _across_windows(module.forecast, dataclasses.replace(edit, plan=plan))
+    # That condition is about the template before the edit. The forecast has the verdict on the next one.
+    plan = replace(plan, conditions=tuple(one for one in plan.conditions if one.type != verdict.RESIZED_IN_PLACE))
     calls = (s for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, module.KnownCall))
     return replace(
         forecast,
@@ -128,8 +130,7 @@ async def all_findings(resource: CustomResource, plan: Plan, world: World) -> li
 
 def plan_findings(resource: CustomResource, plan: Plan) -> Iterator[SpecFinding]:
     """Yield the findings of an accepted resource. For a snapshot or restore, they include what it has to wait for."""
-    # That condition is about the template before the edit. The forecast has the verdict on the next one.
-    found = list(verdict.findings([one for one in plan.conditions if one.type != verdict.RESIZED_IN_PLACE]))
+    found = list(verdict.findings(plan.conditions))
     yield from (finding for finding in found if (resource.kind.family, finding.reason) != ("user", PROVISIONING))
     if resource.kind.one_shot is not None and not plan.steps and not found:
         yield from (SpecFinding(reason.code, reason.message, error=False) for reason in plan.reasons[:1])

@@ -9,6 +9,8 @@ from msgspec.structs import replace
 from common.certificates import overlap
 from common.certificates.rules import rotation_reason
 from common.cli.preview.forecast import HIBERNATION_NOTE, DataLoss, Edit, Forecast, Restart, unknown_effect
+from common.cli.preview.resizes import with_resizes
+from common.cli.registered.resizes import with_predicted_resizes
 from common.control.executor import needed_steps
 from common.control.plan import Call, Reason, SpecFinding
 from common.kube.apply import Applier
@@ -19,9 +21,10 @@ from common.operations.report import OPERATION_WAITS
 from common.replicated import creation, extra_objects, moves, recovery, rollout, scaling, volume_record, volumes
 from common.replicated.analyze import is_passive
 from common.replicated.application import ReplicatedApplication
-from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member
+from common.replicated.observation import BOOTSTRAP, ClusterObservation, Member, resizes_of
 from common.replicated.observe import observe
 from common.replicated.operations import derive_gate, is_stopping
+from common.replicated.resize import resize_application
 from common.snapshot.search import OPTIONAL_RESTORE_NOTE
 
 _REISSUE = "it gets a certificate from the new CA"
@@ -47,7 +50,9 @@ class Forecaster:
         elif self._app is None or resource.kind is not self._app.kind:
             steps = needed_steps(edit.plan.steps, Applier(None, edit.operator.name, edit.after.stores))
             return Forecast(unknown=tuple(dict.fromkeys(map(unknown_effect, steps))))
-        return predict(self._app, await observe(self._app, edit.key, resource, edit.after))
+        observed = await observe(self._app, edit.key, resource, edit.after)
+        observed = await with_predicted_resizes(self._app, edit, observed)
+        return with_resizes(predict(self._app, observed), resize_application(self._app), resizes_of(observed))
 
     async def check_unselected(self, documents: Sequence[object], namespace: str) -> list[SpecFinding]:
         """Return no findings."""

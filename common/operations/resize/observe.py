@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -31,6 +31,8 @@ class Workloads(NamedTuple):
 
     stateful_sets: Sequence[StatefulSet]
     pods: Sequence[Pod]
+    current: Collection[str] = ()
+    """The pods that the application counts as up to date, whatever their revision."""
 
 
 async def observe_resizes(
@@ -45,6 +47,7 @@ async def observe_resizes(
     resizes = Resizes(resized=tuple(pod.metadata.name for pod in pods if RESIZED in pod.metadata.annotations))
     if (lookup := world.lookup) is None:
         return resizes
+    pods = [pod for pod in pods if pod.metadata.name not in workloads.current or RECORD in pod.metadata.annotations]
     candidates: list[Candidate] = []
     for found in workloads.stateful_sets:
         name = found.metadata.name

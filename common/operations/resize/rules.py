@@ -15,7 +15,7 @@ from common.operations.gate import Gate
 from common.operations.resize.application import ResizeApplication
 from common.operations.resize.observation import RESIZED, FinishResize, RequestResize, ResizeCall, Resizes
 
-RESIZING = "Resizing"
+RESIZING = "ResizingInPlace"
 BLOCKED_POLL_SECONDS = 15.0  # no watch reports the quota or the memory in use
 _ANY_RESIZE = Operation(OperationType.RESIZE, "a resize")
 

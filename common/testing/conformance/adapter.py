@@ -11,10 +11,11 @@ from common.control.admission import OperationType
 from common.control.operator import Operator
 from common.kube.json_types import JsonDict
 from common.kube.objects import HIBERNATED_REPLICAS
-from common.kube.quantity import to_bytes
+from common.kube.quantity import to_bytes, to_millis
 from common.kube.resource import JOB, PVC, STATEFUL_SET
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.testing.conformance.actions import SCHEDULE, members_of, standard_actions
+from common.testing.conformance.resize import RESIZE, cpu_request
 from common.testing.conformance.user import ANNOTATIONS, ManifestPath, User, UserAction
 from common.testing.conformance.violations import Check
 from common.testing.kubernetes.cluster import FakeKubernetes
@@ -52,7 +53,7 @@ class ConformanceAdapter(Processes):
         "windows": ("spec", "maintenanceWindows"),
         "rehearsal": ("spec", "rehearsal"),
     }
-    """Where the manifest has the settings that the standard actions change."""
+    """Where the manifest has the settings that the standard actions change. `cpu`, a request, adds `resize`."""
     schedule = SCHEDULE
     """The snapshot schedule to put into the manifest."""
     poll_seconds = 12.0
@@ -79,7 +80,8 @@ class ConformanceAdapter(Processes):
     def actions(self) -> dict[str, UserAction | str]:
         """Return the actions by name, or for one that the application lacks, the reason. Add `restore`."""
         snapshot = UserAction(self.request_snapshot, (OperationType.SNAPSHOT,))
-        return {**standard_actions(self.sizes, self.versions), "snapshot": snapshot}
+        resize = {"resize": RESIZE} if "cpu" in self.fields else {}
+        return {**standard_actions(self.sizes, self.versions), **resize, "snapshot": snapshot}
 
     def request_snapshot(self, user: User) -> str:
         """Create a snapshot resource, and return its name."""
@@ -158,6 +160,9 @@ class ConformanceAdapter(Processes):
                 yield f"{pod.name} has version {self.version_of(pod)}"
             if desired("restart") not in (None, at(pod.manifest, *ANNOTATIONS, RESTARTED_AT)):
                 yield f"{pod.name} has not been restarted"
+        for pod in scaled:
+            if desired("cpu") and pod.running and cpu_request(pod) != to_millis(desired("cpu")):
+                yield f"{pod.name} has {cpu_request(pod)}m of CPU"
         for pvc in (pvc for pod in scaled for pvc in self.pvcs_of(pod)[:1]):
             if desired("storage-class") not in (None, pvc["spec"]["storageClassName"]):
                 yield f"{name_of(pvc)} has the class {pvc['spec']['storageClassName']}"

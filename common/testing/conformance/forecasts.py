@@ -53,6 +53,7 @@ class Forecasts:
         self._note_objects()
         effects = {
             "restarts": [restart.pod for restart in forecast.restarts],
+            "resizes": [resize.pod for resize in forecast.resizes],
             "removes": forecast.removed,
             "deletes": [loss.name for loss in forecast.data_loss],
             "does not know": forecast.unknown,
@@ -66,9 +67,13 @@ class Forecasts:
             replaces_data = any(loss.kind not in (POD.kind, PVC.kind) for loss in forecast.data_loss)
             restarted = (restart.pod for restart in forecast.restarts)
             named = {*restarted, *forecast.removed, *(loss.name for loss in forecast.data_loss)}
+            named.update(resize.pod for resize in forecast.resizes if self._refuses_resize(resize.pod))
             if forecast.unknown or replaces_data or named.intersection(names):
                 return True
         return names[0] not in self._known
+
+    def _refuses_resize(self, pod: str) -> bool:
+        return pod in self._adapter.kubernetes.kubelet.resize_refusals or bool(self._adapter.api.resize_policies)
 
     async def _predict(self, before: JsonDict | None, after: JsonDict) -> Forecast:
         application = self._adapter.application

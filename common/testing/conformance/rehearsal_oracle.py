@@ -5,11 +5,10 @@ from __future__ import annotations
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 
-from common.cli.revisions import CONTROLLER_REVISION
 from common.control.key import Key
 from common.control.plan import Plan
 from common.kube.json_types import JsonDict
-from common.kube.resource import CRON_JOB, POD, SERVICE
+from common.kube.resource import CONTROLLER_REVISION, CRON_JOB, POD, SERVICE
 from common.rehearsal.api import FAILED, SUCCEEDED
 from common.testing.conformance.actions import members_of
 from common.testing.conformance.adapter import ConformanceAdapter

@@ -57,6 +57,8 @@ class ReplicatedAdapter(ConformanceAdapter):
         if modeled.rehearsals is not None and modeled.rehearsals.fingerprint is not None:
             modeled = replace(modeled, rehearsals=replace(modeled.rehearsals, fingerprint=self._fingerprint))
         self.application = adapt(modeled.name, modeled.package, modeled)
+        if "cpu" in self.app.resizable:
+            self.fields = {"cpu": ("spec", "resources", "requests", "cpu"), **self.fields}
         self.bucket = {_ARCHIVE: _ARCHIVED}
         """The values in each snapshot, by key."""
         self._copies: list[str] = []

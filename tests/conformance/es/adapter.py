@@ -32,6 +32,7 @@ class ElasticsearchAdapter(ConformanceAdapter):
         "restart": ("spec", "restartedAt"),
         "storage-class": (*NODE_SET, "storage", "storageClassName"),
         "storage-size": (*NODE_SET, "storage", "size"),
+        "cpu": (*NODE_SET, "resources", "requests", "cpu"),
         "pod-labels": (*NODE_SET, "podTemplate", "metadata", "labels"),
     }
 

@@ -34,6 +34,7 @@ def follows(pod):
 
 class Etcd(ConformanceAdapter):
     application = APPLICATION
+    fields = ConformanceAdapter.fields | {"cpu": ("spec", "resources", "requests", "cpu")}
     versions = ("3.6.16", "3.7.2", "3.7.3")
 
     def __init__(self, kubernetes):
@@ -52,6 +53,7 @@ class Etcd(ConformanceAdapter):
             "version": self.versions[0],
             "tls": {"mode": "Own"},
             "storage": {"size": "8Gi"},
+            "resources": {"requests": {"memory": "128Mi"}},
             "recovery": {"quorumLoss": "Rebuild"},
             "snapshots": [{"name": "often", "schedule": self.schedule, "destination": {"bucket": BUCKET}}],
         }

@@ -1,0 +1,42 @@
+"""Predicts which members of a replicated cluster an edit resizes in place."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from msgspec.structs import replace
+
+from common.cli.preview.forecast import Edit
+from common.cli.preview.resizes import predict_resizes
+from common.control import accepted_spec
+from common.operations.resize.observation import Resizes
+from common.replicated import objects
+from common.replicated.application import ReplicatedApplication
+from common.replicated.observation import ClusterObservation
+from common.replicated.observe import used_memory
+from common.replicated.resize import resize_application
+
+
+async def with_predicted_resizes(
+    app: ReplicatedApplication, edit: Edit, observed: ClusterObservation
+) -> ClusterObservation:
+    """Return the cluster as the operator observes it once the StatefulSet has the edited template."""
+    live = edit.before.resource(edit.key)
+    accepted = live and (accepted_spec.fallback(live) or live)
+    workload = observed.workload
+    unresized = replace(observed, _resizes=Resizes())
+    if accepted is None or accepted.spec is None or workload is None or observed.spec.paused:
+        return unresized
+    before = objects.stateful_set(app, replace(observed, resource=accepted), 0)["spec"]["template"]
+    after = objects.stateful_set(app, observed, 0)["spec"]["template"]
+    deployed = workload.metadata.annotations.get(objects.DIGEST)
+    digest = after["metadata"]["annotations"][objects.DIGEST]
+    if digest == deployed:
+        return observed
+    if before["metadata"]["annotations"][objects.DIGEST] != deployed:
+        return unresized  # something other than the edit changes the template too
+    name = edit.key.name
+    memory = partial(used_memory, app, observed)
+    resizes = await predict_resizes(resize_application(app), edit, memory, {name: before}, {name: after})
+    metadata = replace(workload.metadata, annotations={**workload.metadata.annotations, objects.DIGEST: digest})
+    return replace(observed, workload=replace(workload, metadata=metadata), _resizes=resizes)

@@ -1,0 +1,227 @@
+"""An edit of CPU or memory restarts only the pods that need it, and `triad plan` says which."""
+
+from unittest.mock import patch
+
+import pytest
+
+from common.kube.client import Client
+from common.kube.errors import Forbidden, Unreachable
+from common.kube.resource import CONTROLLER_REVISION, POD, RESOURCE_QUOTA
+from common.testing.kubernetes.documents import at
+from tests.conformance.replicated.adapter import Cache
+from tests.conformance.resizing import ADAPTERS, is_pending, running_cluster
+
+MORE_CPU = {"cpu": "300m"}
+
+
+@pytest.fixture(params=ADAPTERS)
+def cluster(request):
+    with running_cluster(ADAPTERS[request.param]) as running:
+        yield running
+
+
+@pytest.fixture
+def cache():
+    with running_cluster(ADAPTERS["replicated"]) as running:
+        yield running
+
+
+def pods_of(effects):
+    return sorted(effect.pod for effect in effects)
+
+
+def test_a_cpu_edit_needs_no_window_and_never_restarts(cluster):
+    cluster.scenario.request("close-window")
+    plan = cluster.resize(requests=MORE_CPU)
+    assert (pods_of(plan.resizes), plan.restarts, plan.unknown, plan.deferred_until) == (cluster.names, (), (), "")
+    cluster.await_request()
+    assert cluster.operations() == {"Resize": "Running"}
+    assert (cluster.condition("Ready")["status"], cluster.condition("Ready")["reason"]) == ("False", "ResizingInPlace")
+    cluster.scenario.hold()
+    assert cluster.actual("requests", "cpu") == {"300m"}
+    assert cluster.condition("Ready")["reason"] == "Settled"
+    assert "Until its next restart" in cluster.condition()["message"]
+    cluster.scenario.finish()
+    assert cluster.restarted() == []
+
+    cluster.api.delete(POD, cluster.names[2])
+    cluster.scenario.wait(10)
+    cluster.scenario.settle()
+    assert cluster.actual("requests", "cpu") == {"300m"}
+    assert cluster.restarted() == cluster.names[2:]
+
+
+def test_a_pod_with_another_pending_change_stays_outdated(cluster):
+    cluster.scenario.request("close-window")
+    cluster.scenario.request("restart")
+    cluster.scenario.hold()
+    plan = cluster.resize(requests=MORE_CPU)
+    assert (plan.resizes, pods_of(plan.restarts)) == ((), cluster.names)
+    cluster.scenario.finish()
+    assert (cluster.restarted(), cluster.spec_writes) == (cluster.names, [])
+
+
+@pytest.mark.parametrize("refusal", ["Infeasible", "Deferred", "Error", ""])
+def test_a_refused_resize_is_withdrawn_and_waits_for_the_window(cluster, refusal):
+    name = cluster.names[1]
+    cluster.kubelet.resize_refusals[name] = refusal
+    cluster.scenario.request("close-window")
+    cluster.resize(requests=MORE_CPU)
+    cluster.scenario.wait(300)
+    assert cluster.operations() == {"Restart": "ClosedWindow"}
+    assert (refusal or "within 60 seconds") in cluster.condition()["message"]
+    assert cluster.spec_writes.count(name) == 2
+    assert not any(map(is_pending, cluster.members()))
+    cluster.scenario.finish()
+    assert cluster.restarted() == [name]
+
+
+@pytest.mark.parametrize(("seconds", "cpu"), [(0, "100m"), (0, "200m"), (200, "100m"), (200, "200m")])
+def test_an_edit_midway_or_after_a_refusal_restarts_nothing(cluster, seconds, cpu):
+    cluster.scenario.request("close-window")
+    cluster.kubelet.resize_refusals[cluster.names[0]] = "Deferred"
+    cluster.resize(requests={"cpu": "300m", "memory": "300Mi"})
+    cluster.await_request()
+    cluster.scenario.wait(seconds)
+    cluster.kubelet.resize_refusals.clear()
+    assert cluster.resize(requests={"cpu": cpu, "memory": "256Mi"}).restarts == ()
+    cluster.scenario.finish()
+    assert (cluster.restarted(), cluster.actual("requests", "memory")) == ([], {"256Mi"})
+
+
+def test_a_new_limit_that_is_reverted_midway_takes_a_restart(cluster):
+    cluster.resize(limits={"cpu": "1"})
+    cluster.await_request()
+    assert pods_of(cluster.resize(limits={"cpu": None}).restarts) == cluster.names
+    cluster.scenario.finish()
+    assert cluster.actual("limits", "cpu") == {None}
+
+
+def test_memory_is_not_lowered_below_what_is_in_use(cluster):
+    assert cluster.resize(limits={"memory": "512Mi"}).blocked.code == "MemoryInUse"
+    cluster.scenario.wait(200)
+    assert cluster.condition("Stalled")["message"].endswith("limits.memory to at least 660Mi")
+    assert cluster.operations() == {"Restart": "Waiting"}
+    assert cluster.spec_writes == []
+    plan = cluster.resize(limits={"memory": "660Mi"})
+    assert (plan.blocked, pods_of(plan.resizes)) == (None, cluster.names)
+    cluster.scenario.finish()
+    assert (cluster.restarted(), cluster.actual("limits", "memory")) == ([], {"660Mi"})
+
+
+@pytest.mark.parametrize("restarts", [False, True])
+def test_no_pod_is_touched_until_the_quota_admits_all(cluster, restarts):
+    def allow(cpu):
+        cluster.api.set_status(RESOURCE_QUOTA, "team", {"hard": {"cpu": cpu}, "used": {"cpu": "300m"}})
+
+    cluster.api.create({"metadata": {"name": "team"}}, RESOURCE_QUOTA)
+    allow("899m")
+    assert cluster.resize(requests=MORE_CPU).blocked.code == "ResourcesNotAdmitted"
+    if restarts:
+        cluster.scenario.request("restart")
+    cluster.scenario.wait(200)
+    assert "ResourceQuota team allows 899m of cpu" in cluster.condition("Stalled")["message"]
+    assert (cluster.restarted(), cluster.spec_writes) == ([], [])
+    allow("900m")
+    cluster.scenario.finish()
+    assert cluster.restarted() == (cluster.names if restarts else [])
+
+
+@pytest.mark.parametrize("name", ADAPTERS)
+def test_an_older_kubernetes_restarts(name):
+    with running_cluster(ADAPTERS[name], supports_resize=False) as cluster:
+        assert "Kubernetes 1.33" in " ".join(cluster.resize(requests=MORE_CPU).messages)
+        cluster.scenario.finish()
+        assert (cluster.restarted(), cluster.condition()) == (cluster.names, {})
+
+
+@pytest.mark.parametrize(
+    ("method", "resource"), [("resize_pod", "default"), ("merge_patch", POD), ("get", CONTROLLER_REVISION)]
+)
+def test_a_missing_permission_is_reported_and_restarts(cache, method, resource):
+    allowed = getattr(Client, method)
+    denied = []
+
+    async def deny(client, first, *arguments, **options):
+        if first != resource:
+            return await allowed(client, first, *arguments, **options)
+        denied.append(arguments)
+        raise Forbidden(403, "Forbidden", "RBAC denies it")
+
+    cache.api.resize_policies.append(lambda pod: pod)  # the plan's fallback applies
+    cache.scenario.request("close-window")
+    with patch.object(Client, method, deny):
+        cache.resize(requests=MORE_CPU)
+        cache.scenario.wait(300)
+        assert "RBAC" in cache.condition()["message"]
+        assert method == "get" or len(denied) == 3
+        cache.scenario.finish()
+    assert cache.restarted() == cache.names
+
+
+@pytest.mark.parametrize("reverts", [False, True])
+def test_a_request_whose_answer_is_lost_is_continued_or_taken_back(cache, reverts):
+    send = Client.resize_pod
+
+    async def lose_answer(*arguments):
+        await send(*arguments)
+        raise Unreachable("timeout")
+
+    with patch.object(Client, "resize_pod", lose_answer):
+        cache.resize(requests=MORE_CPU)
+        cache.await_request()
+    if reverts:
+        cache.resize(requests={"cpu": "100m"})
+    cache.scenario.finish()
+    assert cache.restarted() == []
+
+
+def test_an_autoscaler_has_the_last_word(cache):
+    def autoscale(memory):
+        container = {"name": Cache.app.name, "resources": {"requests": {"memory": memory}}}
+        cache.api.resize("db-0", {"spec": {"containers": [container]}})
+
+    autoscale("300Mi")
+    cache.resize(requests=MORE_CPU)
+    cache.scenario.settle()
+    assert cache.actual("requests", "memory") == {"256Mi", "300Mi"}
+    cache.resize(requests={"memory": "400Mi"})
+    cache.await_request()
+    autoscale("350Mi")
+    cache.scenario.finish()
+    assert (cache.restarted(), cache.actual("requests", "memory")) == ([], {"400Mi", "350Mi"})
+
+
+def test_a_sidecar_is_resized_next_to_an_injected_container(cache):
+    def with_sidecar(cpu):
+        sidecar = {"name": "proxy", "image": "proxy", "restartPolicy": "Always", "resources": {"limits": {"cpu": cpu}}}
+        cache.edit(podTemplate={"spec": {"initContainers": [sidecar]}})
+        cache.scenario.finish()
+        return {pod.uid for pod in cache.members()}
+
+    def inject(new):
+        if new["kind"] != "Pod":
+            return new
+        return {**new, "spec": {**new["spec"], "containers": [*new["spec"]["containers"], {"name": "mesh"}]}}
+
+    cache.api.policies.append(inject)
+    assert with_sidecar("1") == with_sidecar("2")
+    assert {at(pod.resources, "proxy", "requests", "cpu") for pod in cache.members()} == {"2"}
+
+
+def test_an_sdk_application_restarts_for_memory_by_default():
+    with running_cluster(Cache) as cluster:
+        assert "may size itself from its memory" in " ".join(cluster.resize(limits={"memory": "2Gi"}).messages)
+        cluster.scenario.finish()
+        assert cluster.restarted() == cluster.names
+
+
+def test_a_new_heap_restarts_whatever_the_old_one_uses():
+    with running_cluster(ADAPTERS["elasticsearch"]) as cluster:
+        plan = cluster.edit(heap=None, resources={"limits": {"memory": "600Mi"}})
+        assert "the heap size changes" in " ".join(plan.messages)
+        cluster.scenario.finish()
+        plan = cluster.resize(limits={"memory": "512Mi"})
+        assert "the heap is sized from the memory limit" in " ".join(plan.messages)
+        cluster.scenario.finish()
+        assert (cluster.spec_writes, cluster.actual("limits", "memory")) == ([], {"512Mi"})

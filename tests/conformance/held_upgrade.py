@@ -10,6 +10,7 @@ from common.kube.resource import POD
 from common.testing.conformance.forecasts import key_of
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, copied, name_of
+from common.testing.kubernetes.pods import ProcessExit
 from common.testing.kubernetes.workloads import POD_NAME
 from common.workload.names import INSTANCE
 from tests.conformance.es.adapter import ElasticsearchAdapter
@@ -105,6 +106,17 @@ class HeldCluster:
     def retain_pvcs(self):
         if isinstance(self.adapter, Etcd):
             self.user.edit({"spec": {"storage": {"whenDeleted": "Retain"}}})
+
+    def fail_new_members(self):
+        """Make the new version crash in the original, but not in a copy."""
+        start = self.adapter.start
+
+        def start_old(pod):
+            if pod.labels[INSTANCE] == self.user.name and self.adapter.version_of(pod) == self.new:
+                raise ProcessExit("cannot start")
+            start(pod)
+
+        self.adapter.start = start_old
 
     def deny_rehearsals(self):
         def deny(found):

@@ -134,3 +134,27 @@ def test_a_denied_rehearsal_is_reported_until_it_can_be_created(cluster):
     assert cluster.started == {(cluster.old, None)}
     cluster.api.policies.pop()
     cluster.scenario.finish()
+
+
+def test_going_back_from_a_failed_upgrade_is_not_held(cluster):
+    cluster.perform("snapshot")
+    cluster.fail_new_members()
+    cluster.edit(version=cluster.new, option={})
+    assert cluster.scenario.wait(900, lambda: (cluster.new, None) in cluster.started)
+    cluster.scenario.wait(60)
+    cluster.delete_rehearsals()
+    cluster.edit(version=cluster.old)
+    assert cluster.state() is None
+    assert cluster.rehearsals() == []
+
+
+def test_a_restore_keeps_the_previous_version(cluster):
+    cluster.perform("snapshot")
+    if prepare := cluster.scenario.actions["restore"].prepare:
+        prepare(cluster.user)
+    cluster.deny_rehearsals()
+    cluster.edit(version=cluster.new, option={})
+    cluster.perform("restore")
+    restore = cluster.api.require(cluster.adapter.application.restore, name_of(cluster.user.runs[-1]))
+    assert restore["status"]["phase"] == "Succeeded"
+    assert cluster.started == {(cluster.old, None)}

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from common.cli.clusters import Cluster
 from common.cli.status.state import cluster_state
 from common.kube.errors import Forbidden
-from common.kube.resource import POD
+from common.kube.resource import STATEFUL_SET
 from common.testing.conformance.forecasts import key_of
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, copied, name_of
@@ -43,14 +43,15 @@ class HeldCluster:
         self.new = self.adapter.versions[1].removeprefix("v")
         self.kind = next(kind for kind in self.adapter.operator().kinds if kind.family == "rehearsal")
         self.started = set()
-        """The version and the value of NEW_SETTING of every member that was ever created."""
+        """The version and the value of NEW_SETTING that any member or pod template has had."""
         self._is_prometheus = isinstance(self.adapter, Prometheus)
         self.api.listeners.append(self._note_member)
 
     def _note_member(self, change):
         labels = change.object["metadata"].get("labels", {})
-        if change.resource == POD and POD_NAME in labels and labels[INSTANCE] == self.user.name:
-            container = change.object["spec"]["containers"][0]
+        if labels.get(INSTANCE) == self.user.name and (POD_NAME in labels or change.resource == STATEFUL_SET):
+            pod = at(change.object, "spec", "template") or change.object
+            container = pod["spec"]["containers"][0]
             env = {variable["name"]: variable.get("value") for variable in container.get("env", ())}
             self.started.add((container["image"].rpartition(":")[2].removeprefix("v"), env.get(NEW_SETTING)))
 

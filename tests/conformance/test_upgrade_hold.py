@@ -4,7 +4,7 @@ import pytest
 
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.testing.kubernetes.documents import at, name_of
-from tests.conformance.held_upgrade import ADAPTERS, NEW_SETTING, running_cluster
+from tests.conformance.held_upgrade import ADAPTERS, running_cluster
 
 
 @pytest.fixture(params=ADAPTERS)
@@ -65,7 +65,6 @@ def test_an_invalid_edit_does_not_release_the_upgrade(cluster):
     cluster.edit(version=cluster.new, setting="1", option={})
     cluster.edit(version="not a version")
     assert cluster.condition("Accepted")["status"] == "False"
-    assert NEW_SETTING not in str(cluster.api.all(STATEFUL_SET))
     assert cluster.started == {(cluster.old, None)}
 
 
@@ -102,7 +101,7 @@ def test_the_rehearsal_precedes_the_window_and_a_further_edit_supersedes_it(clus
     assert len(names) == 3
     assert cluster.verdict() == "Ready"
     assert ("Upgrade", "ClosedWindow") in cluster.operations()
-    assert NEW_SETTING not in str(cluster.api.all(STATEFUL_SET))
+    assert cluster.started == {(cluster.old, None)}
     cluster.scenario.finish()
     assert cluster.started == {(cluster.old, None), (cluster.new, "3")}
 
@@ -140,7 +139,7 @@ def test_going_back_from_a_failed_upgrade_is_not_held(cluster):
     cluster.perform("snapshot")
     cluster.fail_new_members()
     cluster.edit(version=cluster.new, option={})
-    assert cluster.scenario.wait(900, lambda: (cluster.new, None) in cluster.started)
+    assert cluster.scenario.wait(900, lambda: cluster.new in map(cluster.adapter.version_of, cluster.adapter.members()))
     cluster.scenario.wait(60)
     cluster.delete_rehearsals()
     cluster.edit(version=cluster.old)

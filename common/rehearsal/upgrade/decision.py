@@ -79,10 +79,13 @@ class Upgrade:
     @cached_property
     def held(self) -> CustomResource:
         """The cluster as if only the immediate fields had been edited."""
-        resource = self.releases.resource
-        spec, problem = decode_spec(resource.kind, self.held_spec)
-        spec_json = msgspec.json.encode(self.held_spec, order="sorted")
-        return replace(resource, spec=spec, problem=problem, spec_json=spec_json)
+        return _with_spec(self.releases.resource, self.held_spec)
+
+    @cached_property
+    def without_settings(self) -> CustomResource:
+        """The cluster as if only the immediate fields, the version and the image had been edited."""
+        releases = self.releases
+        return _with_spec(releases.resource, releases.policy.with_version(self.held_spec, releases.desired_spec))
 
     def manifest(self, kind: Kind) -> Manifest:
         """Return the automatic rehearsal."""
@@ -114,9 +117,15 @@ class Upgrade:
         if to_unstructured(self.settings.check) not in (None, to_unstructured(rehearsal.spec.check)):
             return False
         cluster = self.releases.resource
-        template, _ = decode_spec(cluster.kind, to_unstructured(rehearsal.spec.template))
-        edit_of = self.releases.policy.waiting_fields
-        return template is not None and edit_of(to_unstructured(template)) == edit_of(to_unstructured(cluster.spec))
+        policy = self.releases.policy
+        template, problem = decode_spec(cluster.kind, policy.plain_spec(rehearsal.spec.template))
+        edit = policy.waiting_fields(policy.plain_spec(cluster.spec))
+        return problem is None and policy.waiting_fields(policy.plain_spec(template)) == edit
+
+
+def _with_spec(resource: CustomResource, raw: JsonDict) -> CustomResource:
+    spec, problem = decode_spec(resource.kind, raw)
+    return replace(resource, spec=spec, problem=problem, spec_json=msgspec.json.encode(raw, order="sorted"))
 
 
 def is_finished(rehearsal: CustomResource) -> bool:

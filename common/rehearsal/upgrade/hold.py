@@ -43,7 +43,7 @@ from common.rehearsal.upgrade.decision import Upgrade
 from common.rehearsal.upgrade.policy import UpgradePolicy
 from common.rehearsal.upgrade.releases import Releases
 from common.resources.decode import decode
-from common.resources.kind import CustomResource, Kind
+from common.resources.kind import CustomResource, Kind, Readiness
 from common.workload.pvc_annotations import annotate_pvc
 from common.workload.rehearsal_copy import is_copy
 
@@ -160,7 +160,7 @@ class UpgradeHold(SpecHold):
         creation, obstacle = self._creation(key, upgrade)
         # An edit that the operator rejects anyway needs no rehearsal.
         rejection = verdict.rejection(await analyze(resource)) if creation else None
-        plan = await analyze(upgrade.held if upgrade.waits else resource)
+        plan = await (analyze(upgrade.held) if upgrade.waits else _plan_start(upgrade, analyze))
         if upgrade.waits or upgrade.releases.awaits_deployment:
             plan = replace(plan, accepted_json=upgrade.held.spec_json)
         if rejection is not None:
@@ -223,3 +223,17 @@ class UpgradeHold(SpecHold):
             self._world.requeue(
                 Key(self._policy.cluster_kind.key, rehearsal.metadata.namespace, rehearsal.spec.cluster_name)
             )
+
+
+async def _plan_start(upgrade: Upgrade, analyze: _Analyze) -> Plan:
+    """While the application's own checks delay the new version, they run without the new settings if they can."""
+    releases = upgrade.releases
+    resource = releases.resource
+    plan = await analyze(resource)
+    is_delayed = releases.awaits_deployment and not plan.rejects_spec and not releases.is_deployed_by(plan)
+    if not is_delayed or upgrade.without_settings.spec_json == resource.spec_json:
+        return plan
+    preparation = await analyze(upgrade.without_settings)
+    further_reasons = {c.reason for c in preparation.conditions} - {c.reason for c in plan.conditions}
+    needs_settings = preparation.rejects_spec or further_reasons & (resource.kind.readiness or Readiness()).stalled
+    return plan if needs_settings or releases.is_deployed_by(preparation) else preparation

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
+from typing import Any
 
 from common.kube.json_types import JsonDict, JsonMapping
 from common.manifests.document import value_at
 from common.resources.kind import Kind
+from common.workload.manifests import to_unstructured
 from common.workload.pod_template import as_mapping, as_mappings
 
 Release = dict[str, str]
@@ -39,6 +41,7 @@ class UpgradePolicy:
     containers_field: str = "podTemplate.spec.containers"
     version_annotation: str = ""
     """Where a StatefulSet has its version, if that can lag behind the accepted spec."""
+    plain_spec: Callable[[Any], JsonDict] = to_unstructured
     reports_operations: bool = True
 
     def release(self, spec: JsonMapping) -> Release:
@@ -53,10 +56,11 @@ class UpgradePolicy:
 
     def with_immediate_fields(self, spec: JsonMapping, edited: JsonMapping) -> JsonDict:
         """Return a spec with the immediate fields of an edited one."""
-        result = dict(spec)
-        for path in self.immediate_fields:
-            result = _carried_over(result, edited, path)
-        return result
+        return _with_fields(spec, edited, self.immediate_fields)
+
+    def with_version(self, spec: JsonMapping, edited: JsonMapping) -> JsonDict:
+        """Return a spec with the version and the image fields of an edited one."""
+        return _with_fields(spec, edited, ("version", *self.image_fields))
 
     def waiting_fields(self, spec: JsonMapping) -> JsonDict:
         """Return a spec without its immediate fields, which is the edit that a rehearsal vouches for."""
@@ -81,6 +85,13 @@ def _values(node: JsonMapping, path: str, location: str) -> Iterator[tuple[str, 
             yield from _values(item, rest, f"{location}.{field}[{name}]")
     else:
         yield f"{location}.{path}", value_at(node, *path.split("."))
+
+
+def _with_fields(target: JsonMapping, source: JsonMapping, paths: Iterable[str]) -> JsonDict:
+    result = dict(target)
+    for path in paths:
+        result = _carried_over(result, source, path)
+    return result
 
 
 def _carried_over(target: JsonMapping, source: JsonMapping, path: str) -> JsonDict:

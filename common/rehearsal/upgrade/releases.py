@@ -12,9 +12,12 @@ import msgspec
 from common.control import accepted_spec
 from common.control.admission import OperationType
 from common.control.operation_status import is_reported_running
+from common.control.plan import Apply, Plan
 from common.keys import core_keys
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object, Pod, PodSpec, StatefulSet
+from common.kube.resource import STATEFUL_SET
+from common.manifests.document import value_at
 from common.rehearsal.upgrade.api import how_to_turn_off
 from common.rehearsal.upgrade.policy import VERSION, Release, UpgradePolicy, describe
 from common.resources.kind import CustomResource, Problem
@@ -80,6 +83,13 @@ class Releases:
     def awaits_deployment(self) -> bool:
         """Whether the application has yet to put the desired version into a StatefulSet."""
         return bool(self._deployed) and not self._is_deployed(self.desired[VERSION])
+
+    def is_deployed_by(self, plan: Plan) -> bool:
+        """Whether a plan puts the desired version into a StatefulSet."""
+        applied = (step.action.object for step in plan.steps if isinstance(step.action, Apply))
+        stateful_sets = (manifest for manifest in applied if manifest["kind"] == STATEFUL_SET.kind)
+        versions = (value_at(one, "metadata", "annotations", self.policy.version_annotation) for one in stateful_sets)
+        return any(_number(str(version)) == _number(self.desired[VERSION]) for version in versions)
 
     @property
     def is_rolled_out(self) -> bool:

@@ -3,12 +3,14 @@
 from common.keys import core_keys
 from common.rehearsal.upgrade.policy import STANDARD_IMMEDIATE_FIELDS, UpgradePolicy
 from es_operator.api import v1
+from es_operator.api.plain_spec import plain_spec
 
 UPGRADE_POLICY = UpgradePolicy(
     cluster_kind=v1.KIND,
     container="elasticsearch",
     containers_field="nodeSets[].podTemplate.spec.containers",
     version_annotation=core_keys.VERSION,
+    plain_spec=plain_spec,
     immediate_fields=(
         *STANDARD_IMMEDIATE_FIELDS,
         "auth",

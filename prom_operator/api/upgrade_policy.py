@@ -4,6 +4,10 @@ from common.keys import core_keys
 from common.rehearsal.upgrade.policy import UpgradePolicy
 from prom_operator.api import v1
 
+_SELECTORS = tuple(
+    name for name in v1.KIND.spec.__struct_encode_fields__ if name.endswith("Selector") and name != "nodeSelector"
+)
+
 UPGRADE_POLICY = UpgradePolicy(
     cluster_kind=v1.KIND,
     container="prometheus",
@@ -11,15 +15,22 @@ UPGRADE_POLICY = UpgradePolicy(
     containers_field="containers",
     version_annotation=core_keys.VERSION,
     immediate_fields=(
+        *_SELECTORS,
+        "arbitraryFSAccessThroughSMs",
         "enableAdminAPI",  # snapshots need it
+        "enforcedNamespaceLabel",
+        "excludedFromEnforcement",
+        "ignoreNamespaceSelectors",
         "paused",
         "persistentVolumeClaimRetentionPolicy",
         "podMetadata",
         "replicas",
         "retention",
+        "retentionPercentage",
         "retentionSize",
         "shardRetentionPolicy",
         "shards",
         "storage",
+        "web",
     ),
 )

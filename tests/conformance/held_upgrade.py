@@ -153,7 +153,7 @@ class HeldCluster:
     def verdict(self):
         """Return the state that `triad status` prints."""
         application = self.adapter.application
-        return cluster_state(Cluster(application, application.kinds[0], self.user.cluster)).name
+        return cluster_state(Cluster(application, application.clusters[0], self.user.cluster)).name
 
     @property
     def forecast(self):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -12,7 +13,7 @@ from msgspec.structs import replace
 from common.control.plan import Manifest
 from common.kube.json_types import JsonDict
 from common.operations.window import Window
-from common.rehearsal.api import FAILED, SUCCEEDED
+from common.rehearsal.api import FAILED, SUCCEEDED, RehearsalOptions
 from common.rehearsal.upgrade.api import RehearsalSettings
 from common.rehearsal.upgrade.policy import VERSION
 from common.rehearsal.upgrade.releases import Releases
@@ -54,9 +55,9 @@ class Upgrade:
     @cached_property
     def rehearsal(self) -> CustomResource | None:
         """The rehearsal that decides: one that has passed, or else the automatic one, or else one that is running."""
-        matching = [one for one in self.rehearsals if self._is_same_edit(one)]
+        matching = [one for one in self.rehearsals if self._meets_settings(one.spec) and self._is_same_edit(one)]
         own = [one for one in matching if one.metadata.name == self.rehearsal_name and self._is_automatic(one)]
-        others = [one for one in matching if self._has_same_start(one)]
+        others = [one for one in matching if self._is_same_upgrade(one)]
         passed = (one for one in (*own, *others) if one.status.get("phase") == SUCCEEDED)
         running = (one for one in others if not is_finished(one) and not self._is_automatic(one))
         return next(iter((*passed, *own, *running)), None)
@@ -105,17 +106,21 @@ class Upgrade:
     def _is_automatic(self, rehearsal: CustomResource) -> bool:
         return is_automatic(rehearsal, self.releases.resource)
 
-    def _has_same_start(self, rehearsal: CustomResource) -> bool:
-        version = str(rehearsal.status.get("fromVersion", "")).removeprefix("v")
-        is_same_cluster = rehearsal.status.get("clusterUID") == self.releases.resource.metadata.uid
-        return is_same_cluster and version == self.releases.current.get(VERSION)
+    def _is_same_upgrade(self, rehearsal: CustomResource) -> bool:
+        releases = self.releases
+        status = rehearsal.status
+        versions = [str(status.get(name, "")).removeprefix("v") for name in ("fromVersion", "toVersion")]
+        is_same_cluster = status.get("clusterUID") == releases.resource.metadata.uid
+        return is_same_cluster and versions == [releases.current.get(VERSION), releases.desired.get(VERSION)]
+
+    def _meets_settings(self, options: RehearsalOptions) -> bool:
+        if isinstance(self.settings, str):
+            return False
+        has_check = to_unstructured(self.settings.check) in (None, to_unstructured(options.check))
+        return has_check and (options.members or math.inf) >= (self.settings.members or math.inf)
 
     def _is_same_edit(self, rehearsal: CustomResource) -> bool:
         """The specs are compared with their defaults."""
-        if isinstance(self.settings, str):
-            return False
-        if to_unstructured(self.settings.check) not in (None, to_unstructured(rehearsal.spec.check)):
-            return False
         cluster = self.releases.resource
         policy = self.releases.policy
         template, problem = decode_spec(cluster.kind, policy.plain_spec(rehearsal.spec.template))

@@ -38,7 +38,7 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.operations.settings import read_operations
 from common.rehearsal.api import FAMILY
 from common.rehearsal.upgrade import report, rules
-from common.rehearsal.upgrade.api import is_required, read_settings
+from common.rehearsal.upgrade.api import RehearsalSettings, is_required, read_settings
 from common.rehearsal.upgrade.decision import Upgrade
 from common.rehearsal.upgrade.policy import UpgradePolicy
 from common.rehearsal.upgrade.releases import Releases
@@ -96,7 +96,7 @@ class UpgradeHold(SpecHold):
 
     async def plan(self, key: Key, resource: CustomResource, analyze: _Analyze) -> Plan:
         """Plan the spec in effect, and add what the upgrade needs."""
-        if not self._applies_to(resource):
+        if not self._applies_to(resource) or not self._has_work(key, resource):
             return await analyze(resource)
         releases = self._releases(key, resource)
         if is_required(resource) and (problem := releases.problem) is not None:
@@ -198,6 +198,15 @@ class UpgradeHold(SpecHold):
     def _applies_to(self, resource: CustomResource) -> bool:
         is_cluster = resource.kind.key == self._policy.cluster_kind.key
         return is_cluster and resource.spec is not None and not is_copy(resource.metadata)
+
+    def _has_work(self, key: Key, resource: CustomResource) -> bool:
+        """Whether the cluster has settings, or anything that earlier ones have left behind."""
+        return (
+            read_settings(resource) != RehearsalSettings()
+            or core_keys.SETTLED_RELEASE in resource.metadata.annotations
+            or bool(self._rehearsals(key))
+            or any(core_keys.DATA_RELEASE in pvc.metadata.annotations for pvc in self._world.store(PVC).unsorted(key))
+        )
 
     def _releases(self, key: Key, resource: CustomResource) -> Releases:
         owned = partial(self._world.owned, key)

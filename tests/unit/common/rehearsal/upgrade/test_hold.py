@@ -40,7 +40,13 @@ def add_rehearsal(world, spec=None, status=None):
     rehearsal = {
         "metadata": {"namespace": "shop", "name": "manual", "uid": "rehearsal"},
         "spec": {"clusterName": "db", "template": NEW, "check": CHECK, **(spec or {})},
-        "status": {"phase": "Succeeded", "clusterUID": "original", "fromVersion": "3.6.16", **(status or {})},
+        "status": {
+            "phase": "Succeeded",
+            "clusterUID": "original",
+            "fromVersion": "3.6.16",
+            "toVersion": "3.7.2",
+            **(status or {}),
+        },
     }
     world.custom[v1_rehearsal.KIND.key].put(decode(v1_rehearsal.KIND, rehearsal))
 
@@ -67,6 +73,8 @@ def calls(planned):
         ({"template": {**NEW, "size": 5, "etcd": {}}}, {}, NEW),
         ({"template": {**NEW, "resources": {"limits": {"memory": "9Gi"}}}}, {}, OLD),
         ({"template": {"version": "3.7.3"}}, {}, OLD),
+        ({"members": 1}, {}, OLD),
+        ({}, {"toVersion": "3.6.16"}, OLD),
         ({"check": None}, {}, OLD),
         ({"check": {**CHECK, "args": ["--quick"]}}, {}, OLD),
         ({}, {"clusterUID": "namesake"}, OLD),

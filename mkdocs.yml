@@ -144,6 +144,7 @@ nav:
       - Respond to an application's alert: application-runbooks.md
       - Keep data safe: data-safety.md
       - Maintain:
+          - Rehearse an upgrade: rehearsal.md
           - Combine operations: operations.md
           - Set a maintenance window: maintenance-windows.md
           - Hibernate a cluster: hibernation.md

@@ -23,6 +23,7 @@ from prom_operator.server.names import COPY, SERVER
 from prom_operator.server.objects.pod import pod_overrides, route_prefix
 from prom_operator.server.objects.web import requires_client_certificate
 from prom_operator.server.observation.selectors import is_config_unmanaged
+from prom_operator.server.observation.workload import pvc_template
 from prom_operator.settings import CONTROLLER_ID, copy_controller_id
 
 PORT = 9090
@@ -57,6 +58,9 @@ def isolate(spec: JsonDict, source: Source, isolation: Isolation) -> CopySpec:
     typed = _decoded(spec)
     if isolation.has_check and (field := hidden_by(typed)):
         raise Refused("InvalidSpec", f"spec.check: {field} keeps it from reaching the copy. Rehearse without a check")
+    if _volume_name(typed, isolation) != _volume_name(isolation.original.spec, isolation):
+        message = "spec.storage: the pods would start on empty volumes. Keep the volumeClaimTemplate and its name"
+        raise Refused("DataChanged", message)
     _note_differences(spec, isolation)
     _isolate_size(spec, isolation)
     _isolate_storage(spec, isolation)
@@ -102,6 +106,11 @@ def _decoded(spec: JsonMapping) -> PrometheusSpec:
     return typed
 
 
+def _volume_name(spec: PrometheusSpec, isolation: Isolation) -> str | None:
+    template = pvc_template(spec.storage, SERVER.database_volume(isolation.original.metadata.name))
+    return None if template is None else template["metadata"]["name"]
+
+
 def _note_differences(spec: JsonMapping, isolation: Isolation) -> None:
     isolation.note(_OFFLINE)
     isolation.note(_NO_WAL)
@@ -124,19 +133,14 @@ def _isolate_storage(spec: JsonDict, isolation: Isolation) -> None:
     isolation.drop(spec, ["retentionSize", "retentionPercentage"], "no block is deleted during the comparison")
     spec["persistentVolumeClaimRetentionPolicy"] = {"whenDeleted": "Delete", "whenScaled": "Delete"}
     path = "spec.storage.volumeClaimTemplate"
-    if not (claim := _claim_template(spec)):
-        return
+    # Not the edited one: the staging PVCs of a volume move would outlive the copy.
+    claim = as_mapping(isolation.current["storage"].get("volumeClaimTemplate"))
     metadata = as_mapping(claim.get("metadata"))
     volume_name = {"name": metadata["name"]} if "name" in metadata else {}
     spec["storage"]["volumeClaimTemplate"] = {
         "metadata": volume_name | isolation.metadata(metadata, f"{path}.metadata"),
-        # Not the edited size or class: the staging PVCs of a volume move would outlive the copy.
-        "spec": isolation.claim_spec(_claim_template(isolation.current).get("spec"), f"{path}.spec"),
+        "spec": isolation.claim_spec(claim.get("spec"), f"{path}.spec"),
     }
-
-
-def _claim_template(spec: JsonMapping) -> JsonMapping:
-    return as_mapping(as_mapping(spec.get("storage")).get("volumeClaimTemplate"))
 
 
 def _own_containers(patches: list[JsonDict], path: str, isolation: Isolation) -> list[JsonDict]:

@@ -7,7 +7,6 @@ from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import name_of
 from prom_operator.api.v1_rehearsal import KIND
 from tests.conformance.prom.adapter import Prometheus
-from tests.conformance.prom.server import STORAGE
 
 
 @pytest.fixture
@@ -38,18 +37,11 @@ def rehearse(scenario, **edit):
 
 
 def test_every_shard_is_upgraded_and_compared(scenario):
-    status = rehearse(scenario, version=Prometheus.versions[1], retention="1h")
+    status = rehearse(scenario, version=Prometheus.versions[1], retention="1h", podManagementPolicy="OrderedReady")
     assert status["phase"] == "Succeeded", status["message"]
     assert "shard-0" in status["backup"] and "shard-1" in status["backup"]
     assert "The edit of spec.retention is not rehearsed" in status["unchecked"]
     assert not [note for note in status["unchecked"] if "was not run" in note]
-
-
-def test_an_edit_that_starts_on_other_volumes_fails(scenario):
-    renamed = STORAGE["volumeClaimTemplate"] | {"metadata": {"name": "data"}}
-    status = rehearse(scenario, storage={"volumeClaimTemplate": renamed})
-    assert status["phase"] == "Failed"
-    assert "Shard 0 returns 0 of" in status["message"]
 
 
 def test_the_pvcs_of_an_unfinished_restore_go_with_the_rehearsal(scenario):

@@ -102,6 +102,12 @@ def test_the_copy_selects_no_more_in_other_namespaces_than_the_template(edited):
     assert {field: spec[field] for field in everything if spec[field] is not None} == edited
 
 
+@pytest.mark.parametrize("storage", [None, {"emptyDir": {}}, {"volumeClaimTemplate": {"metadata": {"name": "other"}}}])
+def test_an_edit_that_leaves_the_volumes_fails_at_once(storage):
+    with pytest.raises(Refused, match="empty volumes"):
+        Rehearsed().copy({"storage": storage})
+
+
 def test_an_invalid_template_names_its_field():
     with pytest.raises(Refused, match=r"spec\.template\.replicas"):
         Rehearsed().copy({"replicas": "two"})

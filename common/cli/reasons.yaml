@@ -157,7 +157,7 @@
     These reasons appear on `Succeeded`, `SnapshotsSucceed` and `DrillFailed`, and in events. A one-time snapshot or a
     restore in the phase `Failed` is not retried, so create a new one after you have fixed the cause.
   entries:
-    Pending: The restore has not started. The message says what it waits for.
+    Pending: The restore or rehearsal has not started. The message says what it waits for.
     Starting: The snapshot Job is being created.
     Running: The snapshot Job is running.
     Restoring: The snapshot is being restored.
@@ -241,6 +241,30 @@
     ResultLost: The Job failed and left no result. | Read the logs and events of the Job.
     ResultTooLarge: The result did not fit into the termination message of the pod. | Read the logs of the Job.
     Unexpected: The Job failed with an unhandled error. | Report a bug, with the logs of the Job.
+- title: Rehearsals
+  text: The reasons of the `Succeeded` condition of a [rehearsal](../rehearsal.md). Until it ends, that is its phase.
+  entries:
+    Applying: The edit is being rolled out on the copy.
+    CleaningUp: The result is known, and the copy is being removed.
+    Rehearsed: The copy runs the edit with its data. `status.unchecked` lists what that does not prove.
+    EditRefused: The copy did not accept the edit. | Correct the field that the message names.
+    EditFailed: The copy crashed or stalled after the edit. | Correct the edit. The message has the server's output.
+    DataChanged: The copy's data differs after the edit. | Do not apply the edit until you know the cause.
+    CheckFailed: The Job of `spec.check` failed. | Read its output in the message.
+    CheckNotStarted: The Job of `spec.check` could not run. | Correct `spec.check`.
+    NoBackup: The cluster has no backup to restore. | Take a snapshot, and rehearse again.
+    NothingToRehearse: The edit changes only fields that the copy does not have. | Preview it with `triad plan`.
+    CopyNotIsolated: A Service or PodDisruptionBudget would select the copy's pods. | Narrow its selector.
+    QuotaExceeded: A ResourceQuota does not admit the copy. | Raise the quota, or lower `spec.members`.
+    Unschedulable: A pod could not be scheduled for 10 minutes. | Add capacity, or lower `spec.members`.
+    OriginalNeedsCapacity: The original ran short of quota or nodes, so the copy was removed. | Add capacity, or lower
+      `spec.members`.
+    ImagePullFailed: An image could not be pulled. | Check the version, the image and the pull Secrets.
+    DeadlineExceeded: The rehearsal did not finish in time. | Fix what it waited for, or raise `spec.deadlineSeconds`.
+    RehearsalInterrupted: Something else deleted or edited the copy. | Create another rehearsal.
+    CreateCopy: The step that creates the copy.
+    PrepareCopy: The step that gives the copy the settings that a restore omits.
+    EditCopy: The step that applies the edit to the copy.
 - title: Certificates
   text: The etcd and Elasticsearch operators report these reasons.
   entries:
@@ -278,8 +302,8 @@
     PermissionsNotAllowed: The user asks for more than the cluster allows for its namespace. | Narrow the field that the
       message names, or ask the cluster's owner to allow it.
     TooManyUsers: The cluster has as many user resources as it takes, in all or from this namespace. | Delete one.
-    ClusterNotFound: The user's cluster does not exist, or never had a valid spec. | Create it, or recreate the user with
-      the right `clusterName` and `clusterNamespace`.
+    ClusterNotFound: The cluster of a user or rehearsal does not exist, or never had a valid spec. | Create it, or
+      recreate the resource with the right `clusterName` and `clusterNamespace`.
     ClusterUnreadable: The namespace of the user's cluster cannot be read. | Let one installation of the operator watch
       both namespaces.
     ClusterStopped: The user's cluster is paused, hibernated or a standby, so the user cannot be applied or checked.

@@ -12,7 +12,7 @@ from common.kube.json_types import JsonDict, JsonMapping
 from common.rehearsal.pod_isolation import isolate_pod_spec
 from common.resources.kind import CustomResource
 from common.snapshot.job_settings import JOB_CONTAINER
-from common.workload.pod_template import as_mapping
+from common.workload.pod_template import as_mapping, as_mappings
 
 _ANNOUNCING_DOMAINS = (
     "external-dns.alpha.kubernetes.io",
@@ -92,6 +92,9 @@ class Isolation:
         isolated = deepcopy(dict(spec))
         for difference in isolate_pod_spec(isolated, containers):
             self.note(f"{path}.{difference}")
+        for volume in as_mappings(isolated.get("volumes")):
+            if isinstance(claim := as_mapping(volume.get("ephemeral")).get("volumeClaimTemplate"), dict):
+                claim["spec"] = self.claim_spec(as_mapping(claim.get("spec")), f"{path}.volumes[{volume.get('name')}]")
         return isolated
 
     def pod_template(self, template: JsonMapping | None, path: str, containers: Collection[str]) -> JsonDict:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from common.control import failures
 from common.control.one_shot import FINAL_PHASES
 from common.control.plan import Action, Apply, Condition, Plan, Reason, Refused, Step
 from common.control.verdict import reports_problem
@@ -44,7 +45,8 @@ def analyze(app: RehearsalApplication, observed: RehearsalObservation) -> Rehear
         return remove_copy(observed)
     if observed.seconds_left <= 0:
         limit = f"spec.deadlineSeconds ({observed.resource.spec.deadline_seconds})"
-        message = f"The rehearsal did not finish within {limit}. {observed.status.message}"
+        cause = observed.resource.condition(failures.FAILED).get("message") or observed.status.message
+        message = f"The rehearsal did not finish within {limit}. {cause}"
         return fail(observed, "DeadlineExceeded", message.strip())
     if observed.failure is not None:
         return fail(observed, observed.failure.code, observed.failure.message)
@@ -154,8 +156,11 @@ def _verify(app: RehearsalApplication, observed: RehearsalObservation, copy: Cus
     record = observed.record
     if observed.waiting is not None:
         return _wait(recording(observed, healthy_since=None))
+    if record.healthy_since is None:
+        message = f"{_WATCHING}. The last attempt ended with: {observed.status.message}"
+        return stay(recording(observed, healthy_since=observed.now), message)
     if observed.fingerprint is None or record.fingerprint is None:
-        return stay(recording(observed, healthy_since=record.healthy_since or observed.now), _WATCHING)
+        return stay(observed, observed.status.message)
     comparison = app.compare(record.fingerprint, observed.fingerprint)
     warnings = (f"After the edit, the copy reports {text}" for text in _warnings(copy) if text not in record.warnings)
     observed = noting(observed, *comparison.unchecked, *warnings)

@@ -33,6 +33,11 @@ async def test_a_final_status_survives_an_import(kind, phase):
     assert await outcome(resource(kind, annotations=exported(kind, {"phase": phase}))) == phase
 
 
+async def test_a_record_cannot_plant_an_unfinished_status():
+    record = exported(SNAPSHOT, {"phase": "Succeeded"})[one_shot.ANNOTATION].replace("Succeeded", "Running")
+    assert await outcome(resource(SNAPSHOT, annotations={one_shot.ANNOTATION: record})) == "runs"
+
+
 async def test_a_restore_exported_while_running_is_blocked_until_confirmed():
     annotations = exported(RESTORE, {"phase": "Running"})
     assert await outcome(resource(RESTORE, annotations=annotations)) == "Imported"

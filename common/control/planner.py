@@ -23,6 +23,8 @@ from common.control.plan import (
     Plan,
     Reason,
     Refused,
+    Step,
+    merge_plans,
     refused_plan,
     with_rejection,
 )
@@ -32,6 +34,7 @@ from common.resources.kind import CustomResource, InvalidResource
 from common.workload.claim_templates import with_live_claim_templates
 from common.workload.manifests import to_unstructured
 from common.workload.registry import Registry
+from common.workload.rehearsal_copy import orphan_deadline
 
 
 async def _no_wait() -> None:
@@ -50,10 +53,23 @@ async def compute_plan(
     `acquire_slot` is awaited once, before analysis: an observation is small, but a plan holds all the objects.
     """
     plan = await _plan_with_fallback(operator, key, resource.submitted or resource, world, acquire_slot)
+    plan = _with_expiry(plan, resource, world.now)
     plan = with_annotation_findings(plan, resource)
     plan = with_operation_status(world.hold.with_operations(key, plan), resource.kind)
     retained = observe_retained(operator, key, resource, world)
     return plan if retained is None else with_protection(plan, retained, world)
+
+
+def _with_expiry(plan: Plan, resource: CustomResource, now: float) -> Plan:
+    """Delete a copy at its deadline if it has no rehearsal to do so."""
+    meta = resource.metadata
+    if (deadline := orphan_deadline(meta)) is None:
+        return plan
+    if now < deadline:
+        return merge_plans([Plan(requeue_after=deadline - now), plan])
+    kind = resource.kind.resource
+    delete = Delete(kind.api_version, kind.kind, meta.namespace, meta.name, meta.uid, meta.resource_version)
+    return msgspec.structs.replace(plan, steps=(Step(delete, "The deadline of this copy's rehearsal has passed"),))
 
 
 async def _plan_with_fallback(

@@ -17,6 +17,12 @@ RUN_RECORD = record(
 RESTORE_UID = record("restore-uid", [On.RESOURCES, "PVC"], ValueType.UID, "The restore that created the object.")
 REHEARSAL_UID = record("rehearsal-uid", [On.RESOURCES], ValueType.UID, "The rehearsal whose copy the cluster is.")
 REHEARSAL_PROGRESS = record("rehearsal-progress", [On.RESOURCES], ValueType.JSON, "What a rehearsal did to its copy.")
+REHEARSAL_DEADLINE = record(
+    "rehearsal-deadline",
+    [On.RESOURCES],
+    ValueType.NUMBER,
+    "The Unix time at which a copy without its rehearsal is deleted.",
+)
 REBALANCED = record("rebalanced", [On.RESOURCES], ValueType.TEXT, "The last restart that was to spread the pods.")
 VOLUME_MOVES = record("volume-moves", [On.RESOURCES], ValueType.JSON, "The PVCs that a volume move has yet to replace.")
 SETTLED_RELEASE = record(

@@ -89,6 +89,8 @@ class RehearsalApplication(Generic[SourceT]):
     """The application's `Operator.blocker`."""
     server_error: Callable[[str], str] = lambda output: ""
     """Picks the cause from the last output of a crashed container. Without a result, its last lines are reported."""
+    is_expected_exit: Callable[[str], bool] = lambda output: False
+    """Whether a container with this last output exited by design, such as a member that was removed."""
     failure_reasons: frozenset[str] = frozenset()
     """Reasons of a copy's conditions that fail the rehearsal although the copy is not Stalled, such as a rollback."""
     unsettled: Callable[[CustomResource, World], Reason | None] | None = None

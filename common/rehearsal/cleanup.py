@@ -21,7 +21,7 @@ def with_volumes(observed: RehearsalObservation) -> RehearsalObservation:
     observed = recording(observed, claim_prefixes=observed.record.claim_prefixes | observed.claim_prefixes)
     policies = observed.reclaim_policies
     if not all(policies.values()):
-        observed = noting(observed, "The operator may not read PersistentVolumes; a Retain policy keeps the copy's")
+        observed = noting(observed, "The copy's PersistentVolumes could not be read; a Retain policy would keep them")
     retained = {name for name, policy in policies.items() if policy == "Retain"}
     return reporting(observed, retained_volumes=sorted(retained.union(observed.status.retained_volumes)))
 

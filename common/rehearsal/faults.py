@@ -41,6 +41,9 @@ def find_faults(observed: RehearsalObservation, failure_reasons: Collection[str]
     for fault in _rejection(observed.resource, "CheckNotStarted" if is_checking else refused):
         yield fault._replace(seconds=0.0)
     yield from (Fault(failed, message) for message in _crashes(observed))
+    for shortage, seconds in _shortages_of_original(observed):
+        message = f"The copy was removed, because the original may need its quota or nodes. {shortage}"
+        yield Fault("OriginalNeedsCapacity", message, seconds)
     for pod in observed.pods:
         is_check = is_checking and pod not in observed.servers
         yield from _start_faults(pod, "CheckNotStarted" if is_check else failed)
@@ -67,6 +70,21 @@ def _rejection(resource: CustomResource, code: str) -> Iterator[Fault]:
             yield Fault(code, message, CONDITION_SECONDS)
         elif condition.get("reason") in failures.DENIALS and resource.kind.is_cluster:
             yield Fault(code, message, QUOTA_SECONDS)
+
+
+def _shortages_of_original(observed: RehearsalObservation) -> Iterator[tuple[str, float]]:
+    """Yield those that began after the rehearsal. A new pod is unschedulable until its volume is provisioned."""
+    start = observed.status.start_time
+    for resource in observed.original_resources:
+        for condition in resource.status.get("conditions") or ():
+            message = condition.get("message", "")
+            is_new = (condition.get("lastTransitionTime") or "") >= start
+            if condition.get("type") == failures.FAILED and is_new and QUOTA_EXCEEDED in message:
+                yield message, 0.0
+    for pod in observed.original_pods:
+        unscheduled = pod.condition("PodScheduled", "False")
+        if unscheduled and unscheduled.reason == "Unschedulable" and pod.metadata.creation_timestamp >= start:
+            yield f"Pod {pod.metadata.name} cannot be scheduled: {unscheduled.message}", CONDITION_SECONDS
 
 
 def _crashes(observed: RehearsalObservation) -> Iterator[str]:

@@ -22,13 +22,17 @@ _ANNOUNCING_DOMAINS = (
     "consul.hashicorp.com",
     "service.cilium.io",
     "tailscale.com",
+    "cni.projectcalico.org",
+    "cni.cncf.io",
+    "ovn.kubernetes.io",
+    "dapr.io",
     "backup.velero.io",
     "argocd.argoproj.io",
     "fluxcd.io",
     "helm.sh",
     "kapp.k14s.io",
 )
-"""Through these labels and annotations, another system would publish, scrape, back up or claim the copy's objects."""
+"""Through these labels and annotations, another system would address, publish, scrape, back up or claim the copy."""
 _CLAIM_SOURCES = ("volumeName", "selector", "dataSource", "dataSourceRef")
 _INTERNAL_SERVICE_FIELDS = ("ipFamilyPolicy", "ipFamilies")
 

@@ -74,6 +74,9 @@ class RehearsalObservation(Struct, frozen=True, kw_only=True):
     failure: Reason | None = None
     original: Original | None = None
     original_changed: bool = False
+    original_resources: tuple[CustomResource, ...] = ()
+    """The original, with its snapshots and restores."""
+    original_pods: tuple[Pod, ...] = ()
     copy: CustomResource | None = None
     restores: tuple[CustomResource, ...] = ()
     """The resources that the copy owns."""

@@ -12,12 +12,13 @@ import msgspec
 from msgspec.structs import replace
 
 from common.control.bookkeeping import resource_key
+from common.control.condition import epoch
 from common.control.key import Key
 from common.control.one_shot import FINAL_PHASES
-from common.control.operator import World, oldest_resource
+from common.control.operator import World
 from common.control.plan import Reason, Refused
 from common.control.readiness import READY
-from common.kube.errors import Conflict
+from common.kube.errors import ApiError, Conflict
 from common.kube.json_types import JsonDict
 from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Job, ObjectMeta, Pod
@@ -28,7 +29,7 @@ from common.rehearsal.check import check_job_name
 from common.rehearsal.cleanup import LEFTOVER_KINDS
 from common.rehearsal.observation import RehearsalObservation
 from common.rehearsal.observe_exits import observe_exits
-from common.rehearsal.observe_original import observe_original
+from common.rehearsal.observe_original import observe_original, with_original_state
 from common.rehearsal.record import copy_progress, decode_record
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, Kind
@@ -38,30 +39,35 @@ from common.workload.names import INSTANCE, KIND
 from common.workload.payload import decode_spec
 from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
 
+_OFFLINE = Reason("Pending", "Whether the rehearsal can start depends on the live cluster and its backups")
+
 
 async def observe(app: RehearsalApplication, key: Key, resource: CustomResource, world: World) -> RehearsalObservation:
-    """Observe what the current phase needs. After the deadline, the application is not asked, since it may hang."""
+    """Observe what the current phase needs. After the deadline, nothing is read that could block the cleanup."""
     status = msgspec.convert(resource.status, api.RehearsalStatus)
     record = decode_record(status.record)
     observed = RehearsalObservation(key=key, resource=resource, now=world.now, status=status, record=record)
     if status.phase in FINAL_PHASES:
         return observed
+    if world.lookup is None:
+        created = epoch(resource.metadata.creation_timestamp)
+        return replace(observed, now=created, status=api.RehearsalStatus(), waiting=_OFFLINE)
     try:
-        return await _observe_phase(app, observed, world)
+        return await _observe_phase(app, observed, world, world.lookup)
     except Refused as refused:
         return replace(observed, failure=refused.reason)
 
 
 async def _observe_phase(
-    app: RehearsalApplication, observed: RehearsalObservation, world: World
+    app: RehearsalApplication, observed: RehearsalObservation, world: World, lookup: Lookup
 ) -> RehearsalObservation:
     resource = observed.resource
     status = observed.status
-    lookup = world.lookup
-    if lookup is not None:
-        await _confirm_status(resource, world, lookup)
-    if lookup is None or status.phase not in api.STEP_NAMES:
-        return await observe_original(app, observed, world) if observed.seconds_left > 0 else observed
+    await _confirm_status(resource, world, lookup)
+    if observed.seconds_left <= 0 and status.phase != api.CLEANING_UP:
+        return observed
+    if status.phase not in api.STEP_NAMES:
+        return await observe_original(app, observed, world, lookup)
     copy_key = Key(app.cluster_kinds[0].key, observed.key.namespace, copy_name(resource.metadata.uid))
     copy = await _read(app.cluster_kinds[0], copy_key, lookup)
     if copy is not None and copy.metadata.annotations.get(REHEARSAL_UID) != resource.metadata.uid:
@@ -75,7 +81,7 @@ async def _observe_phase(
         check_job=await _check_job(observed, lookup),
         leftovers=tuple((kind, found.metadata) for kind in LEFTOVER_KINDS for found in world.owned(copy_key, kind)),
     )
-    if copy is None or status.phase == api.CLEANING_UP or observed.seconds_left <= 0:
+    if copy is None or status.phase == api.CLEANING_UP:
         return observed
     observed = await _with_health(app, observed, copy, world, lookup)
     if copy.spec is None:
@@ -121,7 +127,7 @@ async def _reclaim_policies(copy: Key, world: World, lookup: Lookup) -> dict[str
         try:
             if volume := await lookup.derived(PERSISTENT_VOLUME, copy.namespace, name, read):
                 policies[name] = volume["spec"].get("persistentVolumeReclaimPolicy", "Retain")
-        except LookupForbidden:
+        except (LookupForbidden, ApiError):
             policies[name] = ""
     return policies
 
@@ -144,17 +150,9 @@ async def _with_health(
         restores=restores,
         pods=tuple(pod for owner in owners for pod in world.owned(resource_key(owner), POD)),
         waiting=_unsettled(app, copy, world),
-        original_changed=_original_changed(app, observed, world),
     )
-    return replace(observed, exits=await observe_exits(observed.servers, lookup, app.server_error))
-
-
-def _original_changed(app: RehearsalApplication, observed: RehearsalObservation, world: World) -> bool:
-    found = oldest_resource(world, app.cluster_kinds, observed.key.namespace, observed.resource.spec.cluster_name)
-    if found is None:
-        return True
-    meta = found[1].metadata
-    return meta.uid != observed.status.cluster_uid or meta.generation > observed.record.original_generation
+    exits = await observe_exits(observed.servers, lookup, app.server_error, app.is_expected_exit)
+    return with_original_state(app, replace(observed, exits=exits), world)
 
 
 def _unsettled(app: RehearsalApplication, copy: CustomResource, world: World) -> Reason | None:
@@ -217,4 +215,4 @@ async def _with_check(
     key = observed.key
     pods = await lookup.live_list(POD, key.namespace, Pod, f"{KIND}={key.kind},{INSTANCE}={key.name}")
     own = (pod for pod in pods if _is_owned(pod.metadata, job.metadata))
-    return replace(observed, check_exits=await observe_exits(own, lookup, lambda output: ""))
+    return replace(observed, check_exits=await observe_exits(own, lookup))

@@ -19,7 +19,12 @@ from common.workload.scrubbing import Scrubber
 MAX_OUTPUT_LENGTH = 1500
 
 
-async def observe_exits(pods: Iterable[Pod], lookup: Lookup, pick: Callable[[str], str]) -> tuple[Exit, ...]:
+async def observe_exits(
+    pods: Iterable[Pod],
+    lookup: Lookup,
+    pick: Callable[[str], str] = lambda output: "",
+    is_expected: Callable[[str], bool] = lambda output: False,
+) -> tuple[Exit, ...]:
     """Return the last failure of each container. An init container that has since succeeded has none."""
     exits = []
     for pod in pods:
@@ -27,7 +32,7 @@ async def observe_exits(pods: Iterable[Pod], lookup: Lookup, pick: Callable[[str
         for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
             ended = container.last_exit
             keeps_exiting = container.restart_count > 0 and container in pod.status.container_statuses
-            if ended is None or not (ended.exit_code or keeps_exiting):
+            if ended is None or not (ended.exit_code or keeps_exiting) or is_expected(ended.message):
                 continue
             cache_key = f"{meta.uid}/{container.name}/{hash(ended)}"
             cause = await lookup.derived(POD, meta.namespace, cache_key, partial(_describe, pod, ended, lookup, pick))

@@ -1,11 +1,13 @@
-"""Observes the original, for a rehearsal that has not started."""
+"""Observes the original of a rehearsal."""
 
 from __future__ import annotations
 
 from msgspec.structs import replace
 
 from common.control.admission import Admission, Operation, OperationType
+from common.control.bookkeeping import resource_key
 from common.control.key import Key
+from common.control.metadata.sources import cluster_name
 from common.control.operator import World, oldest_resource
 from common.control.plan import Reason
 from common.kube.errors import Forbidden, NotFound
@@ -27,7 +29,7 @@ CACHE_SECONDS = 15.0  # the original may have been created or edited along with 
 
 
 async def observe_original(
-    app: RehearsalApplication, observed: RehearsalObservation, world: World
+    app: RehearsalApplication, observed: RehearsalObservation, world: World, lookup: Lookup
 ) -> RehearsalObservation:
     """Add the original, or why the rehearsal waits or fails."""
     key = observed.key
@@ -52,11 +54,31 @@ async def observe_original(
         resource=cluster,
         spec=to_unstructured(app.current_spec(cluster, world)),
         source=source,
-        selectors=() if world.lookup is None else await _selectors(world.lookup, key.namespace),
+        selectors=await _selectors(lookup, key.namespace),
         pod_labels=tuple(pod.metadata.labels for pod in world.owned(cluster_key, POD)),
         annotations=_inherited_annotations(cluster_key, cluster, world),
     )
     return replace(observed, original=original)
+
+
+def with_original_state(
+    app: RehearsalApplication, observed: RehearsalObservation, world: World
+) -> RehearsalObservation:
+    """Add how the original fares while its copy exists."""
+    found = oldest_resource(world, app.cluster_kinds, observed.key.namespace, observed.resource.spec.cluster_name)
+    if found is None:
+        return replace(observed, original_changed=True)
+    key, cluster = found
+    neighbors = (other for store in world.custom.values() for other in store.of(key.namespace))
+    runs = (other for other in neighbors if other.kind is not app.kind and cluster_name(other) == key.name)
+    resources = (cluster, *runs)
+    is_edited = cluster.metadata.generation > observed.record.original_generation
+    return replace(
+        observed,
+        original_changed=is_edited or cluster.metadata.uid != observed.status.cluster_uid,
+        original_resources=resources,
+        original_pods=tuple(pod for resource in resources for pod in world.owned(resource_key(resource), POD)),
+    )
 
 
 async def _selectors(lookup: Lookup, namespace: str) -> tuple[Selector, ...]:

@@ -15,6 +15,7 @@ _DROPPED_FIELDS = {
     "priorityClassName": "the copy preempts no pod",
     "priority": "the copy preempts no pod",
     "preemptionPolicy": "the copy preempts no pod",
+    "nodeName": "the scheduler places the copy",
     "readinessGates": "the copy waits for no load balancer",
     "topologySpreadConstraints": "placement is not checked",
 }
@@ -45,10 +46,14 @@ def _drop_sidecars(spec: JsonDict, own: Collection[str]) -> Iterator[str]:
     """Init containers stay, because they install what the server needs to start."""
     for field in _CONTAINERS:
         for container in _items(spec, field):
-            keeps_running = field == "containers" or container.get("restartPolicy") == "Always"
-            if keeps_running and container.get("image") and str(container.get("name")) not in own:
+            name = str(container.get("name"))
+            if name in own or not container.get("image"):
+                continue
+            if field == "containers" or container.get("restartPolicy") == "Always":
                 spec[field].remove(container)
-                yield f"{field} lacks the sidecar {container.get('name')}, which could write to other systems"
+                yield f"{field} lacks the sidecar {name}, which could write to other systems"
+            else:
+                yield f"{field}[{name}] also runs in the copy, and is not kept from writing to other systems"
 
 
 def _drop_host_ports(spec: JsonDict) -> Iterator[str]:

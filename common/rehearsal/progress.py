@@ -88,7 +88,7 @@ def fail(observed: RehearsalObservation, code: str, message: str) -> RehearsalPl
     if observed.record.last_crash not in message:
         message = f"{message.rstrip('.')}. {observed.record.last_crash}"
     if observed.status.phase == api.RESTORING:
-        message = f"The edit was not tested, because the copy did not start on the current spec. {message}"
+        message = f"The rehearsal failed before the edit was applied. {message}"
     observed = recording(observed, failure=Reason(code, message[:MAX_MESSAGE_LENGTH]))
     if observed.status.phase in ("", api.PENDING):
         return finish(observed)

@@ -26,7 +26,7 @@ from common.snapshot.restore import without_nulls
 from common.workload.manifests import object_metadata, owner_reference, to_unstructured
 from common.workload.names import INSTANCE
 from common.workload.pod_template import as_mapping
-from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
+from common.workload.rehearsal_copy import REHEARSAL_DEADLINE, REHEARSAL_UID, copy_name
 
 
 class _Isolated(NamedTuple):
@@ -143,7 +143,13 @@ def _manifest(
     resource = app.cluster_kinds[0].resource
     common = as_mapping(copy.spec.get("commonMetadata"))
     labels = {**common.get("labels", {}), **copy.labels}
-    annotations = {**common.get("annotations", {}), **original.annotations, **copy.annotations, REHEARSAL_UID: meta.uid}
+    annotations = {
+        **common.get("annotations", {}),
+        **original.annotations,
+        **copy.annotations,
+        REHEARSAL_UID: meta.uid,
+        REHEARSAL_DEADLINE: str(round(observed.now + observed.seconds_left)),
+    }
     owner = owner_reference(app.kind.resource, meta)
     return {
         "apiVersion": resource.api_version,

@@ -6,8 +6,10 @@ import hashlib
 
 from common.keys import core_keys
 from common.kube.objects import ObjectMeta
+from common.workload.manifests import decode_or_none
 
 REHEARSAL_UID = core_keys.REHEARSAL_UID
+REHEARSAL_DEADLINE = core_keys.REHEARSAL_DEADLINE
 
 
 def copy_name(rehearsal_uid: str) -> str:
@@ -19,3 +21,10 @@ def is_copy(cluster: ObjectMeta) -> bool:
     """Whether a cluster is the copy of a rehearsal. One that has lost its owner must stay isolated, too."""
     uid = cluster.annotations.get(REHEARSAL_UID)
     return uid is not None and cluster.name == copy_name(uid)
+
+
+def orphan_deadline(cluster: ObjectMeta) -> int | None:
+    """Return when to delete a copy that was orphaned or imported, or None for any other cluster."""
+    if cluster.owner_references or not is_copy(cluster):
+        return None
+    return decode_or_none(cluster.annotations.get(REHEARSAL_DEADLINE, ""), int)

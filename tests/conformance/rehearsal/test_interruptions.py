@@ -2,7 +2,8 @@
 
 import pytest
 
-from common.kube.resource import JOB, POD, PVC, STATEFUL_SET, STORAGE_CLASS
+from common.kube.errors import Forbidden
+from common.kube.resource import JOB, NODE, POD, PVC, SERVICE, STATEFUL_SET, STORAGE_CLASS
 from common.testing.kubernetes.documents import merged, name_of
 from tests.conformance.etcd.members import NAME
 from tests.conformance.rehearsal.stage import CHECK, CLUSTER, NEW, OLD, PHASES, REHEARSAL
@@ -127,3 +128,34 @@ def test_a_retained_volume_is_reported(stage):
     assert stage.result() == "Rehearsed"
     (volume,) = stage.status["retainedVolumes"]
     assert volume in stage.status["steps"][-1]["message"]
+
+
+def test_an_orphaned_copy_is_removed_at_the_deadline(stage):
+    deadline = stage.kubernetes.now + 300
+    stage.rehearse(deadlineSeconds=300)
+    stage.reach("Applying")
+    stage.api.delete(REHEARSAL, "try", "Orphan")
+    stage.wait(lambda: not stage.leftovers())
+    assert stage.kubernetes.now >= deadline
+
+
+def test_the_copy_gives_up_its_node_for_the_original(stage):
+    stage.rehearse(check=CHECK)
+    stage.reach("Verifying")
+    for node in stage.api.all(NODE):
+        stage.api.patch(NODE, name_of(node), {"spec": {"unschedulable": True}})
+    stage.api.delete(POD, f"{NAME}-0")
+    assert stage.result() == "OriginalNeedsCapacity"
+
+
+def test_the_copy_gives_up_its_quota_for_the_original(stage):
+    def quota(manifest):
+        if manifest["kind"] == "Service":
+            raise Forbidden(403, "Forbidden", "it is forbidden: exceeded quota: team")
+        return manifest
+
+    stage.rehearse()
+    stage.reach("Applying")
+    stage.api.policies.append(quota)
+    stage.api.delete(SERVICE, f"{NAME}-client")
+    assert stage.result() == "OriginalNeedsCapacity"

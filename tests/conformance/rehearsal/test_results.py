@@ -145,3 +145,11 @@ def test_the_copy_has_no_metrics_to_alert_on(stage):
     exported = generate_latest(REGISTRY).decode()
     assert f'name="{NAME}"' in exported
     assert stage.copy not in exported
+
+
+def test_an_edit_of_the_cpu_passes(stage):
+    stage.edit_original({"resources": {"requests": {"cpu": "100m"}}})
+    stage.rehearse({"resources": {"requests": {"cpu": "200m"}}})
+    stage.reach("Verifying")
+    assert stage.kubernetes.pods[f"{stage.copy}-0"].container["resources"]["requests"]["cpu"] == "200m"
+    assert stage.result() == "Rehearsed"

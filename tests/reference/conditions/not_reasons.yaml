@@ -7,7 +7,10 @@ internal API errors: [Changed, Gone, Unauthorized, Unmet]
 Kubernetes: [
   ConfigMap, CronJob, Deployment, Job, List, Node, PersistentVolumeClaim, Pod, Secret, StatefulSet, All, Always, Background,
   ContainerCannotRun, Equal, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
-  PodDisruptionBudget, PodScheduled, Service, ServiceAccount, DaemonSet,
+  PodDisruptionBudget, PodScheduled, Service, ServiceAccount, DaemonSet, NetworkPolicy,
+]
+waiting containers: [
+  CreateContainerConfigError, CreateContainerError, ErrImageNeverPull, ErrImagePull, ImagePullBackOff, InvalidImageName,
 ]
 states of listed snapshots: [Archived, Complete, Corrupt, Partial]
 answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Returned, Successor]

@@ -44,7 +44,7 @@ def test_each_change_of_a_pod_is_reported(isolation, spec, harmless):
 @pytest.mark.parametrize(
     "spec",
     [
-        {"containers": [{"name": "db", "image": "own"}], "initContainers": [{"name": "plugins", "image": "a"}]},
+        {"containers": [{"name": "db", "image": "own"}]},
         {"serviceAccountName": "db", "nodeSelector": {"disk": "ssd"}},
         mounting({"nfs": {"path": "/synonyms"}}, readOnly=True),
         mounting({"secret": {"secretName": "a"}}),
@@ -54,6 +54,12 @@ def test_each_change_of_a_pod_is_reported(isolation, spec, harmless):
 def test_what_is_harmless_stays(isolation, spec):
     assert isolation.pod_spec(spec, "spec", ("db",)) == spec
     assert not isolation.unchecked
+
+
+def test_an_init_container_stays_and_is_reported(isolation):
+    spec = {"initContainers": [{"name": "plugins", "image": "a"}]}
+    assert isolation.pod_spec(spec, "spec", ("db",)) == spec
+    assert "initContainers[plugins] also runs" in isolation.unchecked[0]
 
 
 def test_metadata_keeps_the_cloud_identity(isolation):

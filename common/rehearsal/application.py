@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic
 
-from msgspec import Struct
 from typing_extensions import TypeVar
 
 from common.control.admission import Admission, Operation
@@ -14,43 +13,11 @@ from common.control.operator import World
 from common.control.plan import Reason
 from common.kube.json_types import JsonDict, JsonMapping
 from common.rehearsal.isolation import CopySpec, Isolation
+from common.rehearsal.values import CheckAccess, Comparison, RestoredBackup
 from common.resources.kind import CustomResource, Kind
 from common.workload.manifests import to_unstructured
 
 SourceT = TypeVar("SourceT", default=Any)
-
-NO_BACKUP = "NoBackup"
-
-
-class RestoredBackup(Struct, frozen=True):
-    """The backup whose data a copy has."""
-
-    name: str
-    time: str = ""
-    unchecked: tuple[str, ...] = ()
-    """What the backup lacks, or the restore skipped."""
-
-
-class Comparison(Struct, frozen=True):
-    """Whether a copy has the same data after the edit. The message says what was compared, or what differs."""
-
-    matches: bool | None
-    """None if the data cannot be compared."""
-    message: str
-    unchecked: tuple[str, ...] = ()
-
-
-class CheckAccess(Struct, frozen=True, kw_only=True):
-    """What the pod of the user's check needs to connect to the copy."""
-
-    env: Sequence[JsonMapping]
-    """As in a container. Credentials are references to Secrets."""
-    volumes: Sequence[JsonMapping] = ()
-    mounts: Sequence[JsonMapping] = ()
-    labels: Mapping[str, str] = {}
-    """Labels by which the copy's NetworkPolicy admits the pod."""
-    pod_template: JsonMapping = {}
-    """The user's pod template of the copy, whose placement the check inherits as other Jobs do."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -85,7 +52,7 @@ class RehearsalApplication(Generic[SourceT]):
     compare: Callable[[JsonMapping, JsonMapping], Comparison]
     """Compares the fingerprints from before and after the edit. Pure."""
     check_access: Callable[[CustomResource, World], CheckAccess]
-    blocker: Callable[[Admission, World], Operation | None] = lambda admission, world: None
+    blocker: Callable[[Admission, World], Operation | None]
     """The application's `Operator.blocker`."""
     server_error: Callable[[str], str] = lambda output: ""
     """Picks the cause from the last output of a crashed container. Without a result, its last lines are reported."""

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from common.kube.json_types import JsonDict
 from common.rehearsal.api import CHECK_CONTAINER, FAMILY, RehearsalCheck
-from common.rehearsal.application import CheckAccess
 from common.rehearsal.observation import RehearsalObservation
+from common.rehearsal.values import CheckAccess
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import JobTemplate, build_job
 from common.workload import names

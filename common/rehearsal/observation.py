@@ -13,9 +13,9 @@ from common.kube.json_types import JsonDict
 from common.kube.objects import Job, ObjectMeta, Pod
 from common.kube.resource import JOB, Resource
 from common.rehearsal.api import RehearsalStatus
-from common.rehearsal.application import CheckAccess, RestoredBackup
 from common.rehearsal.record import Record
 from common.rehearsal.selectors import Selector
+from common.rehearsal.values import CheckAccess, RestoredBackup
 from common.resources.kind import CustomResource
 
 

@@ -12,7 +12,8 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Reason
 from common.kube.json_types import JsonDict, JsonMapping
-from common.rehearsal.application import CheckAccess, Comparison, RehearsalApplication, RestoredBackup
+from common.rehearsal.application import RehearsalApplication
+from common.rehearsal.values import CheckAccess, Comparison, RestoredBackup
 from common.replicated import objects, origin, rehearsal_spec
 from common.replicated.api import RestoreSource
 from common.replicated.application import TLS_DIRECTORY, Rehearsals, ReplicatedApplication

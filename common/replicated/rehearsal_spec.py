@@ -8,8 +8,8 @@ from msgspec.structs import FieldInfo, fields, replace
 from common.control.key import Key
 from common.control.plan import Reason, Refused
 from common.kube.json_types import JsonDict
-from common.rehearsal.application import NO_BACKUP
 from common.rehearsal.isolation import CopySpec, Isolation
+from common.rehearsal.values import NO_BACKUP
 from common.replicated import objects
 from common.replicated.api import ClusterSpec, RestoreSource
 from common.replicated.application import Rehearsals, ReplicatedApplication

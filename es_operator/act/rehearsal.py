@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from urllib.parse import quote
 
-from common.rehearsal.application import NO_BACKUP
+from common.rehearsal.values import NO_BACKUP
 from common.sdk import JsonDict, Refused, format_names
 from es_operator.client.cluster import LONG_TIMEOUT_SECONDS, Client, RequestFailed
 from es_operator.client.config_errors import describe_error

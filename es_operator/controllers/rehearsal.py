@@ -7,8 +7,9 @@ from contextlib import asynccontextmanager
 
 from common.certificates.secret_keys import CA_BUNDLE
 from common.control.bookkeeping import resource_key
-from common.rehearsal.application import CheckAccess, RehearsalApplication
+from common.rehearsal.application import RehearsalApplication
 from common.rehearsal.reconciler import rehearsal_reconciler
+from common.rehearsal.values import CheckAccess
 from common.sdk import CustomResource, JsonDict, JsonMapping, Reason, Refused, World
 from common.workload.names import INSTANCE, MANAGED_BY
 from es_operator.act.rehearsal import carry_over

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from common.rehearsal.application import Comparison
+from common.rehearsal.values import Comparison
 from common.sdk import JsonDict, JsonMapping, format_names
 from common.workload.manifests import json_digest
 from es_operator.observation.rehearsal import CopyData

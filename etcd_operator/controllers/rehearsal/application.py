@@ -5,7 +5,8 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
-from common.rehearsal.application import CheckAccess, RehearsalApplication
+from common.rehearsal.application import RehearsalApplication
+from common.rehearsal.values import CheckAccess
 from common.sdk import CustomResource, World
 from etcd_operator.api import v1_rehearsal
 from etcd_operator.api.hub import hub_of

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from common.control.condition import epoch
-from common.rehearsal.application import NO_BACKUP, RestoredBackup
+from common.rehearsal.values import NO_BACKUP, RestoredBackup
 from common.sdk import CustomResource, Destination, Reason, World
 from common.snapshot import search
 from common.snapshot.arguments import default_destination, key_prefix

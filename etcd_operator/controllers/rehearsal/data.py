@@ -11,7 +11,7 @@ import asyncio
 import msgspec
 from msgspec import Struct
 
-from common.rehearsal.application import Comparison
+from common.rehearsal.values import Comparison
 from common.sdk import CustomResource, JsonDict, JsonMapping, Reason, World
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.client.cluster import EtcdError, Session, session

@@ -9,8 +9,8 @@ from __future__ import annotations
 import json
 
 from common.keys import prom_keys, user_keys
-from common.rehearsal.application import CheckAccess
 from common.rehearsal.isolation import CopySpec, Isolation
+from common.rehearsal.values import CheckAccess
 from common.resources.decode import decode
 from common.sdk import JsonDict, JsonMapping, ObjectMeta, Refused
 from common.workload.pod_template import as_mapping

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import msgspec
 
-from common.rehearsal.application import Comparison
+from common.rehearsal.values import Comparison
 from common.sdk import JsonMapping, format_names
 from prom_operator.config.version import parse
 from prom_operator.controllers.rehearsal.observation import Fingerprint

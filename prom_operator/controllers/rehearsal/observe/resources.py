@@ -7,7 +7,7 @@ import msgspec
 from common.control import accepted_spec
 from common.control.bookkeeping import resource_key
 from common.control.metadata.sources import own_entries
-from common.rehearsal.application import NO_BACKUP, RestoredBackup
+from common.rehearsal.values import NO_BACKUP, RestoredBackup
 from common.sdk import CustomResource, JsonDict, Reason, World, format_names
 from common.snapshot.restore import initial_restore_name
 from common.workload.manifests import to_unstructured

@@ -9,10 +9,10 @@ from msgspec.structs import replace
 from common.control.key import Key
 from common.kube.objects import Job, Pod
 from common.rehearsal.api import STEP_NAMES, RehearsalStatus, RehearsalStep
-from common.rehearsal.application import Comparison
 from common.rehearsal.observation import RehearsalObservation
 from common.rehearsal.record import CopyProgress, Record, decode_record
 from common.rehearsal.rules import analyze
+from common.rehearsal.values import Comparison
 from common.resources.decode import decode
 from common.workload.rehearsal_copy import copy_name
 from etcd_operator.controllers.rehearsal.application import REHEARSAL_APPLICATION as APP

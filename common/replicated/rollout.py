@@ -119,10 +119,10 @@ def _is_stuck(
     app: ReplicatedApplication, observed: ClusterObservation, member: Member, outdated: Sequence[Member]
 ) -> bool:
     """A member that still runs is restarted only if the current template works wherever it was tried."""
+    if resizes_of(observed).blocker_of(member.name):
+        return False
     if member.facts is None and not member.ready:
         return True
-    if resizes_of(observed).blocker:
-        return False
     if not member.problem or any(other.problem for other in observed.members if other not in outdated):
         return False
     if not member.ready:

@@ -56,7 +56,7 @@ def replace_broken_pods(observed: Observation) -> Plan | None:
     for pod in observed.stale_pods:
         if pod.ready or pod.leaving or pod.name in observed.joined or observed.has_terminating_pvc(pod):
             continue
-        if pod.adopted and not may_replace_source_pod(observed):
+        if (pod.adopted and not may_replace_source_pod(observed)) or observed.resizes.blocker_of(pod.name):
             continue
         stuck = "no container has started" if is_stuck_pending(observed, pod) else ""
         if trouble := pod.trouble or _missing_config(observed, pod) or stuck:

@@ -226,8 +226,7 @@ def upgrade_imminent(observed: Observation) -> Reason | None:
 
 def resources_unusable(observed: Observation, pod: Pod) -> Reason | None:
     """Block a node that could not come back with its new resources."""
-    verdict = observed.resizes.verdicts.get(pod.name)
-    return None if verdict is None else verdict.blocker
+    return observed.resizes.blocker_of(pod.name)
 
 
 def node_draining(observed: Observation, pod: Pod) -> Reason | None:

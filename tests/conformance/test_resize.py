@@ -1,13 +1,16 @@
 """An edit of CPU or memory restarts only the pods that need it, and `triad plan` says which."""
 
+from contextlib import ExitStack
 from unittest.mock import patch
 
 import pytest
 
+from common.cli.preview.forecast import Forecast
 from common.kube.client import Client
 from common.kube.errors import Forbidden, Unreachable
 from common.kube.resource import CONTROLLER_REVISION, POD, RESOURCE_QUOTA
 from common.testing.kubernetes.documents import at
+from common.testing.kubernetes.pods import ProcessExit
 from tests.conformance.replicated.adapter import Cache
 from tests.conformance.resizing import ADAPTERS, is_pending, running_cluster
 
@@ -225,3 +228,44 @@ def test_a_new_heap_restarts_whatever_the_old_one_uses():
         assert "the heap is sized from the memory limit" in " ".join(plan.messages)
         cluster.scenario.finish()
         assert (cluster.spec_writes, cluster.actual("limits", "memory")) == ([], {"512Mi"})
+
+
+def test_a_broken_pod_is_not_deleted_if_it_could_not_come_back(cluster):
+    def crash(pod):
+        if pod.name == cluster.names[1]:
+            raise ProcessExit("crashed")
+        return True
+
+    cluster.api.create({"metadata": {"name": "team"}}, RESOURCE_QUOTA)
+    cluster.api.set_status(RESOURCE_QUOTA, "team", {"hard": {"cpu": "300m"}, "used": {"cpu": "300m"}})
+    adapter = cluster.scenario.adapter
+    adapter.stop(cluster.members()[1])
+    with patch.object(adapter, "is_ready", crash), patch.object(adapter, "start", crash):
+        cluster.scenario.kubernetes.sync()
+        cluster.resize(requests=MORE_CPU)
+        cluster.scenario.wait(100)
+        assert cluster.restarted() == []
+    cluster.api.delete(RESOURCE_QUOTA, "team")
+    cluster.scenario.wait(40)
+    assert cluster.restarted() == cluster.names[1:2]
+
+
+def test_a_missing_measurement_does_not_end_the_wait_for_more_memory(cache):
+    cache.resize(limits={"memory": "512Mi"})
+    cache.scenario.wait(30)
+    with patch("tests.conformance.resizing.USED_BYTES", 0):
+        cache.scenario.wait(200)
+    assert cache.condition("Stalled")["reason"] == "MemoryInUse"
+    assert cache.resize(limits={"memory": "1Gi"}) == Forecast()
+    cache.scenario.finish()
+    assert (cache.restarted(), cache.condition()) == ([], {})
+
+
+def test_members_from_before_the_learner_guard_are_resized():
+    with ExitStack() as stack:
+        with patch("etcd_operator.objects.learner_guard.desired_guard", return_value=None):
+            cluster = stack.enter_context(running_cluster(ADAPTERS["etcd"]))
+        for action in ("resize", "scale-up", "resize", "resize"):
+            cluster.scenario.request(action)
+            cluster.scenario.finish()
+        assert [pod.uid for pod in cluster.members()[:3]] == list(cluster.uids.values())

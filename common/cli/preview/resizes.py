@@ -14,7 +14,7 @@ from common.kube.resource import POD, STATEFUL_SET
 from common.operations.resize import sizes
 from common.operations.resize.application import ResizeApplication
 from common.operations.resize.causes import without_sizes
-from common.operations.resize.observation import Resizes
+from common.operations.resize.observation import FinishResize, Resizes
 from common.operations.resize.observe import MemoryReader, Workloads, observe_resizes
 from common.operations.resize.rules import restart_messages
 from common.workload.payload import decode_spec
@@ -58,7 +58,9 @@ def with_resizes(
 ) -> Forecast:
     """Complete a forecast that takes the resizes for granted. A restart would delete the data of `ephemeral` pods."""
     stopped = {*forecast.removed, *(restart.pod for restart in forecast.restarts)}
-    resized = tuple(Resize(pod, pod in ephemeral) for pod in resizes.in_place if pod not in stopped)
+    calls = (verdict.call for verdict in resizes.verdicts.values())
+    untouched = {call.pod for call in calls if isinstance(call, FinishResize) and call.is_reverted}
+    resized = tuple(Resize(pod, pod in ephemeral) for pod in resizes.in_place if pod not in stopped | untouched)
     notes = (app.stays, FALLBACK_NOTE) if resized else ()
     return replace(
         forecast,

@@ -13,7 +13,15 @@ from common.kube.json_types import JsonDict
 from common.kube.resource import POD
 from common.kube.revisions import REVISION_LABEL
 from common.operations.resize.decision import MAX_MESSAGE_LENGTH
-from common.operations.resize.observation import RECORD, FinishResize, Record, RequestResize, ResizeCall, WithdrawResize
+from common.operations.resize.observation import (
+    RECORD,
+    FinishResize,
+    Record,
+    RecordMemoryUse,
+    RequestResize,
+    ResizeCall,
+    WithdrawResize,
+)
 
 
 async def act_on_resize(call: ResizeCall, namespace: str, world: World, client: Client) -> None:
@@ -42,10 +50,14 @@ async def _execute(call: ResizeCall, namespace: str, world: World, client: Clien
             await patch_metadata(
                 resourceVersion=version, labels={REVISION_LABEL: call.revision}, annotations=annotations
             )
+        case RecordMemoryUse():
+            await patch_metadata(resourceVersion=version, annotations=_encoded(call.record))
         case RequestResize():
             await patch_metadata(resourceVersion=version, annotations=_encoded(call.record))
             refusal = await _send(call, namespace, client)
-            await patch_metadata(annotations=_encoded(replace(call.record, sent=True, failure=refusal)))
+            await patch_metadata(
+                annotations=_encoded(replace(call.record, since=world.now, sent=True, failure=refusal))
+            )
         case WithdrawResize():
             await patch_metadata(resourceVersion=version, annotations=_encoded(call.record))
             await _send(call, namespace, client)  # if this is refused, the request ends with the pod

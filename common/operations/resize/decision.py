@@ -18,6 +18,7 @@ from common.operations.resize.observation import (
     Candidate,
     FinishResize,
     Record,
+    RecordMemoryUse,
     RequestResize,
     Verdict,
     WithdrawResize,
@@ -54,24 +55,37 @@ def decide(
 
 def _verdict(app: ResizeApplication, candidate: Candidate, admission: Admission | None, now: float) -> Verdict:
     record = candidate.record
-    attempt = record if record.revision and record.revision == candidate.revision else Record(candidate.revision, now)
-    is_pending = attempt.sent and not attempt.failure
+    is_attempted = record.revision == candidate.revision != ""
+    failure = record.failure if is_attempted else ""
+    is_pending = is_attempted and record.sent and not failure
     cause = candidate.refusal or ("" if is_pending else causes.restart_cause(app, candidate))
     missing = sizes.differing(candidate.live_changes, candidate.requested)
     if not cause and (is_pending or not missing) and not _unapplied(candidate):
         return Verdict(call=_finish(app, candidate))
-    failure = attempt.failure or _kubelet_failure(candidate.pod, now - attempt.since)
+    if is_pending:
+        failure = _kubelet_failure(candidate.pod, now - record.since)
     cause = cause or failure
-    blocker = _memory_blocker(app, candidate)
-    if cause or not is_pending:
-        blocker = blocker or _admission_blocker(app, candidate, admission, cause)
+    if (blocker := _memory_blocker(app, candidate)) is not None:
+        return Verdict(cause, blocker, _withdrawal(candidate, failure) or _memory_record(candidate))
+    if is_pending and not cause:
+        return Verdict(progress=_kubelet_message(candidate.pod))
+    blocker = _admission_blocker(app, candidate, admission, cause)
     if cause or blocker:
         return Verdict(cause, blocker, _withdrawal(candidate, failure))
-    if is_pending:
-        return Verdict(progress=_kubelet_message(candidate.pod))
-    original = {setting: candidate.requested.get(setting, "") for setting in missing} | dict(record.original)
-    attempt = replace(attempt, original=tuple(original.items()))
-    return Verdict(call=RequestResize(*_identity(candidate), attempt, sizes.spec_patch(candidate.pod, missing)))
+    return Verdict(call=_request(candidate, missing))
+
+
+def _request(candidate: Candidate, missing: sizes.Sizes) -> RequestResize:
+    original = {setting: candidate.requested.get(setting, "") for setting in missing} | dict(candidate.record.original)
+    record = Record(candidate.revision, original=tuple(original.items()))
+    return RequestResize(*_identity(candidate), record, sizes.spec_patch(candidate.pod, missing))
+
+
+def _memory_record(candidate: Candidate) -> RecordMemoryUse | None:
+    """Each write causes another reconcile, so a small rise is not recorded."""
+    if candidate.used_memory <= _with_headroom(candidate.record.used_memory) or candidate.refusal:
+        return None
+    return RecordMemoryUse(*_identity(candidate), replace(candidate.record, used_memory=candidate.used_memory))
 
 
 def _identity(candidate: Candidate) -> tuple[str, str, str, str]:
@@ -133,17 +147,22 @@ def _kubelet_failure(pod: JsonMapping, seconds: float) -> str:
     return f"the kubelet has not applied the resize within {TIMEOUT_SECONDS:.0f} seconds"
 
 
+def _with_headroom(used: int) -> int:
+    return used * (100 + HEADROOM_PERCENT) // 100
+
+
 def _memory_blocker(app: ResizeApplication, candidate: Candidate) -> Reason | None:
     """A restart is no way out: the new process would load the same data, and be killed."""
     limit = Setting(app.container, sizes.LIMITS, sizes.MEMORY)
-    needed = candidate.used_memory * (100 + HEADROOM_PERCENT) // 100
+    used = candidate.used_memory or candidate.record.used_memory
+    needed = _with_headroom(used)
     if limit not in candidate.lowered_memory or needed <= sizes.amount(candidate.changes, limit):
         return None
     if causes.may_shrink_at_start(app, candidate, limit):
         return None
     field = f"{app.field}.limits.memory"
     message = (
-        f"{candidate.name} uses {format_amount(candidate.used_memory, sizes.MEMORY)} of memory, so it is neither "
+        f"{candidate.name} uses {format_amount(used, sizes.MEMORY)} of memory, so it is neither "
         f"resized to {candidate.changes[limit]} nor restarted. A pod that is recreated does get that limit. "
         f"Set {field} to at least {format_amount(needed, sizes.MEMORY)}"
     )

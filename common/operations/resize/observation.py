@@ -33,12 +33,15 @@ class Record(Struct, frozen=True, omit_defaults=True):
     revision: str = ""
     """The revision that the pod is being resized to."""
     since: float = 0.0
+    """When the request was sent."""
     original: tuple[tuple[Setting, str], ...] = ()
     """Each setting that a request may have changed, with its earlier value."""
     sent: bool = False
     """Whether the pod's spec has the request. It is not repeated, so an autoscaler has the last word."""
     failure: str = ""
     """Why the attempt was given up. There is no other for the same revision."""
+    used_memory: int = 0
+    """The bytes in use that have blocked a lower limit."""
 
     def __post_init__(self) -> None:
         for _, quantity in self.original:
@@ -128,10 +131,21 @@ class WithdrawResize(ResizeCall, frozen=True):
     spec: JsonMapping
 
 
+class RecordMemoryUse(ResizeCall, frozen=True):
+    """Keep a measurement, so that one missing answer does not restart the pod with too little memory."""
+
+    record: Record
+
+
 class FinishResize(ResizeCall, frozen=True):
     """Mark the pod as one of the new revision."""
 
     annotations: Mapping[str, str]
+
+    @property
+    def is_reverted(self) -> bool:
+        """Whether the pod ends with the resources that it had before."""
+        return RESIZED not in self.annotations
 
 
 class Verdict(Struct, frozen=True):
@@ -166,6 +180,10 @@ class Resizes(Struct, frozen=True):
     def blocker(self) -> Reason | None:
         """The first reason why a pod may be neither resized nor restarted."""
         return next((verdict.blocker for verdict in self.verdicts.values() if verdict.blocker), None)
+
+    def blocker_of(self, pod: str) -> Reason | None:
+        """Return why a pod could not run with its new resources, so that even replacing a broken one would not help."""
+        return self.verdicts[pod].blocker if pod in self.verdicts else None
 
     def needs_restart(self, pod: str, *, outdated: bool) -> bool:
         """Correct what a pod's revision says: a resize spares a restart, and one that cannot be undone needs one."""

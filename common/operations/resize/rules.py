@@ -13,7 +13,13 @@ from common.control.plan import Condition, Plan, Reason, Step
 from common.control.verdict import MAX_MESSAGE_LENGTH, RESIZED_IN_PLACE
 from common.operations.gate import Gate
 from common.operations.resize.application import ResizeApplication
-from common.operations.resize.observation import RESIZED, FinishResize, RequestResize, ResizeCall, Resizes
+from common.operations.resize.observation import (
+    FinishResize,
+    RecordMemoryUse,
+    RequestResize,
+    ResizeCall,
+    Resizes,
+)
 
 RESIZING = "ResizingInPlace"
 BLOCKED_POLL_SECONDS = 15.0  # no watch reports the quota or the memory in use
@@ -51,7 +57,9 @@ def _step(app: ResizeApplication, call: ResizeCall) -> Step:
     if isinstance(call, RequestResize):
         return Step(call, f"Resizing {call.pod} in place")
     if isinstance(call, FinishResize):
-        return Step(call, f"Resized {call.pod} in place. {app.stays}", quiet=RESIZED not in call.annotations)
+        return Step(call, f"Resized {call.pod} in place. {app.stays}", quiet=call.is_reverted)
+    if isinstance(call, RecordMemoryUse):
+        return Step(call, f"Recording the memory that {call.pod} uses", quiet=True)
     return Step(call, f"Withdrawing the request to resize {call.pod}")
 
 

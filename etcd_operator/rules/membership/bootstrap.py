@@ -38,6 +38,7 @@ def delete_stuck_pods(observed: Observation) -> Plan | None:
         p
         for p in observed.pods
         if p.outdated and p.complaint and not p.terminating and not deletion_releases_data(observed, p.name)
+        if not observed.resizes.blocker_of(p.name)
     ]
     if not stuck:
         return None

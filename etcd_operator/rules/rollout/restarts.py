@@ -41,6 +41,8 @@ def replace_stuck_pods(observed: Observation) -> Plan | None:
     for pod in observed.pods:
         if not pod.outdated or not pod.complaint or pod.terminating or _is_pinned(observed, pod):
             continue
+        if observed.resizes.blocker_of(pod.name):
+            continue
         member = observed.member_of(pod.name)
         joined = member is not None and (member.started or not was_added(observed, member))
         if member is not None and (member.alive or (joined and observed.ephemeral)):
@@ -73,7 +75,7 @@ def rolling_restart(observed: Observation) -> Plan | None:
         return wait(code, f"Waiting for {join_names(stopping)} to restart{observed.pod_problems}")
     pairs = [(p, m) for p in outdated if (m := observed.member_of(p.name)) is not None]
     pinned = [p.name for p, _ in pairs if _is_pinned(observed, p)]
-    pairs = [(p, m) for p, m in pairs if p.name not in pinned]
+    pairs = [(p, m) for p, m in pairs if p.name not in pinned and not observed.resizes.blocker_of(p.name)]
     closed = {*observed.denying, *observed.handshake_errors}
     broken = next(((p, m) for p, m in pairs if not m.alive and (not p.ready or p.name in closed)), None)
     if broken is not None and _can_spare(observed, broken[1]):

@@ -81,7 +81,7 @@ def test_edits_of_a_cluster_with_tls(predictions, triad_as):
     assert "from the status" in messages(from_status)
     assert "from the status" not in messages(rollout)
 
-    grown = db.check(size=5, resources={"requests": {"cpu": "50m"}})
+    grown = db.check(size=5, etcd={"logLevel": "error"})
     assert (grown["added"], len(restarts(grown))) == (["db-3", "db-4"], 3)
 
     shrunk = db.check(size=3, storage={"size": "2Gi"})

@@ -35,7 +35,7 @@ def test_helm_and_kubectl_wait_until_the_spec_is_in_effect(cluster, kubectl, nam
     before = ready_pods()
     assert len(before) == 3
 
-    kubectl("-n", namespace, "patch", ETCD, "--type=merge", '--patch={"spec":{"resources":{"requests":{"cpu":"11m"}}}}')
+    kubectl("-n", namespace, "patch", ETCD, "--type=merge", '--patch={"spec":{"etcd":{"logLevel":"warn"}}}')
     kubectl("-n", namespace, "wait", "--for=condition=Ready", "--timeout=110s", ETCD)
     assert len(ready_pods() - before) == 3
 

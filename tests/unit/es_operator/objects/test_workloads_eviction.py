@@ -98,6 +98,11 @@ def test_an_existing_node_set_gets_the_new_defaults_with_its_next_rollout_only()
         assert ("K8S_NODE_NAME" in files[volume["configMap"]["items"][0]["key"]]) is (name == "c-es-d")
 
 
+def test_new_resources_keep_the_old_defaults_so_that_the_pods_can_be_resized():
+    edited = asks_for(created_by_0_1_0(), spec_of(MASTERS, DATA | {"resources": {"requests": {"cpu": "2"}}}))
+    assert hooks(edited) == {"c-es-m": False, "c-es-d": False}
+
+
 def test_a_stateful_set_that_is_recreated_over_old_pods_does_not_restart_them():
     assert hooks(replaced(created_by_0_1_0(), workloads=())) == {"c-es-m": False, "c-es-d": False}
 

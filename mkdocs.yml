@@ -149,6 +149,7 @@ nav:
           - Set a maintenance window: maintenance-windows.md
           - Hibernate a cluster: hibernation.md
           - Share and rotate a cluster's CA: certificate-authority.md
+          - Change CPU and memory: resize.md
           - Let volumes grow: volume-growth.md
           - Move volumes: volume-moves.md
           - Rebalance pods: rebalancing.md

@@ -34,6 +34,8 @@
     UpgradeRehearsed: Whether the requested upgrade has passed its [rehearsal](../rehearsal.md). Only a cluster with
       `rehearsal.beforeUpgrade` has it, until the upgrade begins.
     RehearsalConfigured: Set to `False` when a rehearsal annotation of a Prometheus is invalid.
+    ResizedInPlace: Whether the pods got new CPU or memory [without a restart](../resize.md). It is set from such an edit
+      until the pods are recreated.
     Hibernated: Set to `True` while all pods are stopped by [hibernation](../hibernation.md), and to `False` on the way
       there or back. | To start the pods, run `triad resume`.
     OperationsInProgress: Set to `True` on the `monitoring.coreos.com` kinds while an [operation](../operations.md) runs or
@@ -117,6 +119,17 @@
       [An operation keeps waiting](../operations.md#an-operation-keeps-waiting).
     ScheduleSuspended: The cluster was paused while a snapshot CronJob was suspended, so it takes no snapshots. | Unset
       `spec.paused`, or set `spec.suspend` of the CronJob to `false`.
+    ResizingInPlace: Pods are being resized in place, and the kubelet does not report their new resources yet.
+    Resized: Pods were resized in place. The message says what stays as it was until their next restart.
+    RestartRequired: New resources need a rolling restart, for the reason in the message.
+    MemoryInUse: A pod uses too much memory for its new limit, so it is neither resized nor restarted. | Raise the limit
+      to at least the value in the message.
+    ResourcesNotAdmitted: A ResourceQuota or LimitRange would reject a pod with the new resources, so it is neither resized
+      nor restarted. | Change the resources, or the policy that the message names.
+    RequestResize: The step that asks the kubelet to resize a pod.
+    WithdrawResize: The step that takes back a resize that has failed or is no longer desired.
+    FinishResize: The step that marks a resized pod as up to date.
+    RecordMemoryUse: The step that records on a pod how much memory it uses, if that blocks a lower limit.
     NothingPending: No work waits for the next maintenance window.
     WindowOpen: A maintenance window is open.
     Hibernating: The pods are being stopped, or hibernation waits for an operation to finish. | If it lasts, read the

@@ -12,6 +12,10 @@ Kubernetes: [
 waiting containers: [
   CreateContainerConfigError, CreateContainerError, ErrImageNeverPull, ErrImagePull, ImagePullBackOff, InvalidImageName,
 ]
+Kubernetes resources and their limits: [
+  BestEffort, Burstable, Guaranteed, Container, Infeasible, LimitRange, Memory, NotBestEffort, NotTerminating,
+  PodResizeInProgress, PodResizePending, PriorityClass, RestartContainer,
+]
 states of listed snapshots: [Archived, Complete, Corrupt, Partial]
 answers of the lineage: [StartEmpty, Restore, Follow, Wait, Owner, Recreated, Returned, Successor]
 states of a restored Prometheus PVC: [Abandoned, Unfinished]

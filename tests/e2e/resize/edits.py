@@ -28,6 +28,15 @@ def restarted_pods(plan):
     return {restart["pod"] for restart in plan["restarts"]}
 
 
+def await_memory_refusal(application):
+    def refused():
+        ready = application.condition("Ready")
+        return State((ready["status"], ready["reason"]) == ("False", "MemoryInUse"), str(ready))
+
+    eventually(refused, OBSERVED_WITHIN_SECONDS, "the refusal")
+    print(application.condition("Ready")["message"])
+
+
 def await_deferred_restart(application):
     """Wait until a restart waits for the maintenance window, and return the status as text."""
 

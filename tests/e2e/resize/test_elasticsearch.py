@@ -3,12 +3,12 @@
 from tests.e2e.es.conftest import NODE, Search
 from tests.e2e.es.rest_client import PlainWriter
 from tests.e2e.es.searcher import Searcher
-from tests.e2e.resize.edits import await_deferred_restart, planned_edit, restarted_pods
+from tests.e2e.resize.edits import await_deferred_restart, await_memory_refusal, planned_edit, restarted_pods
 from tests.e2e.resize.pods import CLOSED_WINDOWS, Limits, container_ids, enforced_limits
 
 
 def nodes(limits, **fields):
-    return {**NODE, "name": "all", "count": 2, "resources": limits.resources(memory="512Mi"), **fields}
+    return {**NODE, "name": "all", "count": 2, "resources": limits.resources(memory="320Mi"), **fields}
 
 
 def test_only_a_new_heap_size_needs_a_restart(cluster, namespace):
@@ -27,7 +27,11 @@ def test_only_a_new_heap_size_needs_a_restart(cluster, namespace):
     assert searches["requests"] > 0
     assert (searches["failed_tries"], writer.record.failed) == (0, 0)
 
-    search.edit(maintenanceWindows=CLOSED_WINDOWS)
+    search.edit(nodes(Limits(1200, 340)))
+    await_memory_refusal(search)
+    assert enforced_limits(search) == [limits] * 2
+
+    search.edit(nodes(limits), maintenanceWindows=CLOSED_WINDOWS)
     plan = planned_edit(search, nodeSets=[nodes(Limits(1200, 1280), heap="384m")])
     assert restarted_pods(plan) == set(search.pods())
     await_deferred_restart(search)

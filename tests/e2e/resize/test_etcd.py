@@ -4,7 +4,13 @@ import pytest
 
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import Etcd
-from tests.e2e.resize.edits import OBSERVED_WITHIN_SECONDS, await_deferred_restart, planned_edit, restarted_pods
+from tests.e2e.resize.edits import (
+    OBSERVED_WITHIN_SECONDS,
+    await_deferred_restart,
+    await_memory_refusal,
+    planned_edit,
+    restarted_pods,
+)
 from tests.e2e.resize.pods import CLOSED_WINDOWS, Limits, container_ids, enforced_limits
 
 FIRST = Limits(millicores=500, mebibytes=512)
@@ -70,13 +76,7 @@ def test_infeasible_resize_waits_for_the_window_and_can_be_reverted(etcd, cluste
 def test_memory_is_not_lowered_below_what_is_in_use(etcd):
     containers = container_ids(etcd)
     etcd.edit(resources=Limits(500, 8).resources())
-
-    def refused():
-        ready = etcd.condition("Ready")
-        return State(ready["status"] == "False" and "memory" in ready["message"], str(ready))
-
-    eventually(refused, OBSERVED_WITHIN_SECONDS, "the refusal")
-    print(etcd.condition("Ready"))
+    await_memory_refusal(etcd)
     assert container_ids(etcd) == containers
     etcd.kill("db-0")
     eventually(

@@ -97,6 +97,8 @@ def _follow(api: Api, kind: Resource, created: Object, timeout: float, if_unfini
                 raise CommandError(f"{kind.kind} {name} was deleted before it finished.")
             if (resource.get("status") or {}).get("phase") in FINAL_PHASES:
                 return resource
+            if kind.kind.endswith("Rehearsal") and (rejection := _invalid_spec(resource.get("status") or {})):
+                raise CommandError(f"{kind.kind} {name} is rejected: {rejection}")  # its spec cannot be corrected
             elapsed = time.monotonic() - started
             line = progress(resource.get("status") or {}, elapsed, namespace)
             if line and line != shown:
@@ -104,6 +106,11 @@ def _follow(api: Api, kind: Resource, created: Object, timeout: float, if_unfini
     except KeyboardInterrupt:
         raise CommandError(f"Interrupted. {continues}", INTERRUPTED) from None
     raise CommandError(f"Timed out after {timeout:g}s. {continues}")
+
+
+def _invalid_spec(status: Object) -> str:
+    conditions = () if status.get("phase") else status.get("conditions") or ()
+    return next((str(c.get("message")) for c in conditions if (c["type"], c["status"]) == ("Accepted", "False")), "")
 
 
 def progress(status: Object, elapsed: float, namespace: str) -> str:

@@ -128,6 +128,14 @@ def test_result_has_the_steps_and_what_is_unchecked(triad, upgrade_file, set_sta
     assert "\x1b" not in errors
 
 
+def test_rejected_rehearsal_ends_the_command(triad, upgrade_file, set_status):
+    with triad.start("rehearse", "-f", upgrade_file) as process:
+        set_status(conditions=[samples.condition("Accepted=False InvalidSpec spec.template: Expected more")])
+        _, errors = process.communicate(timeout=120)
+    assert process.returncode == 1
+    assert "is rejected: spec.template: Expected more" in errors
+
+
 def test_interruption_says_what_happens_to_the_copy(cluster, namespace, triad, upgrade_file):
     with triad.start("rehearse", "-f", upgrade_file) as process:
         name = process.stderr.readline().split()[-1]
@@ -173,11 +181,13 @@ def test_upgrade_that_waits_for_its_rehearsal_counts_as_an_edit(cluster, namespa
     assert dry_run(triad, UPGRADE)[0]["template"]["version"] == "3.7.3"
 
 
-def test_plan_of_a_rehearsal_reports_a_missing_backup_or_what_is_unchecked(triad, db, set_status):
+def test_plan_of_a_rehearsal_reports_a_missing_backup_or_what_is_unchecked(cluster, namespace, triad, set_status):
+    cluster.apply(etcd(), namespace)
     rehearsal = text(manifest(OURS, KIND, "try", {"clusterName": "db", "template": UPGRADE["spec"], "members": 1}))
     set_status("EtcdCluster", **samples.manifest("etcd", lastSnapshotTime=None)["status"])
     assert "NoBackup" in str(triad.json("plan", "-f-", stdin=rehearsal, code=1))
-    set_status("EtcdCluster", lastSnapshotTime=samples.CREATED)
+    cluster.apply(etcd(snapshots=[HOURLY]), namespace)
+    set_status("EtcdCluster", conditions=[samples.condition("Accepted=True Accepted") | {"observedGeneration": 2}])
     shown = triad("plan", "-f-", "--fail-on=restart,data-loss", stdin=rehearsal).stdout
     assert "Not checked: spec.size is 1 instead of 3" in shown
 

@@ -5,12 +5,16 @@ import pytest
 from common.keys.user_keys import REHEARSAL_CHECK
 from common.kube.resource import JOB
 from common.resources.crd import build_crds
+from common.snapshot.restore import without_nulls
+from common.workload.manifests import to_unstructured
 from postgres_operator.application import POSTGRES
 from tests.integration.tenancy.chart import EXAMPLE_POLICY, objects
 from tests.integration.tenancy.kinds import GUARDED, KINDS, REHEARSALS, SPECS
 from tests.integration.tenancy.test_policies import allowed
 from tests.integration.tenancy.users import binding, rbac
+from tests.support.prom.rehearsal import Rehearsed
 from tests.support.waiting import eventually
+from tests.unit.etcd_operator.objects.test_rehearsal import copy_of as etcd_copy
 
 CHECK = {"check": {"image": "example.invalid/check"}}
 OPERATORS = {"EtcdCluster": "etcd", "ElasticsearchCluster": "es", "Prometheus": "prom"}
@@ -96,6 +100,28 @@ def test_operator_with_only_roles_rehearses_a_cluster_with_guarded_fields(user, 
         assert allowed(created)
         assert allowed(operator.patch(f"{created.path}/status", status={"phase": "Pending"}))
         assert allowed(operator.request("DELETE", created.path))
+
+
+@pytest.mark.parametrize("cluster", OPERATORS)
+def test_operator_with_only_roles_manages_a_copy(user, namespace, cluster):
+    operator = user(f"system:serviceaccount:{namespace}-operators:{OPERATORS[cluster]}-operator")
+    path = operator.create(cluster).path
+    for spec in guarded_specs(cluster) if cluster == "Prometheus" else ():  # no other copy has guarded fields
+        assert allowed(operator.patch(path, spec=spec))
+    assert allowed(operator.patch(path, spec={"version": "9.2.0"}))
+    assert allowed(operator.request("DELETE", path))
+
+
+@pytest.mark.parametrize("original", guarded_specs("EtcdCluster"))
+def test_copy_of_etcd_has_no_guarded_field(user, original):
+    copy, _ = etcd_copy(original)
+    assert allowed(user("edit").create("EtcdCluster", without_nulls(to_unstructured(copy))))
+
+
+@pytest.mark.parametrize("original", guarded_specs("Prometheus"))
+def test_copy_of_prometheus_has_no_guarded_field_that_the_template_lacks(user, original):
+    copy = Rehearsed(**original).copy(edited=SPECS["Prometheus"])
+    assert allowed(user("edit").create("Prometheus", without_nulls(copy)))
 
 
 def test_policies_of_the_example_guard_a_replicated_application(author, install, namespace):

@@ -9,9 +9,8 @@ from msgspec.structs import replace
 
 from common.control.bookkeeping import resource_key
 from common.kube.lookup import LookupForbidden
-from common.kube.resource import CONFIG_MAP
 from common.rehearsal.values import NO_BACKUP, RestoredBackup
-from common.sdk import CustomResource, Key, Reason, World
+from common.sdk import CONFIG_MAP, CustomResource, Key, Reason, World
 from common.snapshot.arguments import default_destination
 from common.snapshot.restore import initial_restore_name
 from common.workload.pod_template import as_mappings, find_container

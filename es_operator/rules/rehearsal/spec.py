@@ -98,7 +98,7 @@ def _isolate_access(spec: JsonDict, original: Original, isolation: Isolation) ->
 
 def _note_differences(original: Original, isolation: Isolation) -> None:
     isolation.note(f"The copy has no {_OMITTED_STATE[isolation.current['distribution']]}")
-    isolation.note("No ElasticsearchUser or ElasticsearchConfig is applied to the copy")
+    isolation.note("No ElasticsearchUser, ElasticsearchConfig or transient setting is applied to the copy")
     if isolation.original.kind.key != v1.KIND.key:
         isolation.note("The copy is a v1 resource, without Kibana, Cerebro and the StorageClasses of zones")
     if original.unbounded_memory:

@@ -4,9 +4,11 @@ import pytest
 
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
-from tests.e2e.es.conftest import KIND, V1, Search
+from tests.e2e.es.conftest import KIND, NODE, V1, Search
 from tests.e2e.es.test_config import IMAGE
 from tests.e2e.es.test_opensearch import BEFORE, NEWEST, NODES
+from tests.e2e.es.test_security import put_secret
+from tests.e2e.recreation.destinations import Volume
 from tests.e2e.rehearsal.harness import Original
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1500)]
@@ -33,7 +35,8 @@ assert get("/_template/orders")
 
 
 @pytest.fixture
-def search(cluster, namespace):
+def search(cluster, namespace, bucket):
+    bucket.give_access(cluster, namespace)
     return Search(cluster, namespace)
 
 
@@ -42,9 +45,8 @@ def original(cluster, namespace, bucket):
     return Original(cluster, namespace, bucket, (V1, KIND), (V1, "ElasticsearchRehearsal"))
 
 
-def deploy(search, bucket, *node_sets, **spec):
-    bucket.give_access(search.cluster, search.namespace)
-    schedule = {"name": "yearly", "schedule": "@yearly", "destination": bucket.destination()}
+def deploy(search, storage, *node_sets, **spec):
+    schedule = {"name": "yearly", "schedule": "@yearly", "destination": storage.destination()}
     search.create(*(NODES | {"count": 1} | one for one in node_sets or [{}]), snapshots=[schedule], **spec)
     rest = search.rest()
     rest.ask("PUT", "/_cluster/settings", {"persistent": PERSISTENT}, timeout=60)
@@ -134,6 +136,27 @@ def test_smaller_copy_ignores_lifecycle_policies_and_allocation_filters(original
 
     assert status["phase"] == "Succeeded"
     assert "the settings and pods of warm are not checked" in str(status["unchecked"])
+
+
+def test_index_that_no_longer_opens_fails_with_a_backup_on_a_volume(original, search):
+    volume = Volume(search.cluster, search.namespace, encrypted=False)
+    volume.give_access()
+    put_secret(search, "words", stop="the")
+    mount = {"name": "words", "mountPath": "/usr/share/elasticsearch/config/words"}
+    pod = {
+        "containers": [{"name": "elasticsearch", "volumeMounts": [mount]}],
+        "volumes": [{"name": "words", "secret": {"secretName": "words"}}],
+    }
+    rest = deploy(search, volume, {"podTemplate": {"spec": pod}}, tls={"mode": "Disabled"})
+    analyzer = {"type": "standard", "stopwords_path": "words/stop"}
+    rest.ask("PUT", "/texts", {"settings": {"analysis.analyzer.default": analyzer}}, timeout=60)
+    back_up(search)
+
+    status = rehearse(original, search, {"nodeSets": [NODE | NODES]})
+
+    assert status["phase"] == "Failed"
+    assert "Shard texts[0] cannot be opened" in status["message"]
+    assert "stopwords_path" in status["message"]
 
 
 def test_opensearch_upgrade_passes(original, search, bucket, kubeconfig):

@@ -35,6 +35,7 @@ _DATA_CORRUPT = re.compile(
     r"|Page expected to be|self identifies as|invalid page type|unexpected page type|already freed"
 )
 _VOLUME_EMPTY = re.compile(r"couldn't find local name .*in the initial cluster configuration")
+_NOT_A_MEMBER = re.compile(r"member count is unequal|permanently removed from the cluster")
 _VERSION_TOO_OLD = re.compile(
     r"determined[- ]cluster[- ]version\"?: ?\"?(\d+)\.(\d+)"  # from the Raft log: 3.5 on data of 3.6
     r"|version \\?\"(\d+)\.(\d+)\.0\\?\" is not supported"  # from the storage version: 3.6 on data of 3.7
@@ -128,6 +129,11 @@ def last_start_found_no_data(pod: Pod) -> bool:
     """Whether the member's last exit reported an empty volume, also if the kubelet is starting it again right now."""
     ended = pod.container("etcd").last_exit
     return ended is not None and _VOLUME_EMPTY.search(ended.message) is not None
+
+
+def exited_as_nonmember(log: str) -> bool:
+    """Whether etcd exited because its member was removed or not added yet, as happens while it is replaced."""
+    return bool(_NOT_A_MEMBER.search(log) or _VOLUME_EMPTY.search(log))
 
 
 def required_minor(pod: Pod) -> MinorVersion | None:

@@ -21,7 +21,7 @@ from etcd_operator.objects.tls import TLS_MOUNT_DIR, client_service_host, tls_pa
 from etcd_operator.observation.tls import TLS_OFF
 from etcd_operator.observe.cluster import observe_cached
 from etcd_operator.observe.gate import blocker
-from etcd_operator.observe.pods import last_log_message
+from etcd_operator.observe.pods import exited_as_nonmember, last_log_message
 from etcd_operator.observe.resources import CLUSTER_KINDS
 
 _CERTIFICATE_FILES = {"ETCDCTL_CACERT": CA_BUNDLE, "ETCDCTL_CERT": CERTIFICATE, "ETCDCTL_KEY": KEY}
@@ -69,6 +69,7 @@ REHEARSAL_APPLICATION = RehearsalApplication(
     compare=compare,
     check_access=check_access,
     server_error=last_log_message,
+    is_expected_exit=exited_as_nonmember,
     blocker=blocker,
     failure_reasons=frozenset({"Alarm", "NoSpace", "PasswordMissing", "VersionDiffers", "VolumeFull"}),
 )

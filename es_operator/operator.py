@@ -34,7 +34,7 @@ from es_operator.objects.names import OPERATOR as NAME
 from es_operator.observation.environment import CSI_DRIVER, StorageClass
 from es_operator.observe import config as config_observe
 from es_operator.observe.cache import CLUSTER_KINDS
-from es_operator.observe.cluster import observe
+from es_operator.observe.cluster import check_resources, observe
 from es_operator.observe.retention import retained
 from es_operator.rules import config as config_rules
 from es_operator.watches import affected_keys
@@ -78,5 +78,6 @@ _DECLARED = Operator(
     on_shutdown=enable_allocation_on_shutdown,
     retained=retained,
     blocker=cached_blocker,
+    check_edit=check_resources,
 )
 OPERATOR = with_upgrade_hold(_DECLARED, UPGRADE_POLICY)

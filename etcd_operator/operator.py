@@ -46,6 +46,7 @@ from etcd_operator.controllers.user import USER_APPLICATION
 from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.gate import blocker
+from etcd_operator.observe.resize import check_resources
 from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
 from etcd_operator.observe.retention import retained
 from etcd_operator.rules.standby.status import STANDBY_METRIC_HELP
@@ -103,5 +104,6 @@ _DECLARED = Operator(
     state=stateful_objects,
     retained=retained,
     blocker=blocker,
+    check_edit=check_resources,
 )
 OPERATOR = with_upgrade_hold(_DECLARED, UPGRADE_POLICY)

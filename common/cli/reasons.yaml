@@ -122,10 +122,10 @@
     ResizingInPlace: Pods are being resized in place, and the kubelet does not report their new resources yet.
     Resized: Pods were resized in place. The message says what stays as it was until their next restart.
     RestartRequired: New resources need a rolling restart, for the reason in the message.
-    MemoryInUse: A pod uses too much memory for its new limit, so it is neither resized nor restarted. | Raise the limit
-      to at least the value in the message.
-    ResourcesNotAdmitted: A ResourceQuota or LimitRange would reject a pod with the new resources, so it is neither resized
-      nor restarted. | Change the resources, or the policy that the message names.
+    MemoryInUse: A pod uses too much memory for its new limit, so the edit is rejected or its restart waits. | Raise the
+      limit to at least the value in the message.
+    ResourcesNotAdmitted: A ResourceQuota or LimitRange would not admit a pod with the new resources, so the edit is
+      rejected or its restart waits. | Change the resources, or the policy that the message names.
     RequestResize: The step that asks the kubelet to resize a pod.
     WithdrawResize: The step that takes back a resize that has failed or is no longer desired.
     FinishResize: The step that marks a resized pod as up to date.

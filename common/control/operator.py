@@ -322,6 +322,8 @@ class Operator(Generic[SpecT, ObservationT, StatusT]):
     """Returns what an operation waits for, from the caches alone. Required if a step has an `admission`."""
     hold: Callable[[World], SpecHold] | None = None
     """Creates `World.hold`."""
+    check_edit: Callable[[ObservationT, Plan, World], Awaitable[None]] | None = None
+    """Raises Refused for an edit of a cluster that only its plan and further reads show to be harmful."""
 
     def __post_init__(self) -> None:
         declare((*(watch.resource for watch in self.watches), *self.unwatched, *(k.resource for k in self.kinds)))

@@ -128,7 +128,10 @@ async def _observe_and_analyze(
         await refuse_new_missing_mounts(key, resource, plan, world)
         plan = _with_manifests(plan, Labeler(resource, world).manifest)
         plan = implausible.with_mistakes(plan, resource)
-        return legacy.complete(_with_claim_templates(plan, world), resource)
+        plan = _with_claim_templates(plan, world)
+        if operator.check_edit and resource.kind.is_cluster and accepted_spec.spec_before_edit(resource) is not None:
+            await operator.check_edit(observed, plan, world)
+        return legacy.complete(plan, resource)
     except Refused as refused:
         return legacy.complete(refused_plan(refused.reason, refused.requeue_after), resource)
     except InvalidResource as invalid:

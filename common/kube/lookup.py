@@ -7,8 +7,11 @@ from collections import OrderedDict
 from collections.abc import Awaitable, Callable
 from typing import Any, Final, TypeVar
 
+import msgspec
+
 from common.kube.client import Client
 from common.kube.errors import Forbidden
+from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.objects import Object
 from common.kube.resource import Resource
 
@@ -81,6 +84,10 @@ class Lookup:
     ) -> list[T]:
         """Return the objects without the cache. Raises Forbidden."""
         return (await self._client.list_(resource, namespace, type_, label_selector, only_metadata))[0]
+
+    async def dry_run(self, manifest: JsonMapping, field_manager: str) -> JsonDict:
+        """Return the object that an apply would store. Raises Forbidden or Invalid."""
+        return msgspec.json.decode(await self._client.apply(manifest, field_manager, dry_run=True), type=JsonDict)
 
     async def _cached(self, key: _CacheKey, fetch: Callable[[], Awaitable[X]], ttl: float = CACHE_TTL_SECONDS) -> X:
         since, found = self._known.get(key, (float("-inf"), None))

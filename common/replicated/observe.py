@@ -18,7 +18,7 @@ from common.certificates.publication import is_unpublished
 from common.certificates.secret_keys import STANDARD_KEYS
 from common.control.key import Key
 from common.control.operator import World
-from common.control.plan import Refused
+from common.control.plan import Plan, Refused
 from common.kube.errors import Forbidden
 from common.kube.lookup import LookupForbidden
 from common.kube.objects import Object, PersistentVolumeClaim, Pod, StatefulSet
@@ -26,6 +26,7 @@ from common.kube.ownership import may_delete
 from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, STORAGE_CLASS
 from common.limits.errors import ResponseTooLarge
 from common.operations.observe import observe_operations
+from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observe import Workloads, observe_resizes
 from common.replicated import extra_objects, objects, volume_record
 from common.replicated.api import MAX_SIZE, ClusterSpec, SnapshotInfo
@@ -178,6 +179,13 @@ def _workloads(key: Key, world: World) -> Workloads:
     pods = world.owned(key, POD)
     current = [pod.metadata.name for pod in pods if pod.metadata.annotations.get(objects.DIGEST) in deployed]
     return Workloads(stateful_sets, pods, current)
+
+
+async def check_resources(app: ReplicatedApplication, observed: ClusterObservation, plan: Plan, world: World) -> None:
+    """Raise Refused if the pods could not run with the resources of an edit."""
+    await refuse_unusable_resources(
+        resize_application(app), observed.key, plan, world, partial(used_memory, app, observed)
+    )
 
 
 async def used_memory(app: ReplicatedApplication, observed: ClusterObservation, name: str) -> int:

@@ -33,7 +33,7 @@ from common.replicated import extra_objects, objects, origin, runs
 from common.replicated.analyze import analyze
 from common.replicated.application import ClusterContext, ReplicatedApplication
 from common.replicated.observation import AdoptState, AppSpecT, FactsT, RecordState
-from common.replicated.observe import MAX_MEMBERS, connections, error_text, observe, observe_objects
+from common.replicated.observe import MAX_MEMBERS, check_resources, connections, error_text, observe, observe_objects
 from common.replicated.operations import cached_blocker
 from common.replicated.rehearsal import rehearsal_application
 from common.resources.kind import CustomResource
@@ -92,6 +92,7 @@ def build_operator(application: ReplicatedApplication[AppSpecT, FactsT]) -> Oper
         state=state,
         retained=_retained,
         blocker=partial(_blocker, app),
+        check_edit=partial(check_resources, app),
     )
     return with_upgrade_hold(declared, _upgrade_policy(app))
 

@@ -11,8 +11,9 @@ from common.control.ownership import find_unmanaged
 from common.kube.address import pod_address
 from common.kube.quantity import QuantityError, to_bytes
 from common.operations.observe import observe_imbalance
+from common.operations.resize.edits import refuse_unusable_resources
 from common.operations.resize.observe import Workloads, observe_resizes
-from common.sdk import SECRET, STATEFUL_SET, CustomResource, Key, Reason, World
+from common.sdk import SECRET, STATEFUL_SET, CustomResource, Key, Plan, Reason, World
 from common.workload.names import MANAGED_BY
 from common.workload.pvc_expansion import allows_expansion
 from es_operator.api.security import TLS
@@ -98,6 +99,11 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
         return replace(observed, rejected=True)  # transient, so keep the last health metrics
     HEALTH_METRICS.record(key, world, cluster.health if cluster else None)
     return replace(observed, cluster=cluster)
+
+
+async def check_resources(observed: Observation, plan: Plan, world: World) -> None:
+    """Raise Refused if the pods could not run with the resources of an edit."""
+    await refuse_unusable_resources(RESIZE, observed.key, plan, world, partial(used_memory, observed, world))
 
 
 async def used_memory(observed: Observation, world: World, name: str) -> int:

@@ -4,7 +4,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from unittest.mock import patch
 
-from common.kube.resource import POD
+from common.kube.resource import POD, RESOURCE_QUOTA
 from common.testing.conformance.scenario import open_scenario
 from common.testing.kubernetes.documents import at, condition_of, merged
 from common.testing.kubernetes.resizes import resources_of
@@ -88,6 +88,13 @@ class Cluster:
 
     def resize(self, **resources):
         return self.edit(resources=resources)
+
+    def allow_cpu(self, hard, used="300m"):
+        self.api.apply({"metadata": {"name": "team"}, "spec": {"hard": {"cpu": hard}}}, "admin", RESOURCE_QUOTA)
+        self.api.set_status(RESOURCE_QUOTA, "team", {"used": {"cpu": used}})
+
+    def plan_rejects(self, text):
+        return any("triad plan rejects" in line and text in line for line in self.scenario.kubernetes.trace)
 
     def await_request(self):
         assert self.scenario.wait(60, lambda: all(map(is_pending, self.members())))

@@ -12,7 +12,7 @@ from common.kube.resource import CONTROLLER_REVISION, POD, RESOURCE_QUOTA
 from common.testing.kubernetes.documents import at
 from common.testing.kubernetes.pods import ProcessExit
 from tests.conformance.replicated.adapter import Cache
-from tests.conformance.resizing import ADAPTERS, is_pending, running_cluster
+from tests.conformance.resizing import ADAPTERS, USED_BYTES, is_pending, running_cluster
 
 MORE_CPU = {"cpu": "300m"}
 
@@ -100,34 +100,50 @@ def test_a_new_limit_that_is_reverted_midway_takes_a_restart(cluster):
     assert cluster.actual("limits", "cpu") == {None}
 
 
-def test_memory_is_not_lowered_below_what_is_in_use(cluster):
-    assert cluster.resize(limits={"memory": "512Mi"}).blocked.code == "MemoryInUse"
-    cluster.scenario.wait(200)
-    assert cluster.condition("Stalled")["message"].endswith("limits.memory to at least 660Mi")
-    assert cluster.operations() == {"Restart": "Waiting"}
-    assert cluster.spec_writes == []
-    plan = cluster.resize(limits={"memory": "660Mi"})
-    assert (plan.blocked, pods_of(plan.resizes)) == (None, cluster.names)
+def test_memory_is_not_lowered_below_what_is_in_use_even_in_an_evicted_pod(cluster):
+    cluster.resize(limits={"memory": "512Mi"})
+    assert cluster.plan_rejects("uses 600Mi")
+    cluster.scenario.wait(30)
+    cluster.api.delete(POD, cluster.names[2])
+    cluster.scenario.wait(100)
+    assert "limits.memory to at least 660Mi" in cluster.condition("Stalled")["message"]
+    assert (cluster.spec_writes, cluster.actual("limits", "memory")) == ([], {"1Gi"})
+    assert pods_of(cluster.resize(limits={"memory": "660Mi"}).resizes) == cluster.names
     cluster.scenario.finish()
-    assert (cluster.restarted(), cluster.actual("limits", "memory")) == ([], {"660Mi"})
+    assert (cluster.restarted(), cluster.actual("limits", "memory")) == (cluster.names[2:], {"660Mi"})
 
 
-@pytest.mark.parametrize("restarts", [False, True])
-def test_no_pod_is_touched_until_the_quota_admits_all(cluster, restarts):
-    def allow(cpu):
-        cluster.api.set_status(RESOURCE_QUOTA, "team", {"hard": {"cpu": cpu}, "used": {"cpu": "300m"}})
-
-    cluster.api.create({"metadata": {"name": "team"}}, RESOURCE_QUOTA)
-    allow("899m")
-    assert cluster.resize(requests=MORE_CPU).blocked.code == "ResourcesNotAdmitted"
-    if restarts:
-        cluster.scenario.request("restart")
-    cluster.scenario.wait(200)
+def test_an_edit_is_rejected_until_the_quota_admits_all_pods(cluster):
+    cluster.allow_cpu("899m")
+    cluster.resize(requests=MORE_CPU)
+    assert cluster.plan_rejects("ResourceQuota team")
+    cluster.scenario.wait(30)
+    cluster.api.delete(POD, cluster.names[2])
+    cluster.scenario.wait(100)
     assert "ResourceQuota team allows 899m of cpu" in cluster.condition("Stalled")["message"]
-    assert (cluster.restarted(), cluster.spec_writes) == ([], [])
-    allow("900m")
+    assert (cluster.spec_writes, cluster.actual("requests", "cpu")) == ([], {"100m"})
+    cluster.allow_cpu("900m")
     cluster.scenario.finish()
-    assert cluster.restarted() == (cluster.names if restarts else [])
+    assert cluster.restarted() == cluster.names[2:]
+
+
+def defer_restart(cluster, **resources):
+    cluster.scenario.request("close-window")
+    cluster.kubelet.resize_refusals.update(dict.fromkeys(cluster.names, "Infeasible"))
+    cluster.resize(**resources)
+    cluster.scenario.wait(60)
+
+
+def test_no_pod_is_deleted_if_the_quota_was_used_up_before_the_window(cluster):
+    defer_restart(cluster, requests=MORE_CPU)
+    cluster.allow_cpu("900m", used="800m")
+    cluster.scenario.lift("close-window")
+    cluster.scenario.wait(100)
+    assert cluster.condition("Stalled")["reason"] == "ResourcesNotAdmitted"
+    assert (cluster.restarted(), cluster.operations()) == ([], {"Restart": "Waiting"})
+    cluster.allow_cpu("900m")
+    cluster.scenario.finish()
+    assert cluster.restarted() == cluster.names
 
 
 @pytest.mark.parametrize("name", ADAPTERS)
@@ -236,13 +252,12 @@ def test_a_broken_pod_is_not_deleted_if_it_could_not_come_back(cluster):
             raise ProcessExit("crashed")
         return True
 
-    cluster.api.create({"metadata": {"name": "team"}}, RESOURCE_QUOTA)
-    cluster.api.set_status(RESOURCE_QUOTA, "team", {"hard": {"cpu": "300m"}, "used": {"cpu": "300m"}})
+    defer_restart(cluster, requests=MORE_CPU)
+    cluster.allow_cpu("300m")
     adapter = cluster.scenario.adapter
     adapter.stop(cluster.members()[1])
     with patch.object(adapter, "is_ready", crash), patch.object(adapter, "start", crash):
         cluster.scenario.kubernetes.sync()
-        cluster.resize(requests=MORE_CPU)
         cluster.scenario.wait(100)
         assert cluster.restarted() == []
     cluster.api.delete(RESOURCE_QUOTA, "team")
@@ -250,8 +265,11 @@ def test_a_broken_pod_is_not_deleted_if_it_could_not_come_back(cluster):
     assert cluster.restarted() == cluster.names[1:2]
 
 
-def test_a_missing_measurement_does_not_end_the_wait_for_more_memory(cache):
-    cache.resize(limits={"memory": "512Mi"})
+@pytest.mark.parametrize("grows_later", [False, True])
+def test_a_missing_measurement_does_not_end_the_wait_for_more_memory(cache, grows_later):
+    with patch("tests.conformance.resizing.USED_BYTES", 1 if grows_later else USED_BYTES):
+        defer_restart(cache, limits={"memory": "512Mi"})
+    cache.scenario.lift("close-window")
     cache.scenario.wait(30)
     with patch("tests.conformance.resizing.USED_BYTES", 0):
         cache.scenario.wait(200)

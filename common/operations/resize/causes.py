@@ -26,7 +26,7 @@ def _causes(app: ResizeApplication, candidate: Candidate) -> Iterator[str]:
     if candidate.old is None:
         yield "the pod's ControllerRevision is missing, or RBAC does not allow `get` on controllerrevisions"
         return
-    yield from (_startup_cause(app, candidate, setting) for setting in candidate.changes)
+    yield from (application_cause(app, candidate, setting) for setting in candidate.changes)
     old, new = app.comparable(candidate.old, candidate.new)
     if without_sizes(app, old) != without_sizes(app, new):
         yield OTHER_CHANGES
@@ -51,20 +51,8 @@ def without_sizes(app: ResizeApplication, template: JsonMapping) -> JsonDict:
     return {**sizes.with_sizes(template, {}), "metadata": kept}
 
 
-def may_shrink_at_start(app: ResizeApplication, candidate: Candidate, limit: Setting) -> bool:
-    """Whether the memory in use says nothing about a new process, because its heap size or the like may change."""
-    before = _variables(find_container(candidate.old or candidate.pod, app.container))
-    after = _variables(find_container(candidate.new, app.container))
-    return before != after or bool(_startup_cause(app, candidate, limit))
-
-
-def _variables(container: JsonMapping) -> dict[str, str]:
-    return {variable["name"]: variable.get("value", "") for variable in container.get("env") or ()}
-
-
-def _startup_cause(app: ResizeApplication, candidate: Candidate, setting: Setting) -> str:
-    if setting in sizes.referenced_settings(candidate.pod):
-        return f"a resourceFieldRef passes {setting} to a process at its start"
+def application_cause(app: ResizeApplication, candidate: Candidate, setting: Setting) -> str:
+    """Say why the application must start again for a changed setting; empty if it need not."""
     if setting.container != app.container:
         return ""
     old = find_container(candidate.old or candidate.pod, app.container)
@@ -72,6 +60,8 @@ def _startup_cause(app: ResizeApplication, candidate: Candidate, setting: Settin
 
 
 def _setting_cause(candidate: Candidate, setting: Setting) -> str:
+    if setting in sizes.referenced_settings(candidate.pod):
+        return f"a resourceFieldRef passes {setting} to a process at its start"
     if setting.resource not in (sizes.CPU, sizes.MEMORY):
         return f"Kubernetes cannot change {setting.resource} in a running pod"
     if setting in candidate.live_changes and not sizes.amount(candidate.changes, setting):

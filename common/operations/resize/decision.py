@@ -158,13 +158,12 @@ def _memory_blocker(app: ResizeApplication, candidate: Candidate) -> Reason | No
     needed = _with_headroom(used)
     if limit not in candidate.lowered_memory or needed <= sizes.amount(candidate.changes, limit):
         return None
-    if causes.may_shrink_at_start(app, candidate, limit):
-        return None
+    if causes.application_cause(app, candidate, limit):
+        return None  # the new process sizes itself for the limit
     field = f"{app.field}.limits.memory"
     message = (
-        f"{candidate.name} uses {format_amount(used, sizes.MEMORY)} of memory, so it is neither "
-        f"resized to {candidate.changes[limit]} nor restarted. A pod that is recreated does get that limit. "
-        f"Set {field} to at least {format_amount(needed, sizes.MEMORY)}"
+        f"{candidate.name} uses {format_amount(used, sizes.MEMORY)} of memory, which is too much for a limit of "
+        f"{candidate.changes[limit]}. Set {field} to at least {format_amount(needed, sizes.MEMORY)}"
     )
     return Reason(MEMORY_IN_USE, message, field)
 
@@ -181,7 +180,6 @@ def _admission_blocker(
     if not rejection:
         return None
     message = (
-        f"{candidate.name} is neither resized nor restarted, because it could not be recreated: {rejection}. "
-        f"Change {app.field}, or {remedy}"
+        f"{candidate.name} could not be recreated with the new resources: {rejection}. Change {app.field}, or {remedy}"
     )
     return Reason(NOT_ADMITTED, message, app.field)

@@ -38,7 +38,7 @@ class Admission:
         for name, item in self._ranges:
             yield from (f"LimitRange {name} {problem}" for problem in _range_problems(successor, item))
         for quota in filter(successor.is_counted_by, self._quotas):
-            for entry in quota.status.get("hard", {}):
+            for entry in quota.spec.get("hard", {}):
                 if problem := self._quota_problem(successor, quota, entry, recreated):
                     yield f"ResourceQuota {quota.metadata.name} {problem}"
 
@@ -53,7 +53,7 @@ class Admission:
             growth = self._total_growth(quota, section, resource)
         elif not recreated or not successor.total(section, resource):
             return ""
-        hard = quota.status["hard"][entry]
+        hard = quota.spec["hard"][entry]
         needed = parse(quota.status.get("used", {}).get(entry, 0)) + growth
         if needed <= parse(hard):
             return ""

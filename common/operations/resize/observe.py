@@ -13,7 +13,7 @@ from common.kube.errors import Forbidden
 from common.kube.json_types import JsonDict, JsonMapping
 from common.kube.lookup import Lookup
 from common.kube.objects import Pod, StatefulSet
-from common.kube.resource import LIMIT_RANGE, POD, RESOURCE_QUOTA
+from common.kube.resource import LIMIT_RANGE, POD, RESOURCE_QUOTA, Resource
 from common.kube.revisions import read_revisions
 from common.operations.resize import sizes
 from common.operations.resize.application import ResizeApplication
@@ -42,7 +42,7 @@ async def observe_resizes(
     used_memory: MemoryReader,
     edited: Mapping[str, JsonMapping] | None = None,
 ) -> Resizes:
-    """Return the verdict on each pod. For `triad plan`, `edited` has the next template of some StatefulSets."""
+    """Return the verdict on each pod. `edited` has the templates that an edit is about to apply, by StatefulSet."""
     pods = [pod for pod in workloads.pods if pod.metadata.deletion_timestamp is None]
     resizes = Resizes(resized=tuple(pod.metadata.name for pod in pods if RESIZED in pod.metadata.annotations))
     if (lookup := world.lookup) is None:
@@ -56,7 +56,7 @@ async def observe_resizes(
     if not candidates:
         return resizes
     candidates = await asyncio.gather(*(_completed(candidate, world, used_memory) for candidate in candidates))
-    admission = await _admission(candidates, pods[0].metadata.namespace, lookup)
+    admission = await _admission(candidates, pods[0].metadata.namespace, lookup, is_preview=world.enqueue is None)
     return replace(resizes, verdicts=decide(app, candidates, admission, world.now))
 
 
@@ -99,10 +99,19 @@ async def _completed(candidate: Candidate, world: World, used_memory: MemoryRead
     return replace(candidate, used_memory=used, refusal=refusal)
 
 
-async def _admission(candidates: Sequence[Candidate], namespace: str, lookup: Lookup) -> Admission | None:
+async def _admission(
+    candidates: Sequence[Candidate], namespace: str, lookup: Lookup, *, is_preview: bool
+) -> Admission | None:
     """Each resize and restart changes what is used of a quota, so nothing is cached."""
+
+    async def read(kind: Resource) -> list[WholeObject]:
+        listed = await lookup.live_list(kind, namespace, WholeObject)
+        if not is_preview:
+            return listed
+        # Under `triad plan`, only a read by name shows what the same manifests change.
+        return [await lookup.live(kind, namespace, one.metadata.name, WholeObject) or one for one in listed]
+
     try:
-        quotas = await lookup.live_list(RESOURCE_QUOTA, namespace, WholeObject)
-        return Admission(candidates, quotas, await lookup.live_list(LIMIT_RANGE, namespace, WholeObject))
+        return Admission(candidates, await read(RESOURCE_QUOTA), await read(LIMIT_RANGE))
     except Forbidden:
         return None

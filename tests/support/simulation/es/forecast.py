@@ -30,6 +30,9 @@ class Revisions:
         """The simulated pods have no resources, so none is resized in place."""
         return []
 
+    async def dry_run(self, manifest: Any, field_manager: str) -> Any:
+        return manifest
+
     async def get(self, resource: Resource, namespace: str | None, name: str, type_: type) -> Any:
         if resource != CONTROLLER_REVISION:
             return None

@@ -118,7 +118,8 @@ def test_a_refusal_by_a_quota_that_cannot_be_read_blocks_the_restart():
 
 
 def quota(hard, **spec):
-    status = {"hard": {"limits.cpu": hard, "pods": "1"}, "used": {"limits.cpu": "2", "pods": "1"}}
+    spec["hard"] = {"limits.cpu": hard, "pods": "1"}
+    status = {"used": {"limits.cpu": "2", "pods": "1"}}
     return [WholeObject(metadata=ObjectMeta(name="team"), spec=spec, status=status)], []
 
 

@@ -13,12 +13,9 @@ from common.testing.kubernetes.documents import at, condition_of, copied, name_o
 from common.testing.kubernetes.pods import ProcessExit
 from common.testing.kubernetes.workloads import POD_NAME
 from common.workload.names import INSTANCE
-from tests.conformance.es.adapter import ElasticsearchAdapter
 from tests.conformance.etcd.adapter import Etcd
-from tests.conformance.postgres.adapter import Postgres
 from tests.conformance.prom.adapter import Prometheus
 
-ADAPTERS = (Etcd, ElasticsearchAdapter, Prometheus, Postgres)
 NEW_SETTING = "NEW_SETTING"
 
 

@@ -1,18 +1,33 @@
 """With `rehearsal.beforeUpgrade`, no pod gets a new release until its rehearsal has passed."""
 
+import os
+
 import pytest
 
 from common.kube.resource import POD, PVC, STATEFUL_SET
+from common.testing.conformance.suite import TIMINGS_VARIABLE
 from common.testing.kubernetes.documents import at, name_of
-from tests.conformance.held_upgrade import ADAPTERS, running_cluster
+from tests.conformance.es.adapter import ElasticsearchAdapter
+from tests.conformance.etcd.adapter import Etcd
+from tests.conformance.held_upgrade import running_cluster
+from tests.conformance.postgres.adapter import Postgres
+from tests.conformance.prom.adapter import Prometheus
+
+ADAPTERS = (Etcd, ElasticsearchAdapter, Prometheus, Postgres)
 
 
-@pytest.fixture(params=ADAPTERS)
+def by_default(*adapters):
+    """The release stage that sets the timings runs every test with every application."""
+    return pytest.mark.parametrize("cluster", ADAPTERS if os.environ.get(TIMINGS_VARIABLE) else adapters, indirect=True)
+
+
+@pytest.fixture
 def cluster(request):
     with running_cluster(request.param) as running:
         yield running
 
 
+@by_default(Etcd)
 def test_a_failed_rehearsal_holds_the_edit_while_the_cluster_is_managed(cluster):
     pods = cluster.pod_uids()
     cluster.edit(version=cluster.new, setting="1", option={})
@@ -41,6 +56,7 @@ def test_a_failed_rehearsal_holds_the_edit_while_the_cluster_is_managed(cluster)
     assert cluster.state() is None
 
 
+@by_default(Prometheus)
 def test_reverting_and_turning_the_option_off_end_the_wait(cluster):
     cluster.edit(version=cluster.new, option={})
     cluster.edit(version=cluster.old)
@@ -55,12 +71,14 @@ def test_reverting_and_turning_the_option_off_end_the_wait(cluster):
     assert "data-release" not in str(cluster.api.all(PVC))
 
 
+@by_default(*ADAPTERS)
 def test_an_image_in_the_pod_template_waits(cluster):
     cluster.edit(image=f"example.com/other:{cluster.new}", option={})
     assert cluster.state() == "RehearsalFailed"
     assert "example.com/other" not in str(cluster.api.all(STATEFUL_SET))
 
 
+@by_default(Prometheus)
 def test_an_invalid_edit_does_not_release_the_upgrade(cluster):
     cluster.edit(version=cluster.new, setting="1", option={})
     cluster.edit(version="not a version")
@@ -69,6 +87,7 @@ def test_an_invalid_edit_does_not_release_the_upgrade(cluster):
 
 
 @pytest.mark.parametrize("had_option", [True, False])
+@by_default(Postgres)
 def test_a_recreated_resource_does_not_upgrade_its_pvcs(cluster, had_option):
     cluster.retain_pvcs()
     cluster.edit(option={"beforeUpgrade": had_option})
@@ -82,6 +101,7 @@ def test_a_recreated_resource_does_not_upgrade_its_pvcs(cluster, had_option):
     assert cluster.started == {(cluster.old, None)}
 
 
+@by_default(Prometheus)
 def test_the_rehearsal_precedes_the_window_and_a_further_edit_supersedes_it(cluster):
     cluster.perform("snapshot")
     cluster.scenario.request("close-window")
@@ -106,6 +126,7 @@ def test_the_rehearsal_precedes_the_window_and_a_further_edit_supersedes_it(clus
     assert cluster.started == {(cluster.old, None), (cluster.new, "3")}
 
 
+@by_default(Postgres)
 def test_an_upgrade_that_has_begun_needs_no_rehearsal(cluster):
     cluster.perform("snapshot")
     cluster.edit(version=cluster.new, option={}, seconds=0)
@@ -116,6 +137,7 @@ def test_an_upgrade_that_has_begun_needs_no_rehearsal(cluster):
     assert cluster.new in at(cluster.user.cluster, "metadata", "annotations", "triad.dev/settled-release")
 
 
+@by_default(ElasticsearchAdapter)
 def test_a_manual_rehearsal_of_the_same_edit_counts(cluster):
     cluster.perform("snapshot")
     name = cluster.rehearse(cluster.new)
@@ -124,6 +146,7 @@ def test_a_manual_rehearsal_of_the_same_edit_counts(cluster):
     assert list(map(name_of, cluster.rehearsals())) == [name]
 
 
+@by_default(Postgres)
 def test_a_denied_rehearsal_is_reported_until_it_can_be_created(cluster):
     cluster.deny_rehearsals()
     cluster.edit(version=cluster.new, option={})
@@ -135,6 +158,7 @@ def test_a_denied_rehearsal_is_reported_until_it_can_be_created(cluster):
     cluster.scenario.finish()
 
 
+@by_default(Postgres)
 def test_going_back_from_a_failed_upgrade_is_not_held(cluster):
     cluster.perform("snapshot")
     cluster.fail_new_members()
@@ -147,6 +171,7 @@ def test_going_back_from_a_failed_upgrade_is_not_held(cluster):
     assert cluster.rehearsals() == []
 
 
+@by_default(Etcd)
 def test_a_restore_keeps_the_previous_version(cluster):
     cluster.perform("snapshot")
     if prepare := cluster.scenario.actions["restore"].prepare:

@@ -116,3 +116,13 @@ def test_backups_get_the_spec_and_the_credentials(run, job_environment, error):
 
     run("snapshot", "--host=db", backups=Backups(take, load))
     assert run("restore", backups=Backups(take, load))[1]["message"].endswith("1.5 *** for 1.5 ***")
+
+
+def test_the_restore_of_a_rehearsal_writes_nothing_to_the_bucket(run, tmp_path):
+    def contents():
+        return {path: path.read_bytes() for path in (tmp_path / "backups").rglob("*") if path.is_file()}
+
+    run("snapshot", "--host=db")
+    before = contents()
+    assert run("restore", "--no-hold", "--owner=default/copy", "--owner-uid=2")[0] == 0
+    assert contents() == before

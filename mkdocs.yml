@@ -188,6 +188,7 @@ nav:
       - "Tutorial: PostgreSQL": sdk/tutorial.md
       - Run the example: repository/deploy/examples/postgres/README.md
       - Recover an application: sdk/recovery.md
+      - Add rehearsals: sdk/rehearsal.md
       - Test an operator: sdk/testing.md
   - Reference:
       - etcd API: reference/etcd-api.md

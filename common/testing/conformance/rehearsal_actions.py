@@ -35,7 +35,7 @@ def rehearsal_actions(adapter: ConformanceAdapter) -> dict[str, UserAction]:
 class _Requests:
     def __init__(self, adapter: ConformanceAdapter) -> None:
         self._adapter = adapter
-        self._backed_up_uid: str | None = None
+        self._backed_up: tuple[object, ...] = ()
 
     def prepare(self, user: User) -> None:
         self._back_up(user)
@@ -63,8 +63,8 @@ class _Requests:
         return {} if is_repeated else {"members": 1}
 
     def _back_up(self, user: User) -> None:
-        """Request the first snapshot of the resource, which its rehearsals wait for."""
-        uid = at(user.cluster, "metadata", "uid")
-        if uid not in (None, self._backed_up_uid):
-            self._backed_up_uid = uid
+        """Request the first snapshot of a resource or of new shards, which a rehearsal waits for."""
+        subject = (at(user.cluster, "metadata", "uid"), user.get("shards"))
+        if user.cluster is not None and subject != self._backed_up:
+            self._backed_up = subject
             self._adapter.request_snapshot(user)

@@ -118,7 +118,7 @@ def _select(observed: Observation, id_: str, source: RestoreSource | str) -> Pla
         source = replace(source, successor=owner)
     plan = select_snapshot(observed, build_request(id_, RESTORE_FROM_FIELD, source))
     (reason,) = plan.reasons
-    if reason.code != "RestoreFailed":
+    if reason.code != "RestoreFailed" or is_copy(observed.meta):
         return plan
     remedy = f"set the annotation {SKIP_INITIAL_RESTORE}={observed.meta.uid}"
     message = f"{reason.message.removesuffix('.')}. To start empty instead, {remedy}"

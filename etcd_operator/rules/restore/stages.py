@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names
 from common.sdk import Action, Apply, Plan, Reason, Step, timestamp, wait
 from common.snapshot.api import StoredLocation
+from common.workload.rehearsal_copy import is_copy
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.objects.restore import cleanup_job, ensure_job, job_context, member_version, selection_job
@@ -233,7 +234,8 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
     if not observed.has_quorum:
         who = join_names(active.pending) or "all members"
         message = f"Starting {who} from {data}{observed.pod_problems}"
-        if observed.pod_problems and active.asked_by == RESTORE_FROM_FIELD and not active.served_since:
+        is_first_start = active.asked_by == RESTORE_FROM_FIELD and not active.served_since
+        if observed.pod_problems and is_first_start and not is_copy(observed.meta):
             message += f". {_STUCK_START_ADVICE}"
         return wait("Restoring", message)
     unresponsive = [m.pod for m in observed.members if not m.alive]

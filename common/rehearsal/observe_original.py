@@ -6,8 +6,10 @@ from msgspec.structs import replace
 
 from common.control.admission import Admission, Operation, OperationType
 from common.control.bookkeeping import resource_key
+from common.control.condition import epoch
 from common.control.key import Key
 from common.control.metadata.sources import cluster_name
+from common.control.one_shot import is_final
 from common.control.operator import World, oldest_resource
 from common.control.plan import Reason
 from common.kube.errors import Forbidden, NotFound
@@ -47,6 +49,10 @@ async def observe_original(
     operation = Operation(OperationType.REHEARSAL, f"rehearsal {key.name}", identity=key.name)
     if (blocker := app.blocker(Admission(cluster_key, operation), world)) is not None:
         return replace(observed, waiting=Reason("Pending", waiting_message(operation, blocker.description)))
+    for run in _runs(app, cluster_key, world):
+        if _is_awaited_snapshot(run, world.now):
+            message = waiting_message(operation, f"snapshot {run.metadata.name}")
+            return replace(observed, waiting=Reason("Pending", message))
     source = await app.source(cluster, world)
     if isinstance(source, Reason):
         return replace(observed, failure=source)
@@ -69,9 +75,7 @@ def with_original_state(
     if found is None:
         return replace(observed, original_changed=True)
     key, cluster = found
-    neighbors = (other for store in world.custom.values() for other in store.of(key.namespace))
-    runs = (other for other in neighbors if other.kind is not app.kind and cluster_name(other) == key.name)
-    resources = (cluster, *runs)
+    resources = (cluster, *_runs(app, key, world))
     is_edited = cluster.metadata.generation > observed.record.original_generation
     return replace(
         observed,
@@ -79,6 +83,20 @@ def with_original_state(
         original_resources=resources,
         original_pods=tuple(pod for resource in resources for pod in world.owned(resource_key(resource), POD)),
     )
+
+
+def _runs(app: RehearsalApplication, cluster: Key, world: World) -> list[CustomResource]:
+    neighbors = (other for store in world.custom.values() for other in store.of(cluster.namespace))
+    return [other for other in neighbors if other.kind is not app.kind and cluster_name(other) == cluster.name]
+
+
+def _is_awaited_snapshot(run: CustomResource, now: float) -> bool:
+    """`blocker` knows only snapshots that have started, and the cluster's status lists a finished one later."""
+    if run.kind.family != "snapshot" or getattr(run.spec, "schedule", None):
+        return False
+    if is_final(run.kind, run.status):
+        return now < epoch(run.status.get("completionTime")) + CACHE_SECONDS
+    return run.condition("Accepted").get("status") != "False"
 
 
 async def _selectors(lookup: Lookup, namespace: str) -> tuple[Selector, ...]:

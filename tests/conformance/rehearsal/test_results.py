@@ -9,6 +9,7 @@ from common.control.metrics import REGISTRY
 from common.kube.errors import Forbidden
 from common.kube.resource import DISRUPTION_BUDGET, NETWORK_POLICY, POD, SECRET, SERVICE
 from common.testing.kubernetes.documents import name_of
+from etcd_operator.api import v1_snapshot
 from tests.conformance.etcd.members import NAME
 from tests.conformance.rehearsal.stage import CHECK, NEW, OLD
 
@@ -153,3 +154,10 @@ def test_an_edit_of_the_cpu_passes(stage):
     stage.reach("Verifying")
     assert stage.kubernetes.pods[f"{stage.copy}-0"].container["resources"]["requests"]["cpu"] == "200m"
     assert stage.result() == "Rehearsed"
+
+
+def test_it_restores_a_snapshot_that_was_requested_with_it(stage):
+    stage.create(v1_snapshot.KIND.resource, "fresh", {"clusterName": NAME})
+    stage.rehearse()
+    stage.reach("Applying")
+    assert "fresh" in stage.status["backup"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from functools import partial
 
 from common.control.admission import OperationType as Type
@@ -10,7 +11,9 @@ from common.kube.resource import Resource
 from common.testing.conformance.actions import next_value
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.user import User, UserAction
-from common.testing.kubernetes.documents import at
+from common.testing.kubernetes.documents import at, condition_of
+
+START_SECONDS = 600.0
 
 
 def rehearsal_resource(adapter: ConformanceAdapter) -> Resource:
@@ -27,7 +30,10 @@ def rehearsal_actions(adapter: ConformanceAdapter) -> dict[str, UserAction]:
     return {
         "rehearse": action(requests.rehearse, (Type.REHEARSAL,), partners=("snapshot", "pause", "hibernate")),
         "rehearsed-upgrade": action(
-            requests.upgrade, (Type.REHEARSAL, Type.UPGRADE), partners=("scale-up", "upgrade", "recreate")
+            requests.upgrade,
+            (Type.REHEARSAL, Type.UPGRADE),
+            partners=("scale-up", "upgrade", "recreate"),
+            remedy=requests.start_over,
         ),
     }
 
@@ -56,6 +62,18 @@ class _Requests:
         self._back_up(user)
         user.set("rehearsal", {"beforeUpgrade": True, **self._options()}, plan=False)
         user.set("version", next_value(user, "version", self._adapter.versions))
+
+    def start_over(self, user: User) -> bool:
+        """A recreated resource has to start on the version of its data, before the edit is repeated."""
+        advice = condition_of(user.cluster, "Accepted").get("message", "")
+        if (used := re.search(r"last used with spec.version: (\S+)\. ", advice)) is None:
+            return False
+        desired = user.get("version")
+        user.set("version", next(one for one in self._adapter.versions if one.removeprefix("v") == used[1]))
+        user.session.wait(START_SECONDS, lambda: user.cluster and self._adapter.claims_ready(user.cluster))
+        self._back_up(user)
+        user.set("version", desired)
+        return True
 
     def _options(self) -> JsonDict:
         """To save CPU time, only a repeated request gets a copy of full size."""

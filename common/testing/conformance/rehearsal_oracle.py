@@ -46,6 +46,10 @@ class RehearsalOracle:
         self._fail = oracle.fail
         self._resource = rehearsal_resource(adapter)
         self._rehearsals: dict[str, _Rehearsal] = {}
+        self._known_versions = {
+            adapter.versions[0].removeprefix("v"),
+            _version(adapter.user.manifest, "spec", "version"),
+        }
         self._held_versions: set[str] = set()
         self._passed_versions: set[str] = set()
         manager.on_plan.append(self._on_plan)
@@ -81,7 +85,10 @@ class RehearsalOracle:
                 self._check_copy(rehearsal, change)
             elif change.actor == "operator" and _RECONCILED.get() in (rehearsal.name, rehearsal.copy):
                 self._fail(Check.ORIGINAL_HARMED, _described(change.object), f"is written for {rehearsal.name}")
-        self._check_hold(change)
+        if change.resource == self._user.resource and change.actor == "user":
+            self._note_edit(_version(change.object, "spec", "version"))
+        elif change.resource == POD and change.old is None:
+            self._check_hold(FakePod(change.object, "", {}))
 
     def _follow(self, change: Change) -> None:
         uid = change.object["metadata"]["uid"]
@@ -132,23 +139,17 @@ class RehearsalOracle:
             if selector and not is_own and selector.items() <= pod.labels.items():
                 self._fail(Check.ORIGINAL_HARMED, pod.name, f"joins Service {name_of(service)}")
 
-    def _check_hold(self, change: Change) -> None:
-        """A version is held if it was requested with the option set, for a cluster that has served."""
-        user = self._user
-        if change.resource == user.resource and change.actor == "user" and change.old and change.new:
-            version = _version(change.new, "spec", "version")
-            is_upgrade = version != _version(change.old, "spec", "version")
-            if (
-                is_upgrade
-                and at(user.get("rehearsal"), "beforeUpgrade")
-                and max(self._adapter.acknowledged, default=0) > 0
-            ):
-                self._held_versions.add(version)
-        if self._held_versions and change.resource == POD and change.old is None:
-            pod = FakePod(change.object, "", {})
-            is_member = POD_NAME in pod.labels and pod.labels.get(INSTANCE) == user.name
-            if is_member and self._adapter.version_of(pod) in self._held_versions - self._passed_versions:
-                self._fail(Check.NOT_REHEARSED, pod.name, f"gets {self._adapter.version_of(pod)}")
+    def _note_edit(self, version: str) -> None:
+        """A new version is held if it is requested with the option set, for a cluster that has accepted writes."""
+        has_served = max(self._adapter.acknowledged, default=0) > 0
+        if version not in self._known_versions and has_served and at(self._user.get("rehearsal"), "beforeUpgrade"):
+            self._held_versions.add(version)
+        self._known_versions.add(version)
+
+    def _check_hold(self, pod: FakePod) -> None:
+        is_member = POD_NAME in pod.labels and pod.labels.get(INSTANCE) == self._user.name
+        if is_member and self._adapter.version_of(pod) in self._held_versions - self._passed_versions:
+            self._fail(Check.NOT_REHEARSED, pod.name, f"gets {self._adapter.version_of(pod)}")
 
 
 def _described(found: JsonDict) -> str:

@@ -115,7 +115,7 @@ class Scenario:
                 self.oracle.check_data()
                 self.raise_violation()
                 raise Violation(Check.STUCK, problem)
-            if self._has_halted() and self.adapter.remedy(self.user):
+            if self._has_halted() and self._apply_remedy():
                 self.kubernetes.log("user has applied the remedy")
             self._tick(MAX_TICK_SECONDS)
 
@@ -161,6 +161,10 @@ class Scenario:
         if self._rehearsals is not None:
             self._rehearsals.tick()
         self.raise_violation()
+
+    def _apply_remedy(self) -> bool:
+        remedies = (self.adapter.remedy, *(request.action.remedy for request in self.user.requests))
+        return any(remedy(self.user) for remedy in remedies if remedy is not None)
 
     def _is_idle(self, seconds: float) -> bool:
         is_quiet = self.kubernetes.now - self.manager.active_at >= seconds

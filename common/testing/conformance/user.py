@@ -40,6 +40,8 @@ class UserAction:
     """Whether it calls `User.submit`. A pair with such an action starts without a cluster, and skips `prepare`."""
     partners: tuple[str, ...] | None = None
     """For an expensive action: the others that it is paired with by default. Explicit timings pair it with all."""
+    remedy: Callable[[User], bool] | None = None
+    """Like the adapter's `remedy`, once the action has been requested."""
 
 
 class Request(NamedTuple):

@@ -31,6 +31,7 @@ ANNOTATION = core_keys.LAST_ACCEPTED_SPEC
 CONDITION = "SpecRecorded"
 MAX_SPEC_BYTES = 4 << 20  # the API server accepts no request over 3 MiB
 MAX_ENCODED_BYTES = 96 * 1024  # all annotations of an object share 256 KiB
+_OR = ", or: "
 
 LastAcceptedSpec = Annotated[
     str, doc("The spec that stays in effect while an edit is rejected, as zlib-compressed JSON in base64.")
@@ -118,7 +119,8 @@ def stored_spec(resource: CustomResource) -> str:
     """Return the encoded last accepted spec, or "" if there is none or the operator did not write the annotation."""
     if resource.kind.accepted_spec == "annotation":
         encoded = resource.metadata.annotations.get(ANNOTATION, "")
-        return encoded if encoded and resource.condition(CONDITION).get("message") == _digest(encoded) else ""
+        digests = resource.condition(CONDITION).get("message", "").split(_OR)
+        return encoded if encoded and _digest(encoded) in digests else ""
     return str(resource.status.get(FIELD) or "") if resource.kind.accepted_spec else ""
 
 
@@ -146,8 +148,17 @@ def status_with_spec(resource: CustomResource, status: JsonDict, encoded: str, n
     """Return the status with the encoded spec, or with the digest of the annotation that stores it."""
     if resource.kind.accepted_spec == "status":
         return {**status, FIELD: encoded}
+    return _with_digests(resource, status, now, encoded)
+
+
+def status_with_both_specs(resource: CustomResource, encoded: str, now: float) -> JsonDict:
+    """Return the status that vouches for the annotation both before and after it gets this value."""
+    return _with_digests(resource, resource.status, now, stored_spec(resource), encoded)
+
+
+def _with_digests(resource: CustomResource, status: JsonDict, now: float, *specs: str) -> JsonDict:
     others = [c for c in status.get("conditions") or [] if c.get("type") != CONDITION]
-    condition = Condition(CONDITION, "True", "Annotated", _digest(encoded))
+    condition = Condition(CONDITION, "True", "Annotated", _OR.join(map(_digest, specs)))
     return {**status, "conditions": others + merge_conditions([], [condition], now, resource.metadata.generation)}
 
 

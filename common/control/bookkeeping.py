@@ -147,6 +147,9 @@ class Bookkeeper:
         if encoded is None:
             return resource, status
         if resource.kind.accepted_spec == "annotation":
+            if plan.accepted_json:  # unlike the submitted spec, it could not be recorded again after an interruption
+                both = accepted_spec.status_with_both_specs(resource, encoded, self._world.now)
+                resource = await self._patch(resource, {"status": merge_patch(resource.status, both)}, "status")
             resource = await self._annotate_all(resource, {**plan.annotations, accepted_spec.ANNOTATION: encoded})
             if resource.metadata.annotations.get(accepted_spec.ANNOTATION) != encoded:
                 return resource, status

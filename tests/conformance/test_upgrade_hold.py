@@ -4,6 +4,9 @@ import os
 
 import pytest
 
+from common.control import accepted_spec
+from common.control.bookkeeping import Bookkeeper
+from common.kube.errors import Conflict
 from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.testing.conformance.suite import TIMINGS_VARIABLE
 from common.testing.kubernetes.documents import at, name_of
@@ -181,4 +184,27 @@ def test_a_restore_keeps_the_previous_version(cluster):
     cluster.perform("restore")
     restore = cluster.api.require(cluster.adapter.application.restore, name_of(cluster.user.runs[-1]))
     assert restore["status"]["phase"] == "Succeeded"
+    assert cluster.started == {(cluster.old, None)}
+
+
+@pytest.mark.parametrize("cluster", [Prometheus], indirect=True)
+def test_the_held_spec_survives_an_interruption_between_its_annotation_and_its_digest(cluster, monkeypatch):
+    cluster.edit(version=cluster.new, option={})
+    patch = Bookkeeper._patch
+    interruptions = []
+
+    async def interrupted(self, resource, body, *subresource):
+        written = await patch(self, resource, body, *subresource)
+        if at(body, "metadata", "annotations", accepted_spec.ANNOTATION):
+            interruptions.append(body)
+            raise Conflict(409, "Changed", "The reconcile ends here")
+        return written
+
+    monkeypatch.setattr(Bookkeeper, "_patch", interrupted)
+    members = len(cluster.adapter.members())
+    cluster.user.manifest["spec"]["replicas"] += 1
+    cluster.edit()
+    assert interruptions
+    assert cluster.condition("Accepted")["status"] == "True"
+    assert len(cluster.adapter.members()) > members
     assert cluster.started == {(cluster.old, None)}

@@ -33,7 +33,7 @@ MANIFEST = {
     # With TLS, the stand-in would also need the certificates.
     "spec": {"size": 3, "version": "3.6.16", "tls": {"mode": "Disabled"}},
 }
-EDIT = {"spec": {"size": 5, "resources": {"limits": {"memory": "1Gi"}}}}
+EDIT = {"spec": {"size": 5, "etcd": {"logLevel": "warn"}}}
 ARGUMENTS = ("plan", "-f", "etcd.yaml")
 LEADER = "config-1"
 

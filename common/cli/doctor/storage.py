@@ -11,11 +11,11 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from common.cli.doctor.findings import Check, Finding, count, some
-from common.cli.doctor.survey import QUOTA, Namespace, Unreadable, explain, fields, is_finished, name_of
+from common.cli.doctor.survey import Namespace, Unreadable, explain, fields, is_finished, name_of
 from common.control.condition import epoch
 from common.kube.errors import ApiError
 from common.kube.quantity import parse, to_bytes
-from common.kube.resource import JOB, PVC, STATEFUL_SET, STORAGE_CLASS
+from common.kube.resource import JOB, PVC, RESOURCE_QUOTA, STATEFUL_SET, STORAGE_CLASS
 
 if TYPE_CHECKING:
     from common.cli.api import Object
@@ -158,7 +158,7 @@ def _requested(claim: Object) -> int:
 def check_quotas(namespace: Namespace) -> Iterator[Finding]:
     """Report quotas that are used up, and workloads that one keeps from creating a pod or a PVC."""
     remedy = "Free resources in the namespace, or ask an administrator to raise the quota."
-    quotas, findings = namespace.all(QUOTA), []
+    quotas, findings = namespace.all(RESOURCE_QUOTA), []
     for quota in quotas:
         hard, used = (quota.get("status", {}).get(field, {}) for field in ("hard", "used"))
         if not hard and quota["spec"].get("hard"):

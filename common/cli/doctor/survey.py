@@ -17,7 +17,17 @@ from common.cli.errors import CommandError
 from common.cli.status import explain as why
 from common.cli.status.overview import Data
 from common.kube.errors import ApiError, Forbidden, Unauthorized, Unreachable
-from common.kube.resource import CORE_EVENT, CRON_JOB, DEPLOYMENT, JOB, NAMESPACE, POD, SECRET, STATEFUL_SET, Resource
+from common.kube.resource import (
+    CORE_EVENT,
+    CRON_JOB,
+    DEPLOYMENT,
+    JOB,
+    NAMESPACE,
+    POD,
+    SECRET,
+    STATEFUL_SET,
+    Resource,
+)
 from common.limits.compression import decompress
 from common.workload.job_defaults import JobDefaults
 from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
@@ -25,7 +35,6 @@ from common.workload.names import APPLICATION, INSTANCE, KIND, MANAGED_BY
 if TYPE_CHECKING:
     from common.cli.api import Api, Object
 
-QUOTA = Resource("", "v1", "ResourceQuota", "resourcequotas")
 MAX_INFLATED_BYTES = 64 << 20
 
 

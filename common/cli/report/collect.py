@@ -13,7 +13,7 @@ from common.cli.doctor.findings import as_data
 from common.cli.doctor.operators import deployment_name, installations, installed
 from common.cli.doctor.profile import profile_of
 from common.cli.doctor.run import run_checks
-from common.cli.doctor.survey import QUOTA, Namespace, Survey, Unreadable, event_time, fields, name_of
+from common.cli.doctor.survey import Namespace, Survey, Unreadable, event_time, fields, name_of
 from common.cli.errors import CommandError
 from common.cli.report import logs
 from common.cli.report.archive import Archive, new_tar
@@ -23,7 +23,7 @@ from common.cli.status.explain import explain
 from common.control.condition import timestamp
 from common.kube import resource as kinds
 from common.kube.errors import ApiError
-from common.kube.resource import CORE_EVENT
+from common.kube.resource import CORE_EVENT, RESOURCE_QUOTA
 from common.resources.kind import Kind
 from common.resources.schema import Schema, structural_schema
 from common.version import VERSION
@@ -101,9 +101,9 @@ class Report:
                 if kind.key not in self._survey.unlisted:
                     with self._optional(kind.key):
                         names |= self._custom_resources(namespace, kind, dependent=kind in operator.dependents)
-        for resource in (*OWNED, QUOTA):
+        for resource in (*OWNED, RESOURCE_QUOTA):
             with self._optional(resource.plural):
-                for found in namespace.all(resource) if resource == QUOTA else namespace.owned(resource):
+                for found in namespace.all(resource) if resource == RESOURCE_QUOTA else namespace.owned(resource):
                     self._add(found)
                     names.add(name_of(found))
                     if resource == kinds.POD and with_logs:

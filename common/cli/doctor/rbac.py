@@ -96,7 +96,18 @@ def operator_permissions(application: Application) -> list[Permission]:
         *permissions("delete", STATEFUL_SET),
         *permissions("create", EVENT),
         *profile_of(application).permissions,
+        *_copy_removal(application),
     ]
+
+
+def _copy_removal(application: Application) -> list[Permission]:
+    return permissions("delete", application.clusters[0].resource) if application.rehearsal else []
+
+
+def _is_optional(application: Application, permission: Permission) -> bool:
+    """Whether the operator manages its clusters without a permission."""
+    kinds = [kind.resource for kind in application.operator().kinds if kind.optional]
+    return permission.resource in kinds or permission in _copy_removal(application)
 
 
 def check_operator_accounts(survey: Survey) -> Iterator[Finding]:
@@ -116,8 +127,7 @@ def check_operator_accounts(survey: Survey) -> Iterator[Finding]:
                 yield OPERATOR.failed(f"{name} watches namespace {scope}, which does not exist", remedy)
             elif missing:
                 remedy = f"Apply the RBAC objects of {name} again, from its manifest or the Helm chart."
-                optional = [kind.resource for kind in application.operator().kinds if kind.optional]
-                report = OPERATOR.warning if all(p.resource in optional for p in missing) else OPERATOR.failed
+                report = OPERATOR.warning if all(_is_optional(application, p) for p in missing) else OPERATOR.failed
                 yield report(f"{account} may not {describe(missing)} {where(scope)}", remedy)
         if not grants:
             hidden["No Deployment was found for this namespace"].append(name)

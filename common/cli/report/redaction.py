@@ -97,8 +97,10 @@ class Redactor:
         """The record encodes whole specs, and the messages quote the output of the copy and of the check."""
         result = dict(status)
         for name, value in status.items():
-            if name == "record" or (name == "message" and not self.termination_messages):
-                result[name] = self._hide(value)
+            if name == "record":
+                result[name] = REDACTED
+            elif name == "message" and not self.termination_messages:
+                result[name] = self._hide(re.split(r"\.(?:\s|$)|\n", value))  # the cluster's status quotes a part
             elif name in ("steps", "conditions"):
                 result[name] = [self._rehearsal_status(item) for item in value]
         return result

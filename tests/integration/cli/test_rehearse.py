@@ -6,11 +6,14 @@ from functools import partial
 
 import pytest
 
+from common.resources.crd import build_crds
 from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
+from postgres_operator.application import POSTGRES
 from tests.integration.cli.test_backups import HOURLY, first
 from tests.integration.cli.test_plan import OURS, PASSWORD, etcd, manifest, text
-from tests.support.cli import samples
+from tests.support.cli import ROOT, Triad, samples
 from tests.support.cli.reports import Unpacked, results
+from tests.support.waiting import eventually
 
 KIND = "EtcdRehearsal"
 UPGRADE = etcd(version="3.7.3", snapshots=[HOURLY])
@@ -85,6 +88,33 @@ def test_each_kind_gets_a_template_that_the_api_server_accepts(
     created, notes = dry_run(triad, manifest(api_version, kind, "db", spec | edit))
     assert version in str(created["template"])
     assert "Not rehearsed" not in notes
+
+
+def test_registered_application_is_rehearsed_once_it_has_the_crd(cluster, namespace, kubeconfig, tmp_path, request):
+    package = tmp_path / "example-1.dist-info"
+    package.mkdir()
+    (package / "METADATA").write_text("Name: example\nVersion: 1\n")
+    entry_point = "postgres = postgres_operator.application:POSTGRES"
+    (package / "entry_points.txt").write_text(f"[triad.applications]\n{entry_point}\n")
+    triad = Triad(kubeconfig, environment={"PYTHONPATH": f"{tmp_path}:{ROOT}/deploy/examples/postgres"})
+
+    def install(kind):
+        (crd,) = build_crds([kind])
+        cluster.apply(crd)
+        request.addfinalizer(lambda: cluster.delete_manifest(crd, None))
+        eventually(
+            lambda: (
+                "InitialNamesAccepted"
+                in str(cluster.get(crd["apiVersion"], crd["kind"], None, crd["metadata"]["name"]))
+            )
+        )
+
+    postgres = partial(manifest, POSTGRES.kind.resource.api_version, "PostgresCluster", "db", namespace=namespace)
+    install(POSTGRES.kind)
+    cluster.apply(postgres({"version": "17.8"}), namespace)
+    assert "The CRD of PostgresRehearsal is not installed" in refusal(triad, postgres({"version": "17.9"}))
+    install(POSTGRES.rehearsal_kind)
+    assert dry_run(triad, postgres({"version": "17.9"}))[0]["template"]["version"] == "17.9"
 
 
 def test_legacy_edit_that_the_conversion_loses_is_named(cluster, namespace, triad):
@@ -164,14 +194,17 @@ def test_other_commands_show_a_rehearsal_and_its_copy(cluster, namespace, triad,
     completion = {"_TRIAD_COMPLETE": "bash_complete", "COMP_WORDS": "triad why rehearsal/", "COMP_CWORD": "2"}
     assert "rehearsal/try" in triad(**completion).stdout
 
-    output = "a line of the check's output"
+    line = "a line of the check's output"
+    output = f"{line}. And more."
     conditions = [samples.condition(f"Succeeded=False CheckFailed {output}")]
     set_status(phase="Failed", message=output, record="the-encoded-specs", conditions=conditions)
+    quoted = samples.condition(f"UpgradeRehearsed=False RehearsalFailed It failed: {line}")
+    set_status("EtcdCluster", conditions=[quoted])
     assert triad.json("status", "db")["rehearsals"] == [{"name": "try", "phase": "Failed", "message": output}]
     assert triad.json("why", "rehearsal/try")["blockers"][0]["remedy"]
     triad("report", "--no-logs", "--file", tmp_path / "report.tar.gz")
     archive = Unpacked(tmp_path / "report.tar.gz")
-    assert archive.leaks([PASSWORD, "word-in-a-script", "the-encoded-specs", output]) == {}
+    assert archive.leaks([PASSWORD, "word-in-a-script", "the-encoded-specs", line]) == {}
     assert "CheckFailed" in archive[f"namespaces/{namespace}/{KIND}.data.triad.dev/try.yaml"]
 
 

@@ -135,10 +135,9 @@ def _isolate_storage(spec: JsonDict, isolation: Isolation) -> None:
     path = "spec.storage.volumeClaimTemplate"
     # Not the edited one: the staging PVCs of a volume move would outlive the copy.
     claim = as_mapping(isolation.current["storage"].get("volumeClaimTemplate"))
-    metadata = as_mapping(claim.get("metadata"))
-    volume_name = {"name": metadata["name"]} if "name" in metadata else {}
+    name = _volume_name(isolation.original.spec, isolation)  # the user's mounts can refer to it
     spec["storage"]["volumeClaimTemplate"] = {
-        "metadata": volume_name | isolation.metadata(metadata, f"{path}.metadata"),
+        "metadata": {"name": name, **isolation.metadata(claim.get("metadata"), f"{path}.metadata")},
         "spec": isolation.claim_spec(claim.get("spec"), f"{path}.spec"),
     }
 

@@ -108,6 +108,12 @@ def test_an_edit_that_leaves_the_volumes_fails_at_once(storage):
         Rehearsed().copy({"storage": storage})
 
 
+def test_a_mount_finds_the_data_volume_under_the_name_of_the_original():
+    pod = pod_of(Rehearsed(volumeMounts=[{"name": "prometheus-p-db", "mountPath": "/logs"}]).start())
+    volumes = {mount["mountPath"]: mount["name"] for mount in pod["spec"]["containers"][0]["volumeMounts"]}
+    assert volumes["/logs"] == volumes["/prometheus"]
+
+
 def test_an_invalid_template_names_its_field():
     with pytest.raises(Refused, match=r"spec\.template\.replicas"):
         Rehearsed().copy({"replicas": "two"})

@@ -162,6 +162,8 @@ class Bookkeeper:
         return await self._annotate(resource, one_shot.ANNOTATION, one_shot.annotation(resource, status))
 
     async def _add_to_history(self, resource: CustomResource, completed: str) -> None:
+        if self._world.is_disposable(resource_key(resource)):
+            return  # the entry would outlive the rehearsal, and evict one that protects data
         entries, identity = one_shot.history(resource, self._world), one_shot.identity(resource)
         # If the history is full, an old restore that still exists and a newer one would keep evicting each other.
         if identity in entries or (len(entries) >= one_shot.HISTORY_ENTRIES and completed <= min(entries.values())):

@@ -12,6 +12,7 @@ from common.control.plan import Plan, Step
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP
 from common.resources.decode import decode
+from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
 from tests.support.kube.api_server import ApiServer, until
 from tests.support.vault.builders import CREATED, accepted, key_of
 from tests.support.vault.operator import OPERATOR, RESTORE, VAULT
@@ -21,8 +22,8 @@ from tests.unit.common.control.test_controller import KEY, RECONCILED, box, runn
 HEALTHY = {"replicas": 3, "observedGeneration": 1, "conditions": [{"type": "Available", "status": "True"}]}
 
 
-async def submit(api, controller, world, kind, spec, status):
-    metadata = {"name": "db", "namespace": "a", "generation": 2, "creationTimestamp": CREATED}
+async def submit(api, controller, world, kind, spec, status, **more):
+    metadata = {"name": "db", "namespace": "a", "generation": 2, "creationTimestamp": CREATED, **more}
     manifest = await api.put(kind.resource.plural, {"metadata": metadata, "spec": spec, "status": status})
     found = decode(kind, json.dumps(manifest).encode())
     world.custom[kind.key].put(found)
@@ -114,6 +115,17 @@ async def test_an_imported_result_does_not_create_the_history_before_the_import_
         )
         await until(lambda: "observedGeneration" in live(api, RESTORE)["status"])
     assert not api.objects["configmaps"]
+
+
+async def test_the_restore_of_a_rehearsal_leaves_no_history():
+    api = ApiServer()
+    copy = {"name": copy_name("r"), "namespace": "a", "uid": "c", "annotations": {REHEARSAL_UID: "r"}}
+    owner = {"apiVersion": VAULT.resource.api_version, "kind": VAULT.resource.kind, "name": copy["name"], "uid": "c"}
+    async with running_controller(api, OPERATOR) as (controller, world):
+        world.custom[VAULT.key].put(decode(VAULT, {"metadata": copy, "spec": {}}))
+        await submit(api, controller, world, RESTORE, {}, {}, ownerReferences=[owner])
+        await until(lambda: live(api, RESTORE)["status"].get("phase") == "Succeeded")
+    assert ("a", one_shot.history_name(RESTORE)) not in api.objects["configmaps"]
 
 
 async def test_a_failing_step_does_not_freeze_the_status():

@@ -2,9 +2,12 @@
 
 import pytest
 
+from common.resources.decode import decode
+from common.sdk import Key
+from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
 from etcd_operator.api import coreos_v1beta2, coreos_v1beta2_backup, v1, v1_snapshot
-from etcd_operator.controllers.rehearsal.backups import find_source
-from tests.support.etcd.resources import CLUSTER, END, HOURLY, START, Cluster, made, success
+from etcd_operator.controllers.rehearsal.backups import find_source, restored_backup
+from tests.support.etcd.resources import CLUSTER, END, HOURLY, START, Cluster, failure, made, success
 
 DAILY = {"name": "daily", "schedule": "@daily", "continuous": True, "destination": {"bucket": "far", "prefix": "p"}}
 
@@ -57,3 +60,18 @@ async def test_periodic_legacy_backup_is_found():
     cluster.ran(made(await cluster.plan(backup), "CronJob"), success(7))
     await cluster.report(backup)
     assert (await source_of(cluster, {"size": 3}, kind=coreos_v1beta2.KIND)).restore.key == "default/db/7.db"
+
+
+async def test_copy_without_a_backup_is_not_advised_to_start_empty():
+    cluster = Cluster()
+    spec = {"version": "3.6.16", "tls": {"mode": "Off"}, "restoreFrom": {"destination": {"bucket": "snaps"}}}
+    key = Key(v1.KIND.key, "default", copy_name("u"))
+    metadata = {"name": key.name, "namespace": key.namespace, "uid": "c", "annotations": {REHEARSAL_UID: "u"}}
+    copy = decode(v1.KIND, {"metadata": metadata, "spec": spec})
+    cluster.world.custom[key.kind].put(copy)
+    assert restored_backup(copy, cluster.world) is None
+    cluster.ran(made(await cluster.plan(key), "Job"), failure("SnapshotMissing"), over="Failed")
+    assert restored_backup(copy, cluster.world).code == "NoBackup"
+    (reason,) = (await cluster.plan(key)).reasons
+    assert reason.code == "RestoreFailed"
+    assert "start empty" not in reason.message

@@ -158,6 +158,8 @@ def _memory_blocker(app: ResizeApplication, candidate: Candidate) -> Reason | No
     needed = _with_headroom(used)
     if limit not in candidate.lowered_memory or needed <= sizes.amount(candidate.changes, limit):
         return None
+    if candidate.old is None:
+        return None  # an autoscaler may have raised the limit, and would again
     if causes.application_cause(app, candidate, limit):
         return None  # the new process sizes itself for the limit
     field = f"{app.field}.limits.memory"

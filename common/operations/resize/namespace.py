@@ -87,7 +87,8 @@ class _Successor:
             injected = (one for one in candidate.pod["spec"].get(name) or () if one["name"] not in own)
             self._spec[name] = [*injected, *(candidate.new["spec"].get(name) or ())]
         self.containers: list[str] = [one["name"] for one in sizes.containers_of({"spec": self._spec})]
-        self.sizes = {one: quantity for one, quantity in (candidate.requested | candidate.changes).items() if quantity}
+        desired = sizes.sizes_of(candidate.new) | candidate.requested | candidate.changes
+        self.sizes = {one: quantity for one, quantity in desired.items() if quantity}
         for item in defaults:
             for section, name in _DEFAULTS.items():
                 for resource, quantity in item.get(name, {}).items():

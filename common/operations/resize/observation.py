@@ -88,10 +88,9 @@ class Candidate(Struct, frozen=True, kw_only=True, dict=True):
     @cached_property
     def changes(self) -> dict[Setting, str]:
         """What was edited, and what an unfinished resize has to take back. Others may have set the rest."""
-        if self.old is None:
-            edited = sizes.differing(sizes.sizes_of(self.new), self.requested)
-        else:
-            edited = sizes.changes_between(self.old, self.new)
+        edited = sizes.changes_between(self.old or self.pod, self.new)
+        if self.old is None:  # what only the pod has may be a default
+            edited = {setting: quantity for setting, quantity in edited.items() if quantity}
         return sizes.differing(dict(self.record.original), self.requested) | edited
 
     @cached_property

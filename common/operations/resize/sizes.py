@@ -85,9 +85,11 @@ def differing(desired: Sizes, present: Sizes) -> dict[Setting, str]:
 
 
 def changes_between(old: JsonMapping, new: JsonMapping) -> dict[Setting, str]:
-    """Return the sizes that change from one template to another."""
+    """Return the sizes that change from one template to another. A container that comes or goes is not resized."""
     before = sizes_of(old)
-    return differing(dict.fromkeys(before, "") | sizes_of(new), before)
+    kept = {one.get("name") for one in containers_of(old)} & {one.get("name") for one in containers_of(new)}
+    changes = differing(dict.fromkeys(before, "") | sizes_of(new), before)
+    return {setting: quantity for setting, quantity in changes.items() if setting.container in kept}
 
 
 def with_sizes(template: JsonMapping, sizes: Sizes) -> JsonDict:

@@ -117,6 +117,18 @@ def test_a_refusal_by_a_quota_that_cannot_be_read_blocks_the_restart():
     assert "list resourcequotas" in verdict(refused).blocker.message
 
 
+def test_a_container_that_comes_or_goes_is_no_change_of_resources():
+    template = edited({}).old
+    without = merged(template, {"spec": {"initContainers": None}})
+    assert sizes.changes_between(template, without) == sizes.changes_between(without, template) == {}
+
+
+def test_a_limit_that_may_be_an_autoscalers_blocks_no_rollout():
+    candidate = replace(edited({"limits": {"memory": "512Mi"}}, GUARANTEED), used_memory=2**30)
+    assert verdict(candidate).blocker.code == "MemoryInUse"
+    assert verdict(replace(candidate, old=None)).blocker is None
+
+
 def quota(hard, **spec):
     spec["hard"] = {"limits.cpu": hard, "pods": "1"}
     status = {"used": {"limits.cpu": "2", "pods": "1"}}

@@ -45,5 +45,5 @@ def _read_check(file: str) -> Object:
     template["spec"].pop("restartPolicy", None)
     container = containers[0]
     container["name"] = CHECK_CONTAINER
-    own = {field: container.pop(field) for field in ("image", "command", "args") if field in container}
+    own: Object = {field: container.pop(field) for field in ("image", "command", "args") if field in container}
     return {**own, "podTemplate": template}

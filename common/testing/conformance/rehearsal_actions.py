@@ -19,7 +19,7 @@ START_SECONDS = 600.0
 def rehearsal_resource(adapter: ConformanceAdapter) -> Resource:
     """Return the rehearsal kind of an application. Raises ValueError."""
     if adapter.application.rehearsal is None:
-        raise ValueError(f"{adapter.application.name} has no rehearsals")
+        raise ValueError(f"{adapter.application.title} has no rehearsals")
     return adapter.application.rehearsal.resource
 
 

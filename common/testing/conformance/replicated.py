@@ -105,7 +105,7 @@ class ReplicatedAdapter(ConformanceAdapter):
         if self.app.backups is None:
             return super().actions() | dict.fromkeys(("snapshot", "restore"), "The application has no backups")
         actions = super().actions() | {"restore": UserAction(self._request_restore, unmet=self._unrestored)}
-        return actions if self.app.rehearsals is None else actions | rehearsal_actions(self)
+        return actions if self.app.rehearsals is None else {**actions, **rehearsal_actions(self)}
 
     def _request_restore(self, user: User) -> None:
         name = user.unique("copy")

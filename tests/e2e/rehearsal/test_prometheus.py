@@ -49,6 +49,7 @@ class Connected(Original):
             additionalAlertManagerConfigs={"name": "additional", "key": "alertmanagers"},
             remoteWrite=[{"url": f"http://{address}/write", "queueConfig": {"minBackoff": "5s"}}],
             rules={"alert": {"resendDelay": "2s"}},
+            terminationGracePeriodSeconds=10,  # it would try to flush to the deleted receiver
             **spec,
         )
         self.server.wait()

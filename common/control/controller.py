@@ -10,6 +10,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import AsyncExitStack
 
 from common.control import metrics
+from common.control.admission import OperationType
 from common.control.bookkeeping import Bookkeeper, same_input
 from common.control.events import EventRecorder, record_plan_events, record_steps
 from common.control.executor import Executor, needed_steps, step_batches
@@ -262,10 +263,13 @@ class Controller:
         Apply, the remediation steps still run before the error is raised.
         """
         applied, unreported, refused = False, list[Step](), None
+        workload_changed = False
         try:
             for group in step_batches(steps):
                 if refused is not None and not all(step.healing for step in group):
                     continue
+                if workload_changed and any(map(_restarts_pod, group)):
+                    break  # the new template may need no restart, as after a revert
                 applies = all(isinstance(step.action, Apply) for step in group)
                 if not applies:
                     self._record_steps(key, resource, unreported)
@@ -282,6 +286,7 @@ class Controller:
                     refused = error
                     continue
                 unreported += executed
+                workload_changed = workload_changed or any(map(_applies_stateful_set, executed))
                 applied = applied or any(isinstance(step.action, Apply) for step in executed)
         finally:
             self._record_steps(key, resource, unreported)
@@ -313,3 +318,12 @@ class Controller:
             metrics.BLOCKED.labels(*key, reason).set(1)
         if reasons:
             self._blocked[key] = reasons
+
+
+def _applies_stateful_set(step: Step) -> bool:
+    return isinstance(step.action, Apply) and step.action.object["kind"] == STATEFUL_SET.kind
+
+
+def _restarts_pod(step: Step) -> bool:
+    is_restart = step.admission is not None and step.admission.operation.type is OperationType.RESTART
+    return is_restart and not isinstance(step.action, Apply)

@@ -287,3 +287,11 @@ def test_members_from_before_the_learner_guard_are_resized():
             cluster.scenario.request(action)
             cluster.scenario.finish()
         assert [pod.uid for pod in cluster.members()[:3]] == list(cluster.uids.values())
+
+
+def test_an_edit_that_reverts_and_opens_the_window_restarts_nothing(cluster):
+    defer_restart(cluster, requests=MORE_CPU)
+    del cluster.user.manifest["spec"]["maintenanceWindows"]
+    assert cluster.resize(requests={"cpu": "100m"}).restarts == ()
+    cluster.scenario.finish()
+    assert cluster.restarted() == []

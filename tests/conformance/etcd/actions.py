@@ -75,7 +75,7 @@ class OwnActions:
 
     def _start_over_without_tls(self, user):
         self._api.delete(user.resource, user.name)
-        user.session.expect(lambda: "pods are left" if self._api.all(POD) else "")
+        user.session.expect(lambda: "pods are left" if user.kubernetes.pods else "")
         for kind in (PVC, SECRET):
             for found in self._api.all(kind):
                 self._api.delete(kind, name_of(found))

@@ -7,8 +7,12 @@ import pytest
 from msgspec.structs import fields
 
 from common import sdk
+from common.control.events import EventRecorder
+from common.control.preexisting import Releaser
 from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET
+from common.testing.conformance.forecasts import key_of
 from common.testing.kubernetes.documents import condition_of, name_of
+from common.testing.kubernetes.transport import ACCESS, connect
 from tests.conformance.replicated.adapter import Cache, running_cluster
 
 SCHEDULES = [{"name": "rare", "schedule": "@yearly", "destination": {"bucket": "backups"}}]
@@ -147,12 +151,23 @@ def test_the_copy_does_not_start_without_its_snapshot():
     assert "StatefulSet" not in {found["kind"] for found in created}
 
 
+def check_creators_as_after_a_restart(scenario, cluster):
+    api = scenario.kubernetes.api
+    patch_of_the_data = {"operation": "Update", "fieldsV1": {"f:data": {".": {}}}}
+    api.patch(CONFIG_MAP, f"{name_of(cluster)}-state", {"metadata": {"managedFields": [patch_of_the_data]}})
+    world = scenario.manager.world
+    client = connect(sdk.Client(ACCESS), api, "operator")
+    releaser = Releaser("cache-operator", world, client, EventRecorder(client, "cache-operator"))
+    scenario.kubernetes.loop.run_until_complete(releaser.release(key_of(cluster), world.resource(key_of(cluster)), ()))
+
+
 def test_all_of_the_copy_goes_with_a_deleted_rehearsal():
     with backed_up({"size": 2}) as scenario:
         api = scenario.kubernetes.api
         kind = scenario.adapter.app.rehearsal_kind.resource
         name = scenario.user.run(kind, {"clusterName": "db", "template": scenario.user.manifest["spec"]})
         assert scenario.wait(300, lambda: len(api.all(PVC)) == 4)
+        check_creators_as_after_a_restart(scenario, api.all(KIND.resource)[-1])
         api.delete(kind, name)
         scenario.hold()
         left = [name_of(found) for kind in (POD, PVC, SECRET, CONFIG_MAP) for found in api.all(kind)]

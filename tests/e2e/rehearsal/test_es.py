@@ -1,4 +1,4 @@
-"""Rehearsals on real Elasticsearch and OpenSearch nodes. The check Jobs inspect each copy from the inside."""
+"""Rehearsals on real Elasticsearch nodes. The check Jobs inspect each copy from the inside."""
 
 import pytest
 
@@ -6,7 +6,7 @@ from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import KIND, NODE, V1, Search
 from tests.e2e.es.test_config import IMAGE
-from tests.e2e.es.test_opensearch import BEFORE, NEWEST, NODES
+from tests.e2e.es.test_opensearch import NODES
 from tests.e2e.es.test_security import put_secret
 from tests.e2e.recreation.destinations import Volume
 from tests.e2e.rehearsal.harness import Original
@@ -157,15 +157,3 @@ def test_index_that_no_longer_opens_fails_with_a_backup_on_a_volume(original, se
     assert status["phase"] == "Failed"
     assert "Shard texts[0] cannot be opened" in status["message"]
     assert "stopwords_path" in status["message"]
-
-
-def test_opensearch_upgrade_passes(original, search, bucket, kubeconfig):
-    make_images(kubeconfig, f"opensearch-{BEFORE}", f"opensearch-{NEWEST}")
-    rest = deploy(search, bucket, distribution="opensearch", version=BEFORE, tls={"mode": "Own"})
-    rest.ask("PUT", "/.plugin-jobs", timeout=60)
-    back_up(search)
-    script = 'assert ".plugin-jobs" not in get("/_cluster/state/metadata")["metadata"]["indices"]'
-
-    status = rehearse(original, search, {"version": NEWEST}, script)
-
-    assert status["phase"] == "Succeeded"

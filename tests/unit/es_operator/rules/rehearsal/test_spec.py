@@ -5,9 +5,12 @@ import pytest
 from common.sdk import BackupVolume, Destination, ObjectMeta
 from common.workload.rehearsal_copy import REHEARSAL_UID
 from es_operator.api import security, takeover, v1
+from es_operator.api.versions import parse_version
 from es_operator.objects.workloads import pod_template
 from es_operator.observation.repositories import RepositoryObservation
+from es_operator.observation.restore import Inventory, SnapshotContents
 from es_operator.observation.state import TLS_OFF
+from es_operator.rules.restore_selection import select
 from es_operator.rules.upgrade import target_release
 from tests.support.es.observations import new, node_set, replaced, spec_of
 from tests.support.es.rehearsal import COPY, copy_of
@@ -99,3 +102,17 @@ def test_nodes_of_a_copy_mount_the_backup_volume_read_only():
     observed = replaced(new(name=COPY, s3=access), meta=meta)
     volumes = pod_template(observed, observed.layout.groups[0], target_release(observed), {})["spec"]["volumes"]
     assert {"claimName": "backups", "readOnly": True} in [volume.get("persistentVolumeClaim") for volume in volumes]
+
+
+@pytest.mark.parametrize(
+    ("distribution", "version", "jobs"),
+    [("opensearch", "2.19.4", ".opendistro-ism-config"), ("elasticsearch", "8.19.0", ".watches-reindexed-for-8")],
+)
+def test_indices_with_scheduled_jobs_are_not_restored(distribution, version, jobs):
+    copy, _ = copy_of(spec_of(distribution=distribution, version=version))
+    data = (".ds-logs-000001", ".kibana_1", "orders")
+    features = {"watcher": (jobs,)} if distribution == "elasticsearch" else {}
+    snapshot = SnapshotContents(indices=(*data, jobs), data_streams=frozenset({"logs"}), features=features)
+    live = Inventory(features=dict.fromkeys(features, frozenset()))
+    selection = select(snapshot, live, parse_version(version), copy["restoreFrom"]["indices"])
+    assert (selection.indices, selection.features) == (data, ())

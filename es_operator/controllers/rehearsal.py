@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 
+from msgspec.structs import replace
+
 from common.certificates.secret_keys import CA_BUNDLE
 from common.control.bookkeeping import resource_key
 from common.rehearsal.application import RehearsalApplication
@@ -42,11 +44,19 @@ def _observe(cluster: CustomResource, world: World) -> Observation:
 
 
 @asynccontextmanager
-async def _connect(cluster: CustomResource, world: World) -> AsyncIterator[Client]:
-    addresses = ready_addresses(_observe(cluster, world), world)
+async def _connect(cluster: CustomResource, world: World, *, superuser: bool = False) -> AsyncIterator[Client]:
+    """The operator's own user may not read documents, so a search of the copy needs its `superuser`."""
+    observed = _observe(cluster, world)
+    addresses = ready_addresses(observed, world)
     if not addresses:
         raise Unreachable(f"no pod of {cluster.metadata.name} is ready")
-    async with connect(addresses, await current_credentials(resource_key(cluster), cluster, world)) as client:
+    credentials = await current_credentials(observed.key, cluster, world)
+    if superuser and credentials is not None:
+        secret = await world.secret(observed.key.namespace, observed.layout.secrets.elastic_user)
+        if secret is None:
+            raise Unreachable(f"the password of {ELASTIC_USER} has not been generated yet")
+        credentials = replace(credentials, user=ELASTIC_USER, password=secret.data[PASSWORD_KEY].decode())
+    async with connect(addresses, credentials) as client:
         yield client
 
 
@@ -67,7 +77,7 @@ async def fingerprint(copy: CustomResource, before: JsonMapping | None, world: W
     """Summarize the data. Raises Refused if the image has another version than the spec."""
     observed = _observe(copy, world)
     try:
-        async with _connect(copy, world) as client:
+        async with _connect(copy, world, superuser=True) as client:
             versions = parse_versions(node.version for node in await client.nodes())
             if len(versions) != observed.layout.size:
                 return Reason(CLUSTER_NOT_READY, "Waiting for every node of the copy to join")

@@ -41,7 +41,7 @@ from etcd_operator.api import (
 from etcd_operator.api.upgrade_policy import UPGRADE_POLICY
 from etcd_operator.controllers import coreos_backup, snapshot
 from etcd_operator.controllers import restore as restores
-from etcd_operator.controllers.rehearsal.application import REHEARSAL_APPLICATION
+from etcd_operator.controllers.rehearsal import REHEARSAL_APPLICATION
 from etcd_operator.controllers.user import USER_APPLICATION
 from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe

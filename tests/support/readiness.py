@@ -19,6 +19,7 @@ from es_operator.analyze import analyze as analyze_es
 from es_operator.api import enterprises_v1
 from es_operator.api import v1 as es_v1
 from es_operator.api import v1_config as es_config
+from es_operator.api import v1_rehearsal as es_rehearsal
 from es_operator.api import v1_restore as es_restore
 from es_operator.api import v1_snapshot as es_snapshot
 from es_operator.api import v1_user as es_user
@@ -29,11 +30,13 @@ from es_operator.rules.config import analyze as analyze_config
 from etcd_operator.analyze import analyze as analyze_etcd
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, coreos_v1beta2_backup, coreos_v1beta2_restore
 from etcd_operator.api import v1 as etcd_v1
+from etcd_operator.api import v1_rehearsal as etcd_rehearsal
 from etcd_operator.api import v1_restore as etcd_restore
 from etcd_operator.api import v1_snapshot as etcd_snapshot
 from etcd_operator.api import v1_user as etcd_user
 from etcd_operator.operator import OPERATOR as ETCD
 from prom_operator.api import v1 as prom_v1
+from prom_operator.api import v1_rehearsal as prom_rehearsal
 from prom_operator.api import v1_restore as prom_restore
 from prom_operator.api import v1_snapshot as prom_snapshot
 from prom_operator.operator import OPERATOR as PROM
@@ -109,7 +112,7 @@ class Case(NamedTuple):
 
 def cases():
     """Return the cases by name, which is valid as the name of a resource."""
-    rows = (*_etcd_clusters(), *_elasticsearch_clusters(), *_configs(), *_users(), *_runs())
+    rows = (*_etcd_clusters(), *_elasticsearch_clusters(), *_configs(), *_users(), *_runs(), *_rehearsals())
     return {name: Case(*rest) for name, *rest in rows}
 
 
@@ -213,6 +216,18 @@ def _user_seeing(user, **facts):
     key = Key(user.kind.key, "default", "db")
     observed = UserObservation(key=key, resource=user.resource, now=NOW, secret_name="db", **facts)
     return user.reported(analyze_user(observed))
+
+
+def _rehearsals():
+    for name, kind, spec in (
+        ("etcd-rehearsal", etcd_rehearsal.KIND, {"clusterName": "db", "template": ETCD_SPEC}),
+        ("es-rehearsal", es_rehearsal.KIND, {"clusterName": "db", "template": es.spec_of()}),
+        ("prom-rehearsal", prom_rehearsal.KIND, {"prometheusName": "db", "template": {}}),
+    ):
+        run = Stored(kind, spec)
+        failed = run.reconciled(phase="Failed", message="The server refused a setting")
+        yield f"{name}-passed", run.reconciled(phase="Succeeded"), "True Succeeded", "Current", "Healthy"
+        yield f"{name}-failed", failed, "False Failed Stalled", "Failed", "Degraded"
 
 
 def _runs():

@@ -15,7 +15,7 @@ from common.rehearsal.rules import analyze
 from common.rehearsal.values import Comparison
 from common.resources.decode import decode
 from common.workload.rehearsal_copy import copy_name
-from etcd_operator.controllers.rehearsal.application import REHEARSAL_APPLICATION as APP
+from etcd_operator.controllers.rehearsal import REHEARSAL_APPLICATION as APP
 
 COPY = copy_name("1")
 

@@ -5,7 +5,7 @@ import pytest
 
 from common.sdk import STATEFUL_SET, StatefulSet
 from etcd_operator.api import v1
-from etcd_operator.controllers.rehearsal.application import REHEARSAL_APPLICATION, current_spec
+from etcd_operator.controllers.rehearsal import REHEARSAL_APPLICATION, current_spec
 from etcd_operator.objects.names import IMAGE_ANNOTATION, VERSION_ANNOTATION
 from tests.support.etcd.resources import Cluster
 

@@ -3,7 +3,7 @@
 import msgspec
 import pytest
 
-from etcd_operator.controllers.rehearsal.data import Fingerprint, MemberData, compare
+from etcd_operator.observe.rehearsal_data import Fingerprint, MemberData, compare
 
 SAME = MemberData(keys=3, hash=7)
 

@@ -6,7 +6,7 @@ from common.resources.decode import decode
 from common.sdk import Key
 from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
 from etcd_operator.api import coreos_v1beta2, coreos_v1beta2_backup, v1, v1_snapshot
-from etcd_operator.controllers.rehearsal.backups import find_source, restored_backup
+from etcd_operator.observe.rehearsal_backups import find_source, restored_backup
 from tests.support.etcd.resources import CLUSTER, END, HOURLY, START, Cluster, failure, made, success
 
 DAILY = {"name": "daily", "schedule": "@daily", "continuous": True, "destination": {"bucket": "far", "prefix": "p"}}

@@ -13,8 +13,6 @@ from etcd_operator.api.hub import hub_of
 from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import parse_version
-from etcd_operator.controllers.rehearsal.backups import find_source, restored_backup
-from etcd_operator.controllers.rehearsal.data import compare, fingerprint
 from etcd_operator.objects.names import OPERATOR, image_for_version
 from etcd_operator.objects.rehearsal import isolate
 from etcd_operator.objects.tls import TLS_MOUNT_DIR, client_service_host, tls_path
@@ -22,6 +20,8 @@ from etcd_operator.observation.tls import TLS_OFF
 from etcd_operator.observe.cluster import observe_cached
 from etcd_operator.observe.gate import blocker
 from etcd_operator.observe.pods import exited_as_nonmember, last_log_message
+from etcd_operator.observe.rehearsal_backups import find_source, restored_backup
+from etcd_operator.observe.rehearsal_data import compare, fingerprint
 from etcd_operator.observe.resources import CLUSTER_KINDS
 
 _CERTIFICATE_FILES = {"ETCDCTL_CACERT": CA_BUNDLE, "ETCDCTL_CERT": CERTIFICATE, "ETCDCTL_KEY": KEY}

@@ -1,1 +1,0 @@
-"""What etcd supplies for the reconciler of EtcdRehearsals."""

@@ -10,11 +10,12 @@ from msgspec.structs import replace
 from common.control.bookkeeping import resource_key
 from common.kube.lookup import LookupForbidden
 from common.rehearsal.values import NO_BACKUP, RestoredBackup
-from common.sdk import CONFIG_MAP, CustomResource, Key, Reason, World
+from common.sdk import CONFIG_MAP, CustomResource, JsonDict, Key, Reason, World
 from common.snapshot.arguments import default_destination
 from common.snapshot.restore import initial_restore_name
 from common.workload.pod_template import as_mappings, find_container
 from es_operator.api import v1_restore, v1_snapshot
+from es_operator.api.plain_spec import plain_spec
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.objects.backup import repository_for
 from es_operator.objects.memory import is_memory_bounded
@@ -34,14 +35,14 @@ class _ConfigMap(Struct):
     data: dict[str, Raw] = {}
 
 
-def running_spec(cluster: CustomResource, world: World) -> ElasticsearchClusterSpec:
+def running_spec(cluster: CustomResource, world: World) -> JsonDict:
     """Return the spec with the version that the nodes run, because its own may wait for a window or a check."""
     spec: ElasticsearchClusterSpec = cluster.hub
     observed = observe_cached(resource_key(cluster), cluster, world)
     running = observed.newest_started_version
     if running is None or running == observed.version:
-        return spec
-    return replace(spec, version=str(running), image=image_for_version(observed, running))
+        return plain_spec(spec)
+    return plain_spec(replace(spec, version=str(running), image=image_for_version(observed, running)))
 
 
 async def observe_original(cluster: CustomResource, world: World) -> Original | Reason:

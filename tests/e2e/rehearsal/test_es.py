@@ -45,6 +45,13 @@ def original(cluster, namespace, bucket):
     return Original(cluster, namespace, bucket, (V1, KIND), (V1, "ElasticsearchRehearsal"))
 
 
+@pytest.fixture
+def volume(cluster, namespace):
+    backups = Volume(cluster, namespace, encrypted=False)
+    backups.give_access()
+    return backups
+
+
 def deploy(search, storage, *node_sets, **spec):
     schedule = {"name": "yearly", "schedule": "@yearly", "destination": storage.destination()}
     search.create(*(NODES | {"count": 1} | one for one in node_sets or [{}]), snapshots=[schedule], **spec)
@@ -111,13 +118,13 @@ def test_setting_that_only_the_new_version_refuses_fails(original, search, bucke
     assert status["killedIn"] == ["Pending", "Restoring", "Applying", "CleaningUp"]
 
 
-def test_smaller_copy_ignores_lifecycle_policies_and_allocation_filters(original, search, bucket, kubeconfig):
+def test_smaller_copy_ignores_lifecycle_policies_and_allocation_filters(original, search, volume, kubeconfig):
     """The original polls its policies once a day, and the edit has the copy poll them every second."""
     make_images(kubeconfig, "elasticsearch-6.8.23-modules")
     hot = {"name": "hot", "roles": ["master", "data", "ingest"]}
     warm = {"name": "warm", "roles": ["data"], "config": {"node.attr.tier": "warm"}}
     config = {"indices.lifecycle.poll_interval": "1d"}
-    rest = deploy(search, bucket, hot, warm, version="6.8.23", image=IMAGE.format("6.8.23"), config=config)
+    rest = deploy(search, volume, hot, warm, version="6.8.23", image=IMAGE.format("6.8.23"), config=config)
     rest.ask("PUT", "/_ingest/pipeline/mark", {"processors": [{"set": {"field": "seen", "value": True}}]})
     rest.ask("PUT", "/_scripts/one", {"script": {"lang": "painless", "source": "1"}})
     policy = {"phases": {"delete": {"min_age": "30s", "actions": {"delete": {}}}}}
@@ -138,9 +145,7 @@ def test_smaller_copy_ignores_lifecycle_policies_and_allocation_filters(original
     assert "the settings and pods of warm are not checked" in str(status["unchecked"])
 
 
-def test_index_that_no_longer_opens_fails_with_a_backup_on_a_volume(original, search):
-    volume = Volume(search.cluster, search.namespace, encrypted=False)
-    volume.give_access()
+def test_index_that_no_longer_opens_fails_with_a_backup_on_a_volume(original, search, volume):
     put_secret(search, "words", stop="the")
     mount = {"name": "words", "mountPath": "/usr/share/elasticsearch/config/words"}
     pod = {

@@ -30,7 +30,11 @@ async def test_scheduled_snapshots_come_before_an_on_demand_one_elsewhere(caches
 
 def test_copy_starts_on_the_running_version_while_an_upgrade_waits(caches):
     waiting = cluster(caches, spec_of(version="9.2.0"), clusterUUID="u", version="8.19.0")
-    assert running_spec(waiting, caches.world).version == "8.19.0"
+    assert running_spec(waiting, caches.world)["version"] == "8.19.0"
+
+
+def test_copy_starts_with_the_default_roles_of_the_original(caches):
+    assert "roles" not in running_spec(cluster(caches, spec_of()), caches.world)["nodeSets"][0]
 
 
 def test_only_a_successful_restore_counts_and_what_it_skipped_is_unchecked(caches):

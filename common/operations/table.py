@@ -329,6 +329,9 @@ class Caveat(StrEnum):
     INTERRUPTED_RUN = (
         "An on-demand snapshot or a restore can fail if you delete its cluster, because nothing delays a deletion."
     )
+    REFUSED_SETTING = (
+        "A rehearsal fails while the spec has a setting that the server refuses, because its copy has it too."
+    )
     NO_QUORUM = "An etcd snapshot fails during a quorum loss, because no member can show that its data is current."
     FOLLOWERS = "The followers of an etcd standby restart together and at any time, because they serve no clients."
     OTHER_FOLLOWER = (

@@ -52,7 +52,8 @@ def with_upgrade(plan: Plan, upgrade: Upgrade, obstacle: str, now: float) -> Pla
 def _condition(upgrade: Upgrade, obstacle: str) -> Condition:
     cluster = upgrade.releases.resource
     rehearsal = upgrade.rehearsal
-    waiting = f"Edits that wait: {', '.join(_waiting_edits(upgrade))}."
+    edits = _waiting_edits(upgrade)
+    waiting = f"Edits that wait: {', '.join(edits)}."
     ways_out = f"To cancel the upgrade, revert the edit. To upgrade without a rehearsal, {how_to_turn_off(cluster)}."
     if rehearsal is None and obstacle:
         message = f"Cannot rehearse {upgrade.description}. {obstacle} {ways_out} {waiting}"
@@ -66,6 +67,8 @@ def _condition(upgrade: Upgrade, obstacle: str) -> Condition:
     cause = str(rehearsal.status.get("message", ""))[:MAX_MESSAGE_LENGTH].rstrip(". ")
     command = f"kubectl delete {rehearsal.kind.singular} {name} -n {cluster.metadata.namespace}"
     retry = f"To retry, correct the edit, or fix the cause and run `{command}`."
+    if len(edits) > 1:  # the copy starts without them, even if they repair the current spec
+        retry += " To apply the other edits first, revert only the version or image."
     message = f"{subject} failed: {cause}. {retry} {ways_out} {waiting}"
     return Condition(UPGRADE_REHEARSED, "False", "RehearsalFailed", message)
 

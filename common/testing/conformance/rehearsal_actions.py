@@ -6,6 +6,7 @@ import re
 from functools import partial
 
 from common.control.admission import OperationType as Type
+from common.control.verdict import UPGRADE_REHEARSED
 from common.kube.json_types import JsonDict
 from common.kube.resource import Resource
 from common.testing.conformance.actions import next_value
@@ -64,12 +65,16 @@ class _Requests:
         user.set("version", next_value(user, "version", self._adapter.versions))
 
     def start_over(self, user: User) -> bool:
-        """A recreated resource has to start on the version of its data, before the edit is repeated."""
-        advice = condition_of(user.cluster, "Accepted").get("message", "")
-        if (used := re.search(r"last used with spec.version: (\S+)\. ", advice)) is None:
+        """Go back to the version of the data if the status asks for that, and then repeat the upgrade."""
+        refusal = condition_of(user.cluster, "Accepted").get("message", "")
+        if recorded := re.search(r"last used with spec.version: (\S+)\. ", refusal):
+            used = recorded[1]
+        elif "revert only the version" in condition_of(user.cluster, UPGRADE_REHEARSED).get("message", ""):
+            used = self._adapter.version_of(self._adapter.members()[0])
+        else:
             return False
         desired = user.get("version")
-        user.set("version", next(one for one in self._adapter.versions if one.removeprefix("v") == used[1]))
+        user.set("version", next(one for one in self._adapter.versions if one.removeprefix("v") == used))
         user.session.wait(START_SECONDS, lambda: user.cluster and self._adapter.claims_ready(user.cluster))
         self._back_up(user)
         user.set("version", desired)

@@ -31,10 +31,16 @@ _RECONCILED = ContextVar("reconciled", default="")
 class _Rehearsal:
     name: str
     copy: str
+    exists: bool = True
     objects: dict[str, str] = field(default_factory=dict)
     """The kind and name of what exists of the copy, by UID."""
     served: dict[str, frozenset[int]] = field(default_factory=dict)
     """What the copy last served while all its members were ready on a version, in the order of the versions."""
+
+    @property
+    def is_reconciled(self) -> bool:
+        """Whether the current task works for it. A retry has the name of the deleted rehearsal."""
+        return _RECONCILED.get() == self.copy or (self.exists and _RECONCILED.get() == self.name)
 
 
 class RehearsalOracle:
@@ -83,7 +89,7 @@ class RehearsalOracle:
             known = {uid, *rehearsal.objects}
             if rehearsal.copy in name_of(change.object) or known & {change.object["metadata"]["uid"], *owners}:
                 self._check_copy(rehearsal, change)
-            elif change.actor == "operator" and _RECONCILED.get() in (rehearsal.name, rehearsal.copy):
+            elif change.actor == "operator" and rehearsal.is_reconciled:
                 self._fail(Check.ORIGINAL_HARMED, _described(change.object), f"is written for {rehearsal.name}")
         if change.resource == self._user.resource and change.actor == "user":
             self._note_edit(_version(change.object, "spec", "version"))
@@ -93,6 +99,7 @@ class RehearsalOracle:
     def _follow(self, change: Change) -> None:
         uid = change.object["metadata"]["uid"]
         rehearsal = self._rehearsals.setdefault(uid, _Rehearsal(name_of(change.object), copy_name(uid)))
+        rehearsal.exists = change.new is not None
         phase = at(change.new, "status", "phase")
         if phase == at(change.old, "status", "phase"):
             return

@@ -4,9 +4,11 @@ from collections import defaultdict
 from dataclasses import replace
 
 from common.kube.resource import JOB, PVC
+from common.operations.table import Caveat
 from common.testing.conformance.adapter import ConformanceAdapter
 from common.testing.conformance.rehearsal_actions import rehearsal_actions
-from common.testing.kubernetes.documents import condition_of, name_of
+from common.testing.conformance.violations import Check
+from common.testing.kubernetes.documents import at, condition_of, name_of
 from common.testing.kubernetes.jobs import outcome_of
 from common.workload.names import INSTANCE
 from es_operator.cli import APPLICATION
@@ -86,6 +88,10 @@ class ElasticsearchAdapter(ConformanceAdapter):
             user.set("storage-class", desired)
             return True
         return False
+
+    def tolerates(self, check, subject):
+        message = at(self.api.get(APPLICATION.rehearsal.resource, subject), "status", "message") or ""
+        return Caveat.REFUSED_SETTING if check is Check.RUN_FAILED and "[no.such.setting]" in message else ""
 
     def _has_lost_its_move(self):
         reason = condition_of(self.user.cluster, "StorageAsAsked").get("reason")

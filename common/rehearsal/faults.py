@@ -103,7 +103,8 @@ def _start_faults(pod: Pod, code: str) -> Iterator[Fault]:
     name = pod.metadata.name
     if (unscheduled := pod.condition("PodScheduled", "False")) is not None:
         message = f"Pod {name} cannot be scheduled: {unscheduled.message.rstrip('.')}"
-        yield Fault("Unschedulable", f"{message}. Add capacity, or lower spec.members.", SCHEDULING_SECONDS)
+        remedy = "If that lasts, check the StorageClass, add capacity, or lower spec.members."
+        yield Fault("Unschedulable", f"{message}. {remedy}", SCHEDULING_SECONDS)
     for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
         waiting = container.state.waiting
         if waiting is not None and waiting.reason in _PULL_ERRORS:

@@ -11,6 +11,7 @@ from common.testing.conformance.suite import (
     check_pair,
     check_sequence,
     conformance_pairs,
+    declared_actions,
     random_sequences,
 )
 from common.testing.kubernetes.pods import ProcessExit
@@ -81,9 +82,9 @@ def test_a_sequence_runs_from_right_to_left_with_its_timings():
 def test_seeds_give_repeatable_sequences_that_use_every_action():
     names = random_sequences(Peers, range(100))
     assert names == random_sequences(Peers, range(100))
-    sequences = [parse_sequence(name, REQUIRED) for name in names]
+    sequences = [parse_sequence(name, declared_actions(Peers)) for name in names]
     assert set(map(len, sequences)) == {4, 5, 6, 7, 8}
-    assert {step.name for steps in sequences for step in steps} >= {*REQUIRED, "unpause", "open-window"}
+    assert {step.name for steps in sequences for step in steps} >= {*REQUIRED, "resize", "unpause", "open-window"}
 
 
 def test_a_remedy_is_applied_while_a_member_is_in_a_crash_loop():

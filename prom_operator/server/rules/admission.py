@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from common.control.failures import FAILED
 from common.control.verdict import MAINTENANCE_PENDING
 from common.operations.gate import CLOSED_WINDOW, waiting_message
 from common.operations.report import OPERATION_WAITS
@@ -131,16 +132,27 @@ def _rollout(observed: Workload, shard: Shard, desired: Manifest, apply: Callabl
     needed = not observed.gate.admits(RESTARTING_EDIT) and need_for_rollout(observed, shard, desired, apply)
     repairs = is_repair(shard, desired)
     operation = rollout_operation(observed, f"a restart of {shard.name}", repairs=repairs, needed=needed)
-    return operation if repairs else replace(operation, obstacle=_restarting_pod(shard))
+    return operation if repairs else replace(operation, obstacle=_restarting_pod(observed, shard))
 
 
-def _restarting_pod(shard: Shard) -> str:
+def _restarting_pod(observed: Workload, shard: Shard) -> str:
     """With another template, the controller starts again at the highest ordinal, although a lower one is down."""
     highest = max((pod for pod in shard.pods if pod.ordinal < shard.desired), default=None)
     if highest is None or not highest.ready or highest.outdated or not shard.rolling:
         return ""
-    down = (pod for pod in shard.pods if pod.starting or pod.stopping)
-    return next((f"the restart of {shard.name}-{pod.ordinal}" for pod in down), "")
+    ordinals = {pod.ordinal for pod in shard.pods if pod.starting or pod.stopping} or _next_ordinals(observed, shard)
+    return f"the restart of {shard.name}-{max(ordinals)}" if ordinals else ""
+
+
+def _next_ordinals(observed: Workload, shard: Shard) -> set[int]:
+    """Return the pods that the controller recreates or deletes at once. It may have done so ahead of the cache."""
+    is_rejected = any(condition.type == FAILED for condition in observed.reported)
+    if is_rejected or not all(pod.ready for pod in shard.pods):
+        return set()
+    missing = set(range(shard.desired)) - {pod.ordinal for pod in shard.pods}
+    if missing or observed.spec.min_ready_seconds:
+        return missing
+    return {pod.ordinal for pod in shard.pods if pod.outdated}
 
 
 def _blocker(observed: Workload, operation: Operation) -> Operation | None:

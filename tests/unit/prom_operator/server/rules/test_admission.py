@@ -13,6 +13,7 @@ from tests.support.prom.operations import (
     finish_jobs,
     finish_rollout,
     operations,
+    replace_pod,
     request_snapshot,
     start_rollout,
     start_snapshot,
@@ -97,6 +98,35 @@ def test_scaling_does_not_start_the_rollout_of_the_next_shard_outside_the_window
     plan = world.edit(replicas=3)
     assert disrupted(world, plan) == []
     assert [call.replicas for call in actions(plan, calls.ScaleShard)] == [3]
+
+
+def half_restarted(**spec):
+    """The second pod is ready with the new template, so the StatefulSet controller turns to the first."""
+    world = accepted(**spec)
+    start_rollout(world, **RESTART)
+    replace_pod(world, f"{world.name}-1")
+    world.change_stateful_set(status={"currentRevision": "old", "updatedReplicas": 1})
+    return world
+
+
+def test_a_second_edit_waits_for_the_pod_that_is_about_to_be_deleted():
+    world = half_restarted()
+    assert disrupted(world, world.edit(logFormat="json")) == []
+    finish_rollout(world)
+    assert disrupted(world, world.next_plan()) == [world.name]
+
+
+def test_a_second_edit_does_not_wait_for_min_ready_seconds():
+    world = half_restarted(minReadySeconds=600)
+    assert disrupted(world, world.edit(logFormat="json")) == [world.name]
+
+
+def test_a_second_edit_waits_for_a_deleted_pod_unless_that_cannot_be_recreated():
+    world = half_restarted()
+    world.remove_pod(f"{world.name}-0")
+    assert disrupted(world, world.edit(logFormat="json")) == []
+    world.status["conditions"].append({"type": "ReconcileFailed", "status": "True", "reason": "FailedCreate"})
+    assert disrupted(world, world.edit()) == [world.name]
 
 
 def test_pods_resume_with_an_edit_outside_the_window():

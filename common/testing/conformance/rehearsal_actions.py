@@ -43,6 +43,7 @@ class _Requests:
     def __init__(self, adapter: ConformanceAdapter) -> None:
         self._adapter = adapter
         self._backed_up: tuple[object, ...] = ()
+        self._version_before_option = ""
 
     def prepare(self, user: User) -> None:
         self._back_up(user)
@@ -61,22 +62,31 @@ class _Requests:
 
     def upgrade(self, user: User) -> None:
         self._back_up(user)
+        if not user.get("rehearsal"):
+            self._version_before_option = user.get("version").removeprefix("v")
         user.set("rehearsal", {"beforeUpgrade": True, **self._options()}, plan=False)
         user.set("version", next_value(user, "version", self._adapter.versions))
 
     def start_over(self, user: User) -> bool:
         """Go back to the version of the data if the status asks for that, and then repeat the upgrade."""
         refusal = condition_of(user.cluster, "Accepted").get("message", "")
-        if recorded := re.search(r"last used with spec.version: (\S+)\. ", refusal):
+        is_unrecorded = "does not record the version" in refusal
+        if is_unrecorded:
+            used = self._version_before_option
+        elif recorded := re.search(r"last used with spec.version: (\S+)\. ", refusal):
             used = recorded[1]
         elif "revert only the version" in condition_of(user.cluster, UPGRADE_REHEARSED).get("message", ""):
             used = self._adapter.version_of(self._adapter.members()[0])
         else:
             return False
         desired = user.get("version")
+        option = user.get("rehearsal")
         user.set("version", next(one for one in self._adapter.versions if one.removeprefix("v") == used))
+        if is_unrecorded:
+            user.set("rehearsal", None)
         user.session.wait(START_SECONDS, lambda: user.cluster and self._adapter.claims_ready(user.cluster))
         self._back_up(user)
+        user.set("rehearsal", option, plan=False)
         user.set("version", desired)
         return True
 

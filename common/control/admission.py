@@ -28,7 +28,6 @@ class OperationType(StrEnum):
     SCALE_DOWN = "ScaleDown"
     SWITCHOVER = "Switchover"
     VOLUME_MOVE = "VolumeMove"
-    REHEARSAL = "Rehearsal"
     RESIZE = "Resize"
     UPGRADE = "Upgrade"
     RESTART = "Restart"
@@ -36,6 +35,7 @@ class OperationType(StrEnum):
     CA_ROTATION = "CARotation"
     MAINTENANCE = "Maintenance"
     REBALANCE = "Rebalance"
+    REHEARSAL = "Rehearsal"
     PAUSE = "Pause"
     CLOSED_WINDOW = "ClosedWindow"
 

@@ -42,6 +42,11 @@ def test_a_kind_of_another_project_gets_a_condition_until_it_cannot_be_observed(
     assert "OperationsInProgress" not in str(unobserved_status(server, "", 0.0))
 
 
+def test_a_rehearsal_does_not_hide_an_operation_on_the_original():
+    plan = Plan(operations=tuple(OperationStatus(type=type_, state="Running") for type_ in ("Rehearsal", "Upgrade")))
+    assert is_reported_running(reported(PROMETHEUS, plan), OperationType.UPGRADE)
+
+
 def test_a_legacy_kind_is_unchanged():
     assert with_operation_status(PLAN, coreos_v1beta2.KIND) == PLAN
 

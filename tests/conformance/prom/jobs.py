@@ -81,6 +81,8 @@ class FakeJobs:
         if pod.volume.data is not None and not replaceable:
             raise failure("VolumeNotEmpty", code=2)
         key = pod.option("key") or self._newest_key(pod)
+        if key is None:
+            return RestoreResult(shard=int(pod.option("shard")))
         pod.volume.data = self.bucket[key]
         self.unused_restores.add(pod.volume.data)
         part = RestoredPart(key, next(one.time for one in self.listed if one.key == key), 1000, 2000)
@@ -90,6 +92,8 @@ class FakeJobs:
         """Unlike the real program, this reads only the first source and fills no gaps."""
         stored = [one for one in self.listed if one.shard == int(pod.option("shard") or 0)]
         if pod.option("source"):
+            if self.listed and not stored:
+                return None  # an added shard starts empty
             ids = msgspec.json.decode(pod.option("source"), type=RestoreSource).ids or [pod.option("owner-uid")]
             stored = [one for one in stored if one.owner_uid in ids] or (stored if pod.option("owner-uid") else [])
         if not stored:

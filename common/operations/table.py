@@ -332,6 +332,10 @@ class Caveat(StrEnum):
     REFUSED_SETTING = (
         "A rehearsal fails while the spec has a setting that the server refuses, because its copy has it too."
     )
+    LEADER_OF_COPY = (
+        "A rehearsal of an SDK application fails if its edit would delete the leader's volume, "
+        "because only you can change the leader."
+    )
     NO_QUORUM = "An etcd snapshot fails during a quorum loss, because no member can show that its data is current."
     FOLLOWERS = "The followers of an etcd standby restart together and at any time, because they serve no clients."
     OTHER_FOLLOWER = (

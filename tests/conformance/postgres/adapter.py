@@ -2,7 +2,9 @@
 
 import re
 
+from common.operations.table import Caveat
 from common.sdk import CONFIG_MAP, POD, PVC, Conflict, OperationType, ReplicatedAdapter, UserAction
+from common.testing.conformance.violations import Check
 from postgres_operator.api import Facts
 from postgres_operator.application import POSTGRES
 from postgres_operator.health import promotion_blocker
@@ -97,6 +99,13 @@ class Postgres(ReplicatedAdapter):
                 user.set("primary", int(advice[1]))
                 return True
         return False
+
+    def tolerates(self, check, subject):
+        """The template of a rehearsal reverts an edit of the storage that overtakes it."""
+        rehearsal = self.api.get(self.application.rehearsal.resource, subject)
+        if check is not Check.RUN_FAILED or rehearsal is None:
+            return ""
+        return Caveat.LEADER_OF_COPY if "so its volume cannot be deleted" in rehearsal["status"]["message"] else ""
 
     def stop_cause(self, pod):
         cause = super().stop_cause(pod)

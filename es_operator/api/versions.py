@@ -48,6 +48,11 @@ class Version(base.Version):
         return self.api >= Version(7, 6, 0)
 
     @property
+    def reports_stored_uuid(self) -> bool:
+        """Whether a restarted node is known to report its cluster UUID without a master. 7.17 reports none."""
+        return self.api >= Version(8, 19, 0)
+
+    @property
     def has_hidden_indices(self) -> bool:
         """Whether `expand_wildcards` accepts `hidden`."""
         return self.api >= Version(7, 7, 0)

@@ -136,7 +136,7 @@ class Client:
 
     async def last_known_uuid(self) -> str:
         """Return the UUID of the cluster that the node last joined, if any. This works without a master."""
-        own = await self.request("GET", "/_cluster/state/version?local=true&filter_path=cluster_uuid")
+        own = await self.request("GET", "/_cluster/stats/nodes/_local?timeout=2s&filter_path=cluster_uuid")
         uuid = str(own.get("cluster_uuid", ""))
         return "" if uuid == NO_CLUSTER_UUID else uuid
 

@@ -111,6 +111,8 @@ class Pod(Struct, frozen=True, metaclass=RenamedFields):
     """Which init container has failed. Unlike `trouble`, it stays set while the kubelet retries."""
     resizing: bool = False
     """Whether an unfinished resize may have given it other resources than its revision has."""
+    restarted: bool = False
+    """Whether the kubelet has restarted Elasticsearch in it."""
 
     @property
     def ordinal(self) -> int:

@@ -28,8 +28,9 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
     """Query the cluster state; None if no node responds. Shards are listed only when a rule needs them."""
     try:
         health = await client.health()
-        state = await client.state()
-        if health is None or not state.uuid:
+        # Without a master, a node holds the other requests for 30 seconds, as if it were down.
+        state = None if health is None else await client.state()
+        if health is None or state is None or not state.uuid:
             return ClusterState(uuid="")
         cluster = ClusterState(
             uuid=state.uuid,

@@ -191,6 +191,7 @@ def parse_pod(found: kube.Pod) -> Pod:
         refresh=volume_refresh.parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
         old_defaults=workloads.DEFAULTS_ANNOTATION not in meta.annotations and not adopted,
         adopted=adopted,
+        restarted=found.container(CONTAINER).restart_count > 0,
         resizing=core_keys.RESIZE in meta.annotations,
         init_error="" if found.ready else _init_error(found),
         s3_access=meta.annotations.get(ACCESS_ANNOTATION, ""),

@@ -47,8 +47,11 @@ def masters_to_query_for_uuid(observed: Observation) -> tuple[Pod, ...]:
     volume could form a second cluster with one that never ran.
     """
     names = observed.record.initial_masters if observed.record is not None and not observed.cluster_uuid else ()
-    ready = (p for p in observed.pods if p.name in names and p.ready)
-    return tuple(p for p in ready if observed.now - p.ready_since >= ELECTION_TIMEOUT_SECONDS)
+    return tuple(pod for pod in observed.pods if pod.name in names and _is_overdue(observed, pod))
+
+
+def _is_overdue(observed: Observation, pod: Pod) -> bool:
+    return pod.ready and observed.now - pod.ready_since >= ELECTION_TIMEOUT_SECONDS
 
 
 def bootstrap_state(observed: Observation) -> BootstrapState:
@@ -72,10 +75,20 @@ def bootstrap_state(observed: Observation) -> BootstrapState:
 
 
 def _unaccounted_masters(observed: Observation) -> list[str]:
-    """Return the initial masters that may have run, and do not report that they hold no cluster."""
+    """Return the initial masters that may have run, and cannot show that they hold no cluster."""
     listed = observed.record.initial_masters if observed.record is not None else ()
-    empty = observed.cluster.unbootstrapped if observed.cluster is not None else ()
+    without_uuid = observed.cluster.unbootstrapped if observed.cluster is not None else ()
+    empty = [pod.name for pod in observed.pods if pod.name in without_uuid and _would_report_uuid(observed, pod)]
     return [name for name in listed if name not in empty and _may_have_run(observed, name)]
+
+
+def _would_report_uuid(observed: Observation, pod: Pod) -> bool:
+    """An older node knows only of a cluster that its current process has joined."""
+    version = pod.version or observed.version
+    if version is not None and version.reports_stored_uuid:
+        return True
+    pvcs = (pvc for pvc in observed.claims if pvc.node == pod.name)
+    return not pod.restarted and all(pod.created - pvc.created <= FIRST_POD_DELAY_SECONDS for pvc in pvcs)
 
 
 def _late_initial_masters(observed: Observation, record: ClusterRecord) -> tuple[str, ...]:
@@ -183,25 +196,40 @@ def await_bootstrap(observed: Observation) -> Plan | None:
     if observed.cluster is None or observed.cluster.formed or observed.cluster_uuid:
         return None
     if not initial_masters(observed) and observed.version is not None and observed.version.has_voting_configuration:
-        return wait(
-            "NothingToFormFrom",
-            "The nodes are running but hold no cluster, and this is not the first start. If the PVCs of a "
-            "previous cluster with this name hold nothing of value, delete the cluster and its PVCs, and create "
-            "it again.",
-            BOOTSTRAP_POLL_SECONDS * 10,
-        )
+        return _await_retained_cluster(observed)
     state = bootstrap_state(observed)
     if state.suspended and (unknown := _unaccounted_masters(observed)):
-        message = (
-            f"Waiting for {format_names(unknown)} to respond: a cluster may already have formed there. Bring the pod "
-            "back or, if its volume is lost, delete the pod and its PVC."
-        )
-        return wait("Forming", message, BOOTSTRAP_POLL_SECONDS)
+        return wait("Forming", _suspension_message(unknown, observed.cluster.unbootstrapped), BOOTSTRAP_POLL_SECONDS)
     for pod in observed.pods:
         if pod.uid == state.restart and not pod.leaving and not observed.has_terminating_pvc(pod):
             why = f"Restarting {pod.name} so that it reads the initial masters: no cluster has formed"
             return step(ResumeBootstrap(pod.name, pod.uid), why=why)
     return wait("Forming", "Waiting for the first master election", BOOTSTRAP_POLL_SECONDS)
+
+
+def _await_retained_cluster(observed: Observation) -> Plan:
+    """Until all masters have had time for an election, the PVCs may hold an intact cluster."""
+    overdue = {pod.name for pod in observed.pods if _is_overdue(observed, pod)}
+    if not overdue.issuperset(observed.layout.masters):
+        return wait("Forming", "Waiting for the masters to find the cluster on their PVCs", BOOTSTRAP_POLL_SECONDS)
+    return wait(
+        "NothingToFormFrom",
+        "All masters are running but form no cluster, and this is not the first start. If the PVCs of a previous "
+        "cluster with this name hold nothing of value, delete the cluster and its PVCs, and create it again.",
+        BOOTSTRAP_POLL_SECONDS * 10,
+    )
+
+
+def _suspension_message(unaccounted: list[str], responding: tuple[str, ...]) -> str:
+    if silent := [name for name in unaccounted if name not in responding]:
+        return (
+            f"Waiting for {format_names(silent)} to respond: a cluster may already have formed there. Bring the pod "
+            "back or, if its volume is lost, delete the pod and its PVC."
+        )
+    return (
+        f"A cluster may already have formed on {format_names(unaccounted)}, which this version does not report after "
+        "a restart. If no master is elected and no client has written data, delete each such pod and its PVC."
+    )
 
 
 def desired_config_map(observed: Observation, release: Release) -> dict[str, object]:

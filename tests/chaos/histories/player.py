@@ -157,9 +157,8 @@ class Player:
         restored = [r.name for r in frame.runs.values() if r.name in self._evidence.sources and r.phase == "Succeeded"]
         return self._read([] if self._application.restores_in_place else restored)
 
-    def _start_empty(self) -> bool:
+    def _start_empty(self, *, has_served: bool) -> bool:
         """This is a remedy only if no member has ever served."""
-        has_served = any(pod.ready for frame in self._recorder.frames() for pod in frame.pods.values())
         if has_served or self._remedies[START_EMPTY]:
             return False
         self._remedies[START_EMPTY] += 1
@@ -167,8 +166,11 @@ class Player:
         return True
 
     def _apply_remedy(self, frame: Frame) -> bool:
+        frames = self._recorder.frames()
         if START_EMPTY in frame.status.message:
-            return self._start_empty()
+            return self._start_empty(has_served=any(pod.ready for one in frames for pod in one.pods.values()))
+        if "NothingToFormFrom" in frame.status.reasons:  # an Elasticsearch pod is ready without a master
+            return self._start_empty(has_served=any("Answering" in one.status.reasons for one in frames))
         remedies = self._application.remedies
         reason = next((reason for reason in frame.status.reasons if reason in remedies), None)
         if reason is None or self._remedies[reason] == MAX_REMEDIES:

@@ -147,7 +147,10 @@ class Nodes:
             return 200, {}
         if self.es.joined(node) and (contents := self._contents(path.partition("?")[0])) is not None:
             return 200, contents
-        return Api(self.es).respond(node, method, path, body and msgspec.json.decode(body))
+        status, response = Api(self.es).respond(node, method, path, body and msgspec.json.decode(body))
+        if status == 503 and not path.startswith("/_cluster/health?timeout="):
+            raise elastic_transport.ConnectionTimeout("a real node waits 30 seconds for a master")
+        return status, response
 
     def _contents(self, path):
         """Answer what a rehearsal reads."""

@@ -39,7 +39,7 @@ class Node:
     def own(self, path):
         subprocess.run(["chown", "-R", str(self._user), path], check=True)
 
-    def start(self):
+    def start(self, *, has_master=True):
         java = str(Path(shutil.which("java")).resolve().parents[1])
         options = "-Xms400m -Xmx400m -XX:TieredStopAtLevel=1"
         environment = {"PATH": os.environ["PATH"], "JAVA_HOME": java, "ES_JAVA_HOME": java}
@@ -49,7 +49,7 @@ class Node:
         self._process = subprocess.Popen(
             [self._command], cwd=self.folder, env=environment, user=self._user, start_new_session=True
         )
-        eventually(lambda: responds(self, self._process), TIMEOUT_SECONDS, f"{self.release} to start")
+        eventually(lambda: responds(self, self._process, has_master), TIMEOUT_SECONDS, f"{self.release} to start")
 
     def kill(self):
         if self._process is not None and self._process.poll() is None:
@@ -96,13 +96,14 @@ def install(node, folder):
     return home / "bin" / product
 
 
-def responds(node, process):
+def responds(node, process, has_master):
     if process.poll() is not None:
         pytest.fail(f"{node.release} exited; see its output")
+    url = f"http://{HOST}:{node.port}/_cluster/state/blocks{'' if has_master else '?local=true'}"
     try:
-        with urllib.request.urlopen(f"http://{HOST}:{node.port}/_cluster/state/blocks", timeout=60) as response:
+        with urllib.request.urlopen(url, timeout=60) as response:
             blocks = json.load(response)["blocks"]
-            return State("global" not in blocks, str(blocks))
+            return State("global" not in blocks or not has_master, str(blocks))
     except urllib.error.HTTPError as error:
         with error:
             return State(error.code == 401, str(error))

@@ -147,6 +147,7 @@ class Elasticsearch:
         if node.id in self.members:
             self.leave(self.members[node.id])
         node.disk.uuid = self.uuid
+        node.has_joined = True
         self.members[node.id] = node
         if node.id in self.shutdowns:
             self.shutdowns[node.id].seen = True

@@ -32,13 +32,12 @@ class Api:
 
     def respond(self, node: Node, method: str, path: str, body: Any = None) -> Response:
         """Return the status and the body. A node without a master reports only its cluster UUID."""
-        if path.startswith("/_cluster/state/version?local=true"):
-            return 200, {"cluster_uuid": node.disk.uuid or "_na_"}
         if "/stats/fs?" in path:
             free = {"total": {"total_in_bytes": 1 << 40, "available_in_bytes": 1 << 39}}  # no simulated disk fills up
             return 200, {"nodes": {n.id: {"name": n.name, "fs": free} for n in self.es.members.values()}}
         if path.startswith("/_cluster/stats/nodes/_local"):
-            return 200, {}
+            knows_uuid = node.has_joined or node.version.reports_stored_uuid
+            return 200, {"cluster_uuid": node.disk.uuid if knows_uuid and node.disk.uuid else "_na_"}
         if not self.es.joined(node):
             return error(503, "master_not_discovered_exception", "null")
         path, _, query = path.partition("?")

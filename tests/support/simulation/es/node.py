@@ -43,6 +43,8 @@ class Node:
     """The value of its attribute for the Kubernetes node; empty if it has none."""
     handover: float = 0.0
     """The seconds that its machine learning jobs take to move once it has a shutdown record."""
+    has_joined: bool = False
+    """Whether this process has ever been in a cluster."""
 
     @property
     def id(self) -> str:

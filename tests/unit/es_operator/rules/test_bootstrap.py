@@ -189,6 +189,12 @@ def test_volumes_of_a_previous_cluster_are_never_bootstrapped() -> None:
     assert waits_for(answering) == "NothingToFormFrom"
 
 
+@pytest.mark.parametrize("state", [{"ready": False}, {"ready_since": NOW - 5}])
+def test_deleting_the_volumes_is_not_suggested_while_a_master_starts(state) -> None:
+    pods = (pod(THREE[0], "c-es-all", **state), *running().pods[1:])
+    assert waits_for(replaced(running(), pods=pods, record=ClusterRecord(), cluster=ClusterState(uuid=""))) == "Forming"
+
+
 def test_lost_record_with_existing_workloads_is_not_a_new_cluster() -> None:
     assert initial_masters(replaced(running(), record=None, cluster=None)) == ()
 

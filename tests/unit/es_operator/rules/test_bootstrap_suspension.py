@@ -1,6 +1,9 @@
 """Empty volumes form no second cluster while an initial master may hold one that was never observed."""
 
+import pytest
+
 from es_operator.analyze import analyze
+from es_operator.api.versions import Version
 from es_operator.observation.calls import ResumeBootstrap
 from es_operator.observation.elasticsearch import ClusterState
 from es_operator.observation.state import BootstrapState, ClusterRecord
@@ -56,6 +59,18 @@ def test_one_master_is_restarted_once_when_all_report_no_cluster():
         assert bootstrap_state(forming(state)) == RESTART
         assert next_calls(forming(state)) == [ResumeBootstrap(THREE[0], RESTART.restart)]
     assert waits_for(forming(BootstrapState(restart="uid-of-its-predecessor"))) == "Forming"
+
+
+@pytest.mark.parametrize("again", [{"restarted": True}, {"created": NOW - 100}], ids=["container", "pod"])
+def test_an_older_master_is_not_believed_after_a_restart(again):
+    def observed(version, **fields):
+        pvc = Pvc(name="data", uid="u", node=THREE[0], capacity=1, created=NOW - 200)
+        return replaced(forming(SUSPENDED, version=version, **{"created": pvc.created, **fields}), claims=(pvc,))
+
+    old = Version(7, 17, 29)
+    assert bootstrap_state(observed(old, **again)) == SUSPENDED
+    assert "delete each such pod and its PVC" in analyze(observed(old, **again)).reasons[0].message
+    assert bootstrap_state(observed(old)) == bootstrap_state(observed(Version(8, 19, 0), **again)) == RESTART
 
 
 def test_state_is_removed_once_the_uuid_is_known():

@@ -84,8 +84,10 @@ class User:
     def start_empty(self) -> None:
         """Delete the resource and the members' PVCs, and apply it again."""
         self._delete_resource("recreate")
-        for volume in self._recorder.frames()[-1].volumes.values():
+        frame = self._recorder.frames()[-1]
+        for volume in frame.volumes.values():
             if volume.member:
+                self._recorder.add(Edit("start-empty", frame.spec, lost_volume=volume.uid), self._members())
                 self._delete("v1", "PersistentVolumeClaim", volume.name)
         self.create()
 

@@ -72,7 +72,6 @@ TRAITS = {
     Type.SCALE_DOWN: Traits("Draining and removing members", True, deletes_volumes=True),
     Type.SWITCHOVER: Traits("Making another member the leader on request", True),
     Type.VOLUME_MOVE: Traits("Replacing volumes, one at a time", True, deletes_volumes=True),
-    Type.REHEARSAL: Traits("Trying an edit on a disposable copy that is restored from a backup"),
     Type.RESIZE: Traits("Changing the CPU or memory of running pods, without a restart"),
     Type.UPGRADE: Traits("A version change, with its restarts", True),
     Type.RESTART: Traits("A rolling restart", True),
@@ -80,6 +79,7 @@ TRAITS = {
     Type.CA_ROTATION: Traits("Adding a new CA, or removing the previous one"),
     Type.MAINTENANCE: Traits("An application's own disruptive work, such as defragmentation", True),
     Type.REBALANCE: Traits("Restarting a pod to move it off a crowded node", True),
+    Type.REHEARSAL: Traits("Trying an edit on a disposable copy that is restored from a backup"),
     Type.PAUSE: Traits("`spec.paused` is set"),
     Type.CLOSED_WINDOW: Traits("Maintenance windows are set, and none is open"),
 }

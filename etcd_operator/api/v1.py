@@ -57,9 +57,9 @@ from etcd_operator.api.v1_import import ImportFrom, ImportStatus
 from etcd_operator.api.v1_security import TLS, Auth
 from etcd_operator.api.v1_standby import Standby, StandbyStatus
 from etcd_operator.api.v1_stream import ContinuousBackupStatus, EtcdSchedule
+from etcd_operator.api.versions import VERSION_PATTERN
 
 DEFAULT_REPOSITORY = "quay.io/coreos/etcd"
-VERSION_PATTERN = r"v?[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}(-[0-9A-Za-z.-]{1,40})?"
 Version = Annotated[str, matching(VERSION_PATTERN, "a version such as 3.6.16"), Meta(max_length=64)]
 ClusterDomain = Annotated[str, Meta(pattern=SUBDOMAIN_PATTERN, max_length=120)]
 Size = Annotated[int, Meta(ge=1, le=7)]

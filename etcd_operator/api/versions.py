@@ -6,8 +6,7 @@ import re
 from functools import lru_cache
 from typing import NamedTuple
 
-from etcd_operator.api.v1 import VERSION_PATTERN
-
+VERSION_PATTERN = r"v?[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}(-[0-9A-Za-z.-]{1,40})?"
 _VERSION_REGEX = re.compile(VERSION_PATTERN)
 _MAX_LENGTH = 64
 MinorVersion = tuple[int, int]

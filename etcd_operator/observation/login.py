@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING
 
 import msgspec
 
-from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.tls import Credentials, TlsConfig, TlsObservation
+
+if TYPE_CHECKING:  # the streamer imports this module, and the API costs memory
+    from etcd_operator.api.v1 import EtcdClusterSpec
 
 MAX_REMEMBERED_PASSWORDS = 5
 """Each one that etcd rejects costs it a bcrypt comparison."""

@@ -5,6 +5,7 @@ import signal
 from functools import partial
 
 import pytest
+from kubernetes.client import ApiException
 
 from common.resources.crd import build_crds
 from common.workload.rehearsal_copy import REHEARSAL_UID, copy_name
@@ -47,6 +48,15 @@ def dry_run(triad, *manifests, flags=()):
 
 def refusal(triad, *manifests, flags=()):
     return triad("rehearse", "-f-", "--dry-run", *flags, stdin=text(*manifests), code=1).stderr
+
+
+def is_served(cluster, resource):
+    """Discovery lists a kind some time after its CRD is established."""
+    try:
+        return bool(cluster.path(resource.api_version, resource.kind))
+    except ApiException as error:
+        assert error.status == 404
+        return False
 
 
 def test_template_is_the_spec_after_applying_and_the_rest_is_named(cluster, namespace, triad, db):
@@ -102,12 +112,7 @@ def test_registered_application_is_rehearsed_once_it_has_the_crd(cluster, namesp
         (crd,) = build_crds([kind])
         cluster.apply(crd)
         request.addfinalizer(lambda: cluster.delete_manifest(crd, None))
-        eventually(
-            lambda: (
-                "InitialNamesAccepted"
-                in str(cluster.get(crd["apiVersion"], crd["kind"], None, crd["metadata"]["name"]))
-            )
-        )
+        eventually(lambda: is_served(cluster, kind.resource))
 
     postgres = partial(manifest, POSTGRES.kind.resource.api_version, "PostgresCluster", "db", namespace=namespace)
     install(POSTGRES.kind)

@@ -7,6 +7,7 @@ from collections import defaultdict
 import pytest
 
 from deploy.install.cluster import pod_is_ready
+from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
 from tests.e2e.prom.conftest import GROUP, Server, account
 from tests.e2e.prom.test_prom import ITSELF, STORAGE
@@ -89,7 +90,8 @@ class Connected(Original):
 
 
 @pytest.fixture
-def original(cluster, namespace, bucket, kubectl):
+def original(cluster, namespace, bucket, kubectl, kubeconfig):
+    make_images(kubeconfig, f"prometheus-{OLD.removeprefix('v')}")
     return Connected(cluster, namespace, bucket, kubectl)
 
 

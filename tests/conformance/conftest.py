@@ -2,19 +2,32 @@ import pytest
 
 from common.operations.table import Caveat
 from common.testing.conformance.oracle import Oracle
+from tests.conformance.shared_start import SharedStart
+
+_reasons = set()
+
+
+def _check_reasons():
+    assert _reasons <= {"", *Caveat}
 
 
 @pytest.fixture(autouse=True)
 def only_declared_exceptions(monkeypatch):
     """The SDK accepts any reason. Those of our own applications must be in the table."""
     find = Oracle._exception
-    reasons = set()
+    _reasons.clear()
 
     def recorded(self, check, subject):
         reason = find(self, check, subject)
-        reasons.add(reason)
+        _reasons.add(reason)
         return reason
 
     monkeypatch.setattr(Oracle, "_exception", recorded)
     yield
-    assert reasons <= {"", *Caveat}
+    _check_reasons()
+
+
+@pytest.fixture(scope="module")
+def shared_start():
+    with SharedStart(_check_reasons) as start:
+        yield start

@@ -66,22 +66,44 @@ def check_pair(adapter: AdapterFactory, pair: str) -> None:
 def check_sequence(adapter: AdapterFactory, sequence: str) -> None:
     """Like `check_pair`, for any number of actions, such as `scale-down.with.hibernate.during.upgrade`."""
     with open_scenario(adapter) as scenario:
-        steps = parse_sequence(sequence, scenario.actions)
-        names = [step.name for step in steps if step.name not in ENDINGS]
-        scenario.kubernetes.log(f"=== sequence {sequence}")
+        if needs_cluster(scenario, sequence):
+            create_cluster(scenario)
+        play(scenario, sequence)
+
+
+def needs_cluster(scenario: Scenario, sequence: str) -> bool:
+    """Whether a sequence starts from a running cluster, because none of its actions creates one."""
+    return not any(scenario.actions[name].creates for name in _names(scenario, sequence))
+
+
+def create_cluster(scenario: Scenario) -> None:
+    """Create the cluster, and wait until it has settled."""
+    scenario.user.submit()
+    scenario.settle()
+
+
+def play(scenario: Scenario, sequence: str) -> None:
+    """Request the actions of a sequence, and check the invariants until the cluster has converged."""
+    names = _names(scenario, sequence)
+    if needs_cluster(scenario, sequence):
         _prepare(scenario, names)
-        previous = ""
-        for step in steps:
-            _await_turn(scenario, step.timing, previous)
-            if step.name in ENDINGS:
-                scenario.lift(ENDINGS[step.name])
-            else:
-                scenario.request(step.name)
-            previous = step.name
-        scenario.finish()
-        if len(names) == 2 and names[0] == names[1]:
-            scenario.reports.check_exercised(scenario.actions[names[0]])
-            scenario.raise_violation()
+    scenario.kubernetes.log(f"=== sequence {sequence}")
+    previous = ""
+    for step in parse_sequence(sequence, scenario.actions):
+        _await_turn(scenario, step.timing, previous)
+        if step.name in ENDINGS:
+            scenario.lift(ENDINGS[step.name])
+        else:
+            scenario.request(step.name)
+        previous = step.name
+    scenario.finish()
+    if len(names) == 2 and names[0] == names[1]:
+        scenario.reports.check_exercised(scenario.actions[names[0]])
+        scenario.raise_violation()
+
+
+def _names(scenario: Scenario, sequence: str) -> list[str]:
+    return [step.name for step in parse_sequence(sequence, scenario.actions) if step.name not in ENDINGS]
 
 
 def _await_turn(scenario: Scenario, timing: str, previous: str) -> None:
@@ -94,10 +116,6 @@ def _await_turn(scenario: Scenario, timing: str, previous: str) -> None:
 
 
 def _prepare(scenario: Scenario, names: Sequence[str]) -> None:
-    if any(scenario.actions[name].creates for name in names):
-        return
-    scenario.user.submit()
-    scenario.settle()
     prepared = [name for name in dict.fromkeys(names) if name != "resume"]
     if "resume" in names and "hibernate" not in names[: names.index("resume")]:
         prepared.append("resume")  # last, because the others need a running cluster
@@ -105,4 +123,4 @@ def _prepare(scenario: Scenario, names: Sequence[str]) -> None:
         if (prepare := scenario.actions[name].prepare) is not None:
             prepare(scenario.user)
     scenario.forecasts.clear()
-    scenario.kubernetes.trace[1:] = ["          (the cluster is created and prepared)"]
+    scenario.kubernetes.trace[:] = ["          (the cluster is created and prepared)"]

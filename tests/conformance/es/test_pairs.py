@@ -2,13 +2,13 @@
 
 import pytest
 
-from common.sdk import check_pair, check_sequence, conformance_pairs
+from common.sdk import check_sequence, conformance_pairs
 from tests.conformance.es.adapter import ElasticsearchAdapter
 
 
 @pytest.mark.parametrize("pair", conformance_pairs(ElasticsearchAdapter))
-def test_pair(pair):
-    check_pair(ElasticsearchAdapter, pair)
+def test_pair(pair, shared_start):
+    shared_start.check_pair(ElasticsearchAdapter, pair)
 
 
 @pytest.mark.parametrize(

@@ -2,10 +2,10 @@
 
 import pytest
 
-from common.testing.conformance.suite import check_pair, conformance_pairs
+from common.testing.conformance.suite import conformance_pairs
 from tests.conformance.etcd.adapter import Etcd
 
 
 @pytest.mark.parametrize("pair", conformance_pairs(Etcd))
-def test_pair(pair):
-    check_pair(Etcd, pair)
+def test_pair(pair, shared_start):
+    shared_start.check_pair(Etcd, pair)

@@ -3,13 +3,13 @@
 import pytest
 
 from common.sdk import check_sequence
-from common.testing.conformance.suite import check_pair, conformance_pairs
+from common.testing.conformance.suite import conformance_pairs
 from tests.conformance.prom.adapter import Prometheus
 
 
 @pytest.mark.parametrize("pair", conformance_pairs(Prometheus))
-def test_pair(pair):
-    check_pair(Prometheus, pair)
+def test_pair(pair, shared_start):
+    shared_start.check_pair(Prometheus, pair)
 
 
 @pytest.mark.parametrize(

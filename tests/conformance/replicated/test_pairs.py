@@ -1,13 +1,13 @@
 import pytest
 
 from common.sdk import check_sequence
-from common.testing.conformance.suite import check_pair, conformance_pairs
+from common.testing.conformance.suite import conformance_pairs
 from tests.conformance.replicated.adapter import Cache
 
 
 @pytest.mark.parametrize("pair", conformance_pairs(Cache))
-def test_pair(pair):
-    check_pair(Cache, pair)
+def test_pair(pair, shared_start):
+    shared_start.check_pair(Cache, pair)
 
 
 SEQUENCES = [

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import atexit
+import gc
 import sys
 from collections.abc import Sequence
 from importlib import import_module
@@ -29,6 +31,7 @@ def run_job_command(programs: Sequence[JobCommand], arguments: Sequence[str] | N
 
 def run_package(package: str, programs: Sequence[JobCommand]) -> int:
     """Run the command line of an operator's package and return its exit code."""
+    atexit.register(gc.freeze)  # or the interpreter first collects every imported module
     code = run_job_command(programs)
     if code is None:
         operator = import_module(f"{package}.operator").OPERATOR

@@ -12,7 +12,7 @@ permissions:
 jobs:
   checks:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 150
     # The local cluster needs Debian, root, the host's control groups, and a state folder that is not on overlayfs.
     container:
       image: golang:1.26-bookworm

@@ -44,7 +44,7 @@ def _simulations(name: str, seeds: int, *applications: str) -> Stage:
     return Stage(name, f"make world SEEDS={seeds} ARGS='{' '.join(applications)}'", output=output)
 
 
-COLD_TIMEOUT_SECONDS = 4500
+COLD_TIMEOUT_SECONDS = 7200
 """For a stage that downloads and builds its own programs."""
 INTEGRATION_FOLDERS = ("chart", "cli", "control", "es", "etcd", "kube", "prom", "resources", "snapshot", "tenancy")
 

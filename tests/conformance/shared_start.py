@@ -17,9 +17,12 @@ class SharedStart(ExitStack):
     def __init__(self, after_pair):
         super().__init__()
         self._after_pair = after_pair
+        self._adapter = None
         self._scenario = None
 
     def check_pair(self, adapter, pair):
+        assert self._adapter in (None, adapter), "Give the pairs of each adapter their own test module"
+        self._adapter = adapter
         if self._scenario is None:
             check_pair(adapter, pair)  # it also fills the caches and imports, which each fork would repeat
             scenario = self.enter_context(open_scenario(adapter))

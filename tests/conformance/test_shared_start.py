@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.conformance.etcd.adapter import Etcd
 from tests.conformance.replicated.adapter import Cache
 from tests.conformance.shared_start import SharedStart
 
@@ -28,3 +29,10 @@ def test_check_after_the_pair_fails_it(capfd):
         with pytest.raises(AssertionError, match=PAIR):
             start.check_pair(Cache, PAIR)
     assert "an undeclared exception" in capfd.readouterr().err
+
+
+def test_second_adapter_is_refused():
+    with SharedStart(lambda: None) as start:
+        start.check_pair(Cache, PAIR)
+        with pytest.raises(AssertionError, match="their own test module"):
+            start.check_pair(Etcd, PAIR)
